@@ -40,7 +40,6 @@ public final class ClaimActions {
     }
 
     /// @param bugHunt whether a manual bug hunt has disabled searches
-    ///
     /// @param whyNotReady supplies the reason that the model cannot be checked, or an empty string
     ClaimActions(
             ClaimsPageViewModel claims,
@@ -79,7 +78,7 @@ public final class ClaimActions {
         claims.selectedProperty().get().ifPresent(name -> check(List.of(name)));
     }
 
-    /// Checks every claim, in one search as far as that decides them.
+    /// Checks every claim, using a single search if that decides them all.
     public void checkAll() {
         check(claims.rowsProperty().get().stream().map(ClaimRow::name).toList());
     }
@@ -100,7 +99,7 @@ public final class ClaimActions {
                         var inference = claims.inference();
                         var command =
                                 form.inductionCommand(
-                                        "infer", spec, "--property", inference.chosen());
+                                        "infer", spec, "--property", inference.selectedNames());
                         inference.infer(
                                 new Subject(
                                         spec,
@@ -182,7 +181,10 @@ public final class ClaimActions {
         return task(model, names, form.instance(model, names.getFirst()), names);
     }
 
-    /// @param commandLineClaims the claims that the command line names; all when it names none
+    /// Creates a task that checks the named claims, without deadlock detection.
+    ///
+    /// @param commandLineClaims the claims to list in the equivalent command; empty for all
+    /// claims
     private Task task(
             Loaded model, List<String> names, Instance instance, List<String> commandLineClaims) {
         var spec = source.specProperty().get();

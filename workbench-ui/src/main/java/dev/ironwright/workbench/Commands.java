@@ -37,11 +37,7 @@ record Commands(
             var open =
                     Bindings.createBooleanBinding(
                             () -> source.fileProperty().get().isPresent(), source.fileProperty());
-            var writable =
-                    Bindings.createBooleanBinding(
-                            () -> source.saveLocationProperty().get().isPresent(),
-                            source.saveLocationProperty());
-            var exploring = Navigation.isCurrentPage(model, Page.EXPLORE);
+
             return new Files(
                     new Command(
                             "New protocol…",
@@ -60,18 +56,7 @@ record Commands(
                             () ->
                                     choosers.folder("Open a folder of sources")
                                             .ifPresent(path -> model.open(path.toString()))),
-                    new Command(
-                            "Save",
-                            Feather.SAVE,
-                            List.of("Shortcut+S"),
-                            writable.or(exploring),
-                            () -> {
-                                if (exploring.get() && !source.dirtyProperty().get()) {
-                                    model.explore().scenario().saveAs(choosers);
-                                } else {
-                                    source.save();
-                                }
-                            }),
+                    save(model, choosers),
                     new Command(
                             "Save a copy as…",
                             Feather.COPY,
@@ -92,6 +77,27 @@ record Commands(
                                     () -> model.trace().displayedTraceProperty().get().isPresent(),
                                     model.trace().displayedTraceProperty()),
                             () -> choosers.file().ifPresent(model.traceFiles()::compare)));
+        }
+
+        private static Command save(WorkbenchViewModel model, Choosers choosers) {
+            var source = model.source();
+            var writable =
+                    Bindings.createBooleanBinding(
+                            () -> source.saveLocationProperty().get().isPresent(),
+                            source.saveLocationProperty());
+            var exploring = Navigation.isCurrentPage(model, Page.EXPLORE);
+            return new Command(
+                    "Save",
+                    Feather.SAVE,
+                    List.of("Shortcut+S"),
+                    writable.or(exploring),
+                    () -> {
+                        if (exploring.get() && !source.dirtyProperty().get()) {
+                            model.explore().scenario().saveAs(choosers);
+                        } else {
+                            source.save();
+                        }
+                    });
         }
     }
 
@@ -235,19 +241,10 @@ record Commands(
                             () -> window.trace().displayedTraceProperty().get().isPresent(),
                             window.trace().displayedTraceProperty());
             var hasSelectedState = onExplorePage.or(hasTrace);
-            var onClusterPage = isCurrentPage(window, Page.CLUSTER);
+
             var explore = window.explore();
             return new Navigation(
-                    new Command(
-                            "Explore from here",
-                            Feather.COMPASS,
-                            List.of("Shortcut+E"),
-                            window.cluster()
-                                    .steps()
-                                    .hasStepsProperty()
-                                    .and(onClusterPage)
-                                    .or(hasTrace),
-                            window.runActions()::exploreFromHere),
+                    exploreFromHere(window, hasTrace),
                     new Command(
                             "Check from here",
                             Feather.PLAY_CIRCLE,
@@ -291,6 +288,17 @@ record Commands(
                             onExplorePage,
                             explore.choices()::takeRandomStep),
                     playback(explore.playback(), onExplorePage));
+        }
+
+        private static Command exploreFromHere(WorkbenchViewModel window, BooleanBinding hasTrace) {
+            var onClusterPage = isCurrentPage(window, Page.CLUSTER);
+            var hasClusterSteps = window.cluster().steps().hasStepsProperty();
+            return new Command(
+                    "Explore from here",
+                    Feather.COMPASS,
+                    List.of("Shortcut+E"),
+                    hasClusterSteps.and(onClusterPage).or(hasTrace),
+                    window.runActions()::exploreFromHere);
         }
 
         private static List<Command> playback(

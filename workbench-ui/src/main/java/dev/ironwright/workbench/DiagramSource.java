@@ -10,7 +10,7 @@ import java.util.Optional;
 /// Keeps the diagrams up to date with the latest search and the displayed trace.
 record DiagramSource(ExecutionDiagrams diagrams) {
 
-    /// State machines are those of what was searched last.
+    /// Derives the state machines from the latest search that began in the initial states.
     void bindToSearch(RunViewModel run) {
         var machine = diagrams.machine();
         run.stateProperty()
@@ -25,7 +25,7 @@ record DiagramSource(ExecutionDiagrams diagrams) {
                 });
     }
 
-    /// The execution is the trace that is walked.
+    /// Makes the diagrams follow the displayed trace and its selected step.
     void bindToTrace(TraceViewModel trace) {
         trace.displayedTraceProperty()
                 .subscribe(value ->

@@ -22,7 +22,7 @@ public final class DrawingFiles {
         this.threads = threads;
     }
 
-    /// Asks for a file, and writes it as its name says.
+    /// Prompts for a file, and exports the drawing in the format of its extension.
     public void save(Exported<?> drawing, Choosers choosers) {
         choosers.saveDrawing("drawing.svg", drawing.formats())
                 .ifPresent(file -> save(file, drawing, () -> save(drawing, choosers)));

@@ -10,7 +10,7 @@ final class DroppedFiles {
 
     private DroppedFiles() {}
 
-    /// Opens the first of what is dropped, a model or a stored trace.
+    /// Passes the path of the first dropped file to `open`.
     static void open(Scene scene, Consumer<String> open) {
         scene.setOnDragOver(event -> {
             if (event.getDragboard().hasFiles()) {

@@ -33,7 +33,7 @@ public record LastSession(Settings settings) {
                 });
     }
 
-    /// Switches pages unless the user already has.
+    /// Switches to the restored page, unless the user has already left the Model page.
     private static void show(Page page, WorkbenchViewModel window) {
         if (window.pageProperty().get() == Page.MODEL) {
             window.pageProperty().set(page);

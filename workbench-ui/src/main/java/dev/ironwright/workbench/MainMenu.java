@@ -32,13 +32,13 @@ final class MainMenu extends MenuBar {
                         List.of(files.saveTrace(), files.compareStored()),
                         List.of(model.generate()),
                         List.of(views.close())));
-        add("_Edit", List.of(views.editing(), views.finding()));
+        add("_Edit", List.of(views.editCommands(), views.findCommands()));
         add(
                 "_View",
                 List.of(
                         commands.pages().all(),
                         List.of(views.library(), views.theme()),
-                        views.zooming(),
+                        views.zoomCommands(),
                         List.of(views.fullScreen(), views.present())));
         add(
                 "_Run",

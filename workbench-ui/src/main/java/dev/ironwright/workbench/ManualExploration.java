@@ -78,9 +78,10 @@ public final class ManualExploration {
                                 }));
     }
 
-    /// Goes on from the end of an execution.
+    /// Starts exploring from the end of an execution.
     ///
-    /// @param fromEditor true when it is one of what the source and the form say
+    /// @param fromEditor whether the execution belongs to the editor's model and the form's
+    /// bounds
     void begin(Subject subject, Trace execution, boolean fromEditor) {
         specAtStart = window.source().specProperty().get();
         if (fromEditor) {
@@ -98,15 +99,18 @@ public final class ManualExploration {
     }
 
     /// Shows the Explore page for a presentation, with the trace that the window was showing.
-    void present() {
+    void startPresentation() {
         var trace = window.trace();
         trace.displayedTraceProperty()
                 .get()
                 .filter(_ -> window.pageProperty().get() != Page.EXPLORE)
-                .ifPresent(shown -> {
+                .ifPresent(displayed -> {
                     specAtStart = window.source().specProperty().get();
                     window.explore()
-                            .begin(shown.subject(), shown.trace(), trace.selectedProperty().get());
+                            .begin(
+                                    displayed.subject(),
+                                    displayed.trace(),
+                                    trace.selectedProperty().get());
                 });
         window.pageProperty().set(Page.EXPLORE);
     }

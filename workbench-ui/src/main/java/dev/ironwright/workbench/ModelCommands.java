@@ -14,7 +14,7 @@ record ModelCommands(
         Command bugHunt, Command mutate, Command generate, Command reduce, Command manual) {
 
     static ModelCommands of(WorkbenchViewModel window, Choosers choosers) {
-        var showing = window.trace().displayedTraceProperty();
+        var displayedTrace = window.trace().displayedTraceProperty();
         return new ModelCommands(
                 new Command(
                         "Start or end a manual bug hunt",
@@ -37,7 +37,8 @@ record ModelCommands(
                         "Reduce the trace to atomic steps",
                         Feather.MINIMIZE_2,
                         List.of(),
-                        Bindings.createBooleanBinding(() -> showing.get().isPresent(), showing),
+                        Bindings.createBooleanBinding(
+                                () -> displayedTrace.get().isPresent(), displayedTrace),
                         window.runActions()::reduce),
                 ManualCommand.of(window, choosers));
     }

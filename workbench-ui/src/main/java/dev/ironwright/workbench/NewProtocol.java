@@ -27,10 +27,10 @@ final class NewProtocol {
         this.outputs = outputs;
     }
 
-    /// Asks which template, then where.
+    /// Prompts for a template, and then for the project's folder.
     void begin() {
         window.questions()
-                .ask(
+                .show(
                         new Question(
                                 "Choose a template for the new protocol",
                                 "The templates cover message passing, shared"

@@ -149,7 +149,7 @@ final class PageBanner {
                 : modelName.getValue() + ": no violation found";
     }
 
-    /// How many came to what, such as `holds 7, violated 1`, in the order of the outcomes.
+    /// Returns the number of claims with each verdict, such as `holds 7, violated 1`.
     private static String countVerdicts(List<ClaimRow> rows) {
         return rows.stream()
                 .map(row -> row.finding().outcome())

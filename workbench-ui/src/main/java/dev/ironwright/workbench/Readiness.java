@@ -22,7 +22,7 @@ record Readiness(
             return "A search is already running. Stop it first.";
         }
         if (source.stateProperty().get() instanceof ModelState.Compiling) {
-            return ""; // It runs as soon as that is done.
+            return ""; // The search starts when compilation ends.
         }
         return whyNotReady();
     }

@@ -34,7 +34,7 @@ public final class RunActions {
         if (window.disabledReason().get().isEmpty()) {
             withSavedModel(subject -> {
                 if (window.run().running().get()) {
-                    return; // Somebody pressed the key twice.
+                    return; // Run was requested twice.
                 }
                 var checkpointed = window.form().withCheckpoint(subject);
                 window.trace().clear();

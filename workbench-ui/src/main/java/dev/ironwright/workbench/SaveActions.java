@@ -10,7 +10,7 @@ import dev.ironwright.workbench.source.ModelCopy;
 import dev.ironwright.workbench.source.OpenFile;
 import dev.ironwright.workbench.source.Recovery;
 import dev.ironwright.workbench.source.SourceViewModel;
-import dev.ironwright.workbench.source.Unsaved;
+import dev.ironwright.workbench.source.UnsavedEdits;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -60,15 +60,17 @@ public final class SaveActions {
     /// Offers to recover edits left by a crash.
     public void offerRecovery() {
         recovery.ifPresent(backups ->
-                backups.findOrphanedBackups(
-                        found -> found.forEach((path, it) -> offerRecovery(backups, path, it))));
+                backups.findOrphanedBackups(orphans ->
+                        orphans.forEach((path, it) -> offerRecovery(backups, path, it))));
     }
 
-    private void offerRecovery(Recovery backups, Path backupFile, Unsaved edits) {
+    private void offerRecovery(Recovery backups, Path backupFile, UnsavedEdits edits) {
         var names =
-                edits.texts().stream().map(Unsaved.Text::file).collect(Collectors.joining("\n"));
+                edits.texts().stream()
+                        .map(UnsavedEdits.Text::file)
+                        .collect(Collectors.joining("\n"));
         window.questions()
-                .ask(
+                .show(
                         new Question(
                                 "Recover unsaved changes?",
                                 names + "\n\nThe workbench exited before these changes were saved.",
@@ -92,8 +94,8 @@ public final class SaveActions {
         confirmDiscardingEdits(() -> new NewProtocol(window, choosers, outputs).begin());
     }
 
-    /// Writes a copy of the model, edits and all, and opens it: a file, or a new folder when the
-    /// model has several.
+    /// Saves a copy of the model, including unsaved edits, and opens it. A model with several
+    /// files is copied to a new folder.
     public void saveCopy(Choosers choosers) {
         var files = source.filesProperty().get();
         if (files.isEmpty()) {
@@ -160,7 +162,7 @@ public final class SaveActions {
             return;
         }
         window.questions()
-                .ask(
+                .show(
                         new Question(
                                 "Stop the search and close the window?",
                                 "A search is running. It can be resumed later only if"
@@ -175,7 +177,7 @@ public final class SaveActions {
             return;
         }
         window.questions()
-                .ask(
+                .show(
                         new Question(
                                 "Close without saving your exploration?",
                                 "Your steps and notes on the Explore page will be lost unless you"
@@ -200,7 +202,7 @@ public final class SaveActions {
         var singleFile = unsaved.size() == 1;
         var names = unsaved.stream().map(OpenFile::name).collect(Collectors.joining("\n"));
         window.questions()
-                .ask(
+                .show(
                         new Question(
                                 singleFile
                                         ? "Save the changes to %s?"

@@ -32,16 +32,16 @@ final class SearchTabs {
             AnalysisTabs.mutation(
                     analyses,
                     commands.modelCommands().mutate(),
-                    place -> {
+                    location -> {
                         model.pageProperty().set(WorkbenchViewModel.Page.MODEL);
-                        source.jump(place.file(), place.line(), 1);
+                        source.jump(location.file(), location.line(), 1);
                     }),
             AnalysisTabs.generation(
                     analyses.generation(), commands.modelCommands().generate(), model::openTrace)
         };
     }
 
-    /// The atomic steps of a trace, which stand beside it.
+    /// Creates the Trace page's tab that reduces a trace to atomic steps.
     static Tab atomicStepsTab(WorkbenchViewModel model, Commands commands) {
         return AnalysisTabs.reduction(
                 model.analyses().reduction(), commands.modelCommands().reduce(), model::openTrace);

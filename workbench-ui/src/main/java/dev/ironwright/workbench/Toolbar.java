@@ -70,7 +70,7 @@ final class Toolbar extends HBox {
         return new Separator(Orientation.VERTICAL);
     }
 
-    /// Shows what a click would do: pause, or go on.
+    /// Creates the pause button, which shows a play icon while the search is paused.
     private Button pauseButton() {
         var button = commands.runs().pause().iconButton();
         model.run()

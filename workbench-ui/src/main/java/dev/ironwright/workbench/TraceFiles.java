@@ -41,7 +41,7 @@ import java.util.OptionalInt;
 /// Exports the displayed trace, and opens saved traces by replaying them against their model.
 public final class TraceFiles {
 
-    /// How the names of stored traces end that can be opened again.
+    /// The extension of trace files that can be reopened.
     public static final String ITF_EXTENSION = ".itf.json";
 
     private final WorkbenchViewModel window;
@@ -66,7 +66,7 @@ public final class TraceFiles {
                 window.explore().positionVersionProperty());
     }
 
-    /// What the page shows: the path that was taken by hand, or else the trace.
+    /// Returns the explored path on the Explore page, and the displayed trace on other pages.
     private Optional<DisplayedTrace> currentTrace() {
         return window.pageProperty().get() == Page.EXPLORE
                 ? exploredTrace(window.explore())
@@ -100,7 +100,7 @@ public final class TraceFiles {
                 "");
     }
 
-    /// Writes the execution that is shown to a file of the kind that its name says.
+    /// Prompts for a file, and exports the current trace in the format of its extension.
     public void save(Choosers choosers) {
         currentTrace()
                 .ifPresent(it ->
@@ -108,7 +108,7 @@ public final class TraceFiles {
                                 .ifPresent(file -> save(it, file, choosers)));
     }
 
-    private void save(DisplayedTrace shown, Path file, Choosers choosers) {
+    private void save(DisplayedTrace displayed, Path file, Choosers choosers) {
         var format = FileFormats.EXECUTION.of(file);
         if (format.isEmpty() && !isItfFile(file.toString())) {
             window.notices()
@@ -131,10 +131,12 @@ public final class TraceFiles {
                 () ->
                         format.map(it ->
                                         it.export(
-                                                execution(shown).showing(diagram).withNotes(notes)))
+                                                execution(displayed)
+                                                        .showing(diagram)
+                                                        .withNotes(notes)))
                                 .orElseGet(() ->
                                         Export.of(
-                                                toItfJson(shown, notes)
+                                                toItfJson(displayed, notes)
                                                         .getBytes(StandardCharsets.UTF_8))),
                 export -> files.write("trace", export, file, () -> save(choosers)),
                 window.notices()::reportError);
@@ -174,52 +176,51 @@ public final class TraceFiles {
         return notes;
     }
 
-    private static Execution execution(DisplayedTrace shown) {
-        var subject = shown.subject();
+    private static Execution execution(DisplayedTrace displayed) {
+        var subject = displayed.subject();
         return Execution.of(
-                subject.name() + " – " + shown.title(),
-                List.of(shown.detail(), subject.command()).stream()
+                subject.name() + " – " + displayed.title(),
+                List.of(displayed.detail(), subject.command()).stream()
                         .filter(line -> !line.isEmpty())
                         .toList(),
-                shown.trace(),
+                displayed.trace(),
                 subject.instance(),
-                shown.loop());
+                displayed.loop());
     }
 
-    private static String toItfJson(DisplayedTrace shown, List<TraceNote> notes) {
-        var subject = shown.subject();
-        var claim = shown.title().substring(shown.title().lastIndexOf(' ') + 1);
+    private static String toItfJson(DisplayedTrace displayed, List<TraceNote> notes) {
+        var subject = displayed.subject();
+        var claim = displayed.title().substring(displayed.title().lastIndexOf(' ') + 1);
         var origin =
                 Origin.of(
                         subject.spec(),
                         subject.model(),
                         subject.instance(),
-                        shown.ending().verdict(),
+                        displayed.ending().verdict(),
                         subject.instance().model().claim(claim).map(ClaimType::name));
-        var json = ItfTrace.json(origin, TraceTree.of(shown.trace(), subject.instance()));
-        shown.loop().ifPresent(loopStart -> json.addProperty("loop", loopStart));
+        var json = ItfTrace.json(origin, TraceTree.of(displayed.trace(), subject.instance()));
+        displayed.loop().ifPresent(loopStart -> json.addProperty("loop", loopStart));
         return ItfFile.sealed(TraceNote.addTo(json, notes));
     }
 
-    /// True of the name of a stored trace.
     static boolean isItfFile(String name) {
         return name.endsWith(ITF_EXTENSION);
     }
 
-    /// Opens a stored trace with its model, which replays it.
+    /// Opens a trace file and its model, replaying the trace to validate it.
     void open(Path file) {
         threads.submit(
                 () -> readAndReplay(file),
-                shown -> {
-                    if (!shown.subject().spec().equals(window.source().specProperty().get())) {
-                        window.show(shown.subject().spec());
+                displayed -> {
+                    if (!displayed.subject().spec().equals(window.source().specProperty().get())) {
+                        window.show(displayed.subject().spec());
                     }
-                    window.openTrace(shown);
+                    window.openTrace(displayed);
                 },
                 window.notices()::reportError);
     }
 
-    /// Shows a stored trace beside the one that is walked.
+    /// Compares the displayed trace with the one in a file.
     void compare(Path file) {
         threads.submit(
                 () -> readAndReplay(file),

@@ -9,9 +9,9 @@ import java.util.List;
 
 /// Commands for finding and renaming text, and for the window's layout, theme and zoom.
 record ViewCommands(
-        List<Command> editing,
-        List<Command> finding,
-        List<Command> zooming,
+        List<Command> editCommands,
+        List<Command> findCommands,
+        List<Command> zoomCommands,
         Command library,
         Command theme,
         Command fullScreen,
@@ -57,7 +57,7 @@ record ViewCommands(
                         Feather.MONITOR,
                         List.of("Shift+F11"),
                         panes::togglePresenting);
-        var editing =
+        var editCommands =
                 List.of(
                         new Command(
                                 "Find in the source",
@@ -70,7 +70,7 @@ record ViewCommands(
                                 List.of("Shortcut+H"),
                                 panes::replace),
                         new Command("Rename symbol", Feather.EDIT_3, List.of("F2"), panes::rename));
-        var finding =
+        var findCommands =
                 List.of(
                         new Command(
                                 "Find a step of the trace",
@@ -87,10 +87,17 @@ record ViewCommands(
                         "Full screen", Feather.MAXIMIZE, List.of("F11"), panes::toggleFullScreen);
         var close = new Command("Close the window", Feather.X, List.of(), panes::closeWindow);
         return new ViewCommands(
-                editing, finding, zooming(appearance), library, theme, fullScreen, present, close);
+                editCommands,
+                findCommands,
+                zoomCommands(appearance),
+                library,
+                theme,
+                fullScreen,
+                present,
+                close);
     }
 
-    private static List<Command> zooming(Appearance appearance) {
+    private static List<Command> zoomCommands(Appearance appearance) {
         return List.of(
                 new Command(
                         "Zoom in",

@@ -53,17 +53,17 @@ record WindowBounds(Settings settings) {
     static Rectangle2D fit(
             Optional<Rectangle2D> saved, Rectangle2D primary, List<Rectangle2D> screens) {
         var preferred = saved.orElse(new Rectangle2D(0, 0, WIDTH, HEIGHT));
-        var showing =
+        var bestScreen =
                 screens.stream()
                         .filter(screen -> saved.isPresent() && overlap(screen, preferred) > 0)
                         .max(Comparator.comparingDouble(screen -> overlap(screen, preferred)));
-        var screen = showing.orElse(primary);
+        var screen = bestScreen.orElse(primary);
         double width = Math.min(Math.max(preferred.getWidth(), MIN_WIDTH), screen.getWidth());
         double height = Math.min(Math.max(preferred.getHeight(), MIN_HEIGHT), screen.getHeight());
         double spareX = screen.getWidth() - width;
         double spareY = screen.getHeight() - height;
-        double x = showing.isPresent() ? preferred.getMinX() - screen.getMinX() : spareX / 2;
-        double y = showing.isPresent() ? preferred.getMinY() - screen.getMinY() : spareY / 2;
+        double x = bestScreen.isPresent() ? preferred.getMinX() - screen.getMinX() : spareX / 2;
+        double y = bestScreen.isPresent() ? preferred.getMinY() - screen.getMinY() : spareY / 2;
         return new Rectangle2D(
                 screen.getMinX() + Math.clamp(x, 0, spareX),
                 screen.getMinY() + Math.clamp(y, 0, spareY),

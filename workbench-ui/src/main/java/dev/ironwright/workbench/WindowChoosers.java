@@ -26,7 +26,7 @@ final class WindowChoosers implements Choosers {
     private final Consumer<String> browser;
     private Optional<File> lastFolder = Optional.empty();
 
-    /// Where the manual was written for the browser.
+    /// The temporary folder with the HTML manual, once it has been written.
     private Optional<Path> manual = Optional.empty();
 
     /// @param browser opens an address
@@ -98,7 +98,7 @@ final class WindowChoosers implements Choosers {
         return rememberFolder(chooser.showSaveDialog(owner));
     }
 
-    /// A dialog for folders could only open one that is there.
+    /// Uses a file dialog, because a folder dialog can only select an existing folder.
     @Override
     public Optional<Path> saveFolder(String title, String suggestion) {
         var chooser = fileChooser(title);
@@ -151,9 +151,8 @@ final class WindowChoosers implements Choosers {
         return chooser;
     }
 
-    /// Not every platform adds the ending of the chosen kind by itself.
-    ///
-    /// @param hasKnownExtension true of a file whose name says its kind
+    /// Shows a save dialog, and appends the selected format's extension if the name has no
+    /// known one. Not every platform does this itself.
     private Optional<Path> showSaveDialog(FileChooser chooser, Predicate<Path> hasKnownExtension) {
         return rememberFolder(chooser.showSaveDialog(owner))
                 .map(file -> {

@@ -140,8 +140,8 @@ public final class Workbench implements ViewCommands.Panes {
         scene.windowProperty()
                 .flatMap(Window::showingProperty)
                 .orElse(false)
-                .subscribe(shown -> {
-                    if (shown) {
+                .subscribe(visible -> {
+                    if (visible) {
                         model.saveActions().offerRecovery();
                         poller.play();
                     } else {
@@ -150,9 +150,9 @@ public final class Workbench implements ViewCommands.Panes {
                 });
     }
 
-    /// Asks before the window closes while something would be lost by it.
+    /// Asks for confirmation if closing the window would lose work.
     ///
-    /// @param beforeClose done just before it closes
+    /// @param beforeClose runs just before the window closes
     public void confirmOnClose(Stage stage, Runnable beforeClose) {
         stage.setOnCloseRequest(event -> {
             event.consume();
@@ -187,7 +187,7 @@ public final class Workbench implements ViewCommands.Panes {
             if (columns.getItems().contains(library)) {
                 toggleLibrary();
             }
-            model.manualExploration().present();
+            model.manualExploration().startPresentation();
         }
     }
 
@@ -226,16 +226,16 @@ public final class Workbench implements ViewCommands.Panes {
 
     /// Hides the library in narrow windows on pages that need the full width.
     private void autoHideLibrary(Page page) {
-        var shown = columns.getItems().contains(library);
+        var visible = columns.getItems().contains(library);
         if ((page == Page.TRACE
                         || page == Page.EXPLORE
                         || page == Page.CLAIMS
                         || page == Page.CLUSTER)
-                && shown
+                && visible
                 && columns.getWidth() < MIN_WIDTH_FOR_LIBRARY) {
             libraryAutoHidden = true;
             toggleLibrary();
-        } else if ((page == Page.START || page == Page.MODEL) && libraryAutoHidden && !shown) {
+        } else if ((page == Page.START || page == Page.MODEL) && libraryAutoHidden && !visible) {
             toggleLibrary();
         }
     }
@@ -302,7 +302,7 @@ public final class Workbench implements ViewCommands.Panes {
         return centerPane;
     }
 
-    /// Adds pages on first use, to speed up startup.
+    /// Shows one page and hides the others. Pages are added on first use, to speed up startup.
     private static void show(StackPane pages, Node page) {
         if (!pages.getChildren().contains(page)) {
             pages.getChildren().add(page);

@@ -10,9 +10,9 @@ public final class WorkbenchApp {
 
     /// Opens the window and returns when it is closed.
     ///
-    /// @param args a built-in protocol's name, a `.java` file, a folder or a jar to open, or nothing; then a
-    ///     folder with the logs of servers to follow through it, or nothing; `--hunt=true` when the bug of the
-    ///     model is to be found by hand
+    /// @param args optionally a built-in protocol, `.java` file, folder or jar to open;
+    /// optionally followed by a folder of step logs to check; `--hunt=true` starts a manual
+    /// bug hunt
     public static void main(String[] args) {
         Application.launch(WorkbenchApplication.class, args);
     }

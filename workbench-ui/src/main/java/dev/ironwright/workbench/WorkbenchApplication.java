@@ -107,7 +107,7 @@ public final class WorkbenchApplication extends Application {
         }
     }
 
-    /// Says how long it took until the window was drawn with its library.
+    /// Waits for the library to load, prints the startup time and exits.
     private static void exitWhenLibraryIsLoaded(Node root, WorkbenchViewModel model, Instant now) {
         if (model.library().loadingProperty().get()) {
             Panes.afterLayout(root, () -> exitWhenLibraryIsLoaded(root, model, Instant.now()));
@@ -140,7 +140,7 @@ public final class WorkbenchApplication extends Application {
         last.persistChanges(model);
     }
 
-    /// Waits for a model that is being opened; one that does not compile ends the waiting at the next.
+    /// Runs the callback once, the next time that a model compiles successfully.
     static void onceReady(ObservableValue<ModelState> state, Runnable callback) {
         state.addListener(
                 new ChangeListener<>() {

@@ -24,10 +24,10 @@ record WorkbenchBanner(WorkbenchViewModel model, SourceView source) {
         var sourceLink = Buttons.link("Show in the source", this::showErrorInSource);
         Runnable update =
                 () -> {
-                    var showing = model.trace().displayedTraceProperty().get();
+                    var displayedTrace = model.trace().displayedTraceProperty().get();
                     var onOtherPage = model.pageProperty().get() != Page.TRACE;
-                    Panes.show(trace, showing.isPresent() && onOtherPage);
-                    trace.setText(traceLinkText(showing));
+                    Panes.show(trace, displayedTrace.isPresent() && onOtherPage);
+                    trace.setText(traceLinkText(displayedTrace));
                 };
         model.trace().displayedTraceProperty().subscribe(update);
         model.pageProperty().subscribe(update);
@@ -38,8 +38,10 @@ record WorkbenchBanner(WorkbenchViewModel model, SourceView source) {
         return new BannerView(bannerModel, sourceLink, trace);
     }
 
-    private static String traceLinkText(Optional<DisplayedTrace> showing) {
-        return switch (showing.map(DisplayedTrace::ending).orElse(DisplayedTrace.Ending.VIOLATED)) {
+    private static String traceLinkText(Optional<DisplayedTrace> displayedTrace) {
+        return switch (displayedTrace
+                .map(DisplayedTrace::ending)
+                .orElse(DisplayedTrace.Ending.VIOLATED)) {
             case REACHED -> "Show the goal traces";
             case CLOSEST_TO_GOAL -> "Show the closest trace";
             case VIOLATED, NOT_INDUCTIVE, LIVENESS_VIOLATED, DEADLOCKED, MODEL_ERROR ->

@@ -24,7 +24,7 @@ import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.source.ModelState;
 import dev.ironwright.workbench.source.Recovery;
 import dev.ironwright.workbench.source.SourceViewModel;
-import dev.ironwright.workbench.source.Unsaved;
+import dev.ironwright.workbench.source.UnsavedEdits;
 import dev.ironwright.workbench.trace.TraceViewModel;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
@@ -183,7 +183,7 @@ public final class WorkbenchViewModel {
         return claimActions;
     }
 
-    /// Shows this trace and nothing else.
+    /// Switches to the Trace page and shows only this trace.
     public void openTrace(DisplayedTrace displayed) {
         trace.showTraces(List.of(displayed));
         page.set(Page.TRACE);
@@ -193,12 +193,12 @@ public final class WorkbenchViewModel {
         return notices;
     }
 
-    /// The page that is shown; changes by itself when a run starts and when it finds something.
+    /// The current page. It also changes when a search starts or finds a counterexample.
     public ObjectProperty<Page> pageProperty() {
         return page;
     }
 
-    /// The name of what is open: a built-in protocol's, or a file's without its folder.
+    /// The open model's protocol name or file name, without its folder.
     public StringBinding title() {
         return title;
     }
@@ -253,7 +253,7 @@ public final class WorkbenchViewModel {
         source.open(spec);
     }
 
-    void recover(Unsaved edits, Runnable callback) {
+    void recover(UnsavedEdits edits, Runnable callback) {
         resetForModel(edits.spec());
         source.recover(edits, callback);
     }
@@ -275,7 +275,7 @@ public final class WorkbenchViewModel {
         page.set(Page.MODEL);
     }
 
-    /// Saves what was changed, compiles it, and explores it.
+    /// Saves edits, compiles the model and starts a search.
     public void start() {
         runActions.run();
     }
@@ -325,7 +325,7 @@ public final class WorkbenchViewModel {
     private void onModelStateChanged(ModelState state) {
         switch (state) {
             case ModelState.Ready(var model) -> {
-                form.fill(model);
+                form.showModel(model);
                 claims.show(model);
                 if (page.get() == Page.EXPLORE) {
                     manualExploration.beginIfNeeded();
@@ -348,19 +348,21 @@ public final class WorkbenchViewModel {
             return;
         }
         if (subject.prefix().isEmpty()) {
-            run.resultProperty().get().ifPresent(found -> claims.applyResult(subject, found));
+            run.resultProperty()
+                    .get()
+                    .ifPresent(hasCounterexample -> claims.applyResult(subject, hasCounterexample));
         }
         run.resultProperty()
                 .get()
                 .ifPresent(it -> trace.showTraces(DisplayedTrace.of(subject, it)));
-        if (report.verdict() instanceof Verdict.Failed(var mistake, _)) {
-            source.markError(subject.model(), mistake);
+        if (report.verdict() instanceof Verdict.Failed(var error, _)) {
+            source.markError(subject.model(), error);
         }
-        var found = report.verdict().counterexample().isPresent();
-        if (found && page.get() == Page.SEARCH) {
+        var hasCounterexample = report.verdict().counterexample().isPresent();
+        if (hasCounterexample && page.get() == Page.SEARCH) {
             page.set(Page.TRACE);
         }
-        if (report.verdict() instanceof Verdict.Failed && !found) {
+        if (report.verdict() instanceof Verdict.Failed && !hasCounterexample) {
             page.set(Page.MODEL);
         }
     }

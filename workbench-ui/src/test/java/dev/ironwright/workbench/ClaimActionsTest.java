@@ -83,7 +83,7 @@ class ClaimActionsTest {
 
     private WorkbenchViewModel window() {
         var real = Services.real();
-        var counting =
+        var countingServices =
                 new Services(
                         List::of,
                         real.opener(),
@@ -99,7 +99,10 @@ class ClaimActionsTest {
                         real.explore(),
                         real.cluster());
         return new WorkbenchViewModel(
-                counting, Settings.inMemory(), ManualExecutors.immediate(), new NoticesViewModel());
+                countingServices,
+                Settings.inMemory(),
+                ManualExecutors.immediate(),
+                new NoticesViewModel());
     }
 
     private void open(String spec) {

@@ -68,7 +68,7 @@ class WindowCheckpointTest {
     @Test
     void formRejectsCheckpointWithPartialOrderReduction(@TempDir Path folder) {
         useCheckpointFolder(folder.resolve("kept"));
-        window.form().options().searching().partialOrderProperty().set(Plan.PartialOrder.ON);
+        window.form().options().strategy().partialOrderProperty().set(Plan.PartialOrder.ON);
         assertTrue(window.form().problem().get().startsWith("checkpoint:"));
     }
 
@@ -111,7 +111,7 @@ class WindowCheckpointTest {
         opened.open(Files.writeString(project.resolve("Ring.java"), source).toString());
         opened.form()
                 .options()
-                .searching()
+                .strategy()
                 .checkpointFolderProperty()
                 .set(project.resolve("kept").toString());
         opened.start();
@@ -120,7 +120,7 @@ class WindowCheckpointTest {
 
     private void useCheckpointFolder(Path folder) {
         window.open("two-phase-commit");
-        window.form().options().searching().checkpointFolderProperty().set(folder.toString());
+        window.form().options().strategy().checkpointFolderProperty().set(folder.toString());
     }
 
     private Report report() {

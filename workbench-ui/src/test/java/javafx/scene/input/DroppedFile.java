@@ -15,7 +15,7 @@ public final class DroppedFile {
 
     private DroppedFile() {}
 
-    /// Lets it fall on a node.
+    /// Drops a file on a node.
     public static void on(Node node, File file) {
         var dragged = new Dragboard(Toolkit.getToolkit().createLocalClipboard());
         dragged.setContent(Map.of(DataFormat.FILES, List.of(file)));

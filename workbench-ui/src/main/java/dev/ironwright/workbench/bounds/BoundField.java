@@ -28,8 +28,9 @@ public final class BoundField {
     private final StringProperty text;
     private final ObservableValue<String> problem;
 
-    /// @param initial what a reset goes back to: the variant's setting, else the bound's default
-    /// @param doc what the source says about it; may be empty
+    /// @param initial the value after a reset: the variant's setting, or else the bound's
+    /// default
+    /// @param doc the bound's doc comment, or empty
     BoundField(Bound bound, String initial, String doc) {
         this.bound = bound;
         this.initial = initial;
@@ -55,7 +56,7 @@ public final class BoundField {
         return bound.element() == String.class ? Kind.TEXT : Kind.NUMBER;
     }
 
-    /// The value as one writes it on the command line.
+    /// The value, in command-line syntax.
     public StringProperty textProperty() {
         return text;
     }
@@ -90,12 +91,12 @@ public final class BoundField {
         return bound;
     }
 
-    /// True when the value is what the model itself says, and need not be written anywhere.
+    /// Returns true if the value is the default that the model declares.
     boolean isModelDefault() {
         return text.get().strip().equals(bound.initial());
     }
 
-    /// True when the value is what a reset goes back to.
+    /// Returns true if the value is the one that a reset restores.
     boolean isInitial() {
         return text.get().strip().equals(initial);
     }
@@ -116,7 +117,7 @@ public final class BoundField {
         }
     }
 
-    /// Adds to a number and stays in its range.
+    /// Adds to a numeric value, clamping the result to the bound's range.
     public void increment(long delta) {
         var current = number().orElse(Long.parseLong(bound.initial().strip()));
         text.set(String.valueOf(Math.clamp(current + delta, bound.min(), bound.max())));

@@ -23,7 +23,7 @@ public final class BoundsView extends VBox {
 
     private final VBox fields = new VBox();
 
-    /// @param disabledReason why Run can do nothing now
+    /// @param disabledReason why Run is disabled, or an empty string
     public BoundsView(FormViewModel model, ObservableValue<String> disabledReason, Button run) {
         getStyleClass().add("bounds");
         var placeholder =
@@ -40,13 +40,13 @@ public final class BoundsView extends VBox {
         fields.getStyleClass().add("form-fields");
         model.bounds().fieldsProperty().subscribe(this::showFields);
         model.bounds()
-                .shownProperty()
-                .subscribe(shown -> {
-                    if (shown && scroll.getContent() == null) {
+                .hasModelProperty()
+                .subscribe(visible -> {
+                    if (visible && scroll.getContent() == null) {
                         scroll.setContent(form(model));
                     }
-                    Panes.show(scroll, shown);
-                    Panes.show(placeholder, !shown);
+                    Panes.show(scroll, visible);
+                    Panes.show(placeholder, !visible);
                 });
         Panes.addWhenShown(
                 this,

@@ -24,7 +24,7 @@ public final class BoundsViewModel {
             new ReadOnlyObjectWrapper<>(Map.of());
     private final ReadOnlyObjectWrapper<Map<String, String>> commandLineSettings =
             new ReadOnlyObjectWrapper<>(Map.of());
-    private final ReadOnlyBooleanWrapper shown = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyBooleanWrapper hasModel = new ReadOnlyBooleanWrapper();
     private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
     private Optional<BoundsType> type = Optional.empty();
 
@@ -34,20 +34,20 @@ public final class BoundsViewModel {
     }
 
     /// True while there is a model whose bounds are shown, even when it has none.
-    public ReadOnlyBooleanProperty shownProperty() {
-        return shown.getReadOnlyProperty();
+    public ReadOnlyBooleanProperty hasModelProperty() {
+        return hasModel.getReadOnlyProperty();
     }
 
-    /// Why a run cannot start with these values; empty when it can.
+    /// The first validation error, or an empty string.
     public ReadOnlyStringProperty problemProperty() {
         return problem.getReadOnlyProperty();
     }
 
     /// Shows the bounds of a model.
     ///
-    /// @param initial the values that a seeded bug is to be found with
-    /// @param previousValues values to keep where the model has such a bound, after an edit of the same model
-    /// @param docs what the source says about each bound
+    /// @param initial the settings of the open variant
+    /// @param previousValues the values entered before the model was edited, which are kept
+    /// @param docs the doc comment of each bound
     public void show(
             BoundsType bounds,
             Map<String, String> initial,
@@ -99,7 +99,7 @@ public final class BoundsViewModel {
         return changed;
     }
 
-    /// Everything that is in the form, to keep over an edit of the model.
+    /// Returns the text of every field, by the name of its bound.
     public Map<String, String> values() {
         var values = new LinkedHashMap<String, String>();
         fields.get().forEach(field -> values.put(field.name(), field.textProperty().get()));
@@ -109,7 +109,7 @@ public final class BoundsViewModel {
     private void validate() {
         settings.set(valuesExcept(BoundField::isModelDefault));
         commandLineSettings.set(valuesExcept(BoundField::isInitial));
-        shown.set(type.isPresent());
+        hasModel.set(type.isPresent());
         if (type.isEmpty()) {
             problem.set("");
             return;

@@ -19,16 +19,17 @@ final class CheckpointSettings {
 
     private static final Duration INTERVAL = Duration.ofMinutes(5);
 
-    /// What a search writes beside its manifest.
+    /// The files of a checkpoint, other than its manifest.
     private static final List<String> CHECKPOINT_FILES =
             List.of("journal", "states", "lock", "manifest.new");
 
     private CheckpointSettings() {}
 
-    /// The plan, kept in the folder. What is kept is reduced only when that was asked for.
+    /// Returns the plan with checkpoints in the folder. Reductions apply only if requested.
     ///
-    /// @param arguments what is asked for, as `./ironwright check` is asked for it
-    /// @throws IllegalArgumentException when another search is kept there, or none can be read
+    /// @param arguments the arguments of the equivalent `./ironwright check` command
+    /// @throws IllegalArgumentException if the folder's checkpoint is unreadable or belongs to
+    /// a different search
     static Plan applyTo(Path folder, List<String> arguments, Plan plan) {
         var checkpoints = new Checkpoints(folder, INTERVAL, origin(folder, arguments), arguments);
         return SearchOptions.saved(plan, checkpoints);

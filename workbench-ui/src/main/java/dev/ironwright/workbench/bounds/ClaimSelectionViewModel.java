@@ -31,19 +31,19 @@ public final class ClaimSelectionViewModel {
         return choices.getReadOnlyProperty();
     }
 
-    /// The claims that a run looks at; empty when at all of them.
+    /// The names of the selected claims, or an empty list if all are selected.
     public ReadOnlyObjectProperty<List<String>> selectedClaimsProperty() {
         return selectedClaims.getReadOnlyProperty();
     }
 
-    /// Why a run cannot start with this choice; empty when it can.
+    /// The validation error, or an empty string.
     public ReadOnlyObjectProperty<String> problemProperty() {
         return problem.getReadOnlyProperty();
     }
 
     /// Shows the claims of a model.
     ///
-    /// @param deselected those that stay left out after an edit of the same model
+    /// @param deselected the claims that the user deselected before the model was edited
     public void show(Loaded loaded, Set<String> deselected) {
         choices.set(
                 loaded.model().claims().stream()
@@ -70,7 +70,6 @@ public final class ClaimSelectionViewModel {
         choices.get().forEach(choice -> choice.chosen().set(true));
     }
 
-    /// The claims that are left out.
     public Set<String> deselected() {
         return Set.copyOf(names(false));
     }

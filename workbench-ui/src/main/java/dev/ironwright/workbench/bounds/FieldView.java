@@ -46,7 +46,7 @@ final class FieldView extends VBox {
         }
     }
 
-    /// A line for what is wrong, which takes no room while nothing is.
+    /// Creates a label for a validation error, which is hidden while there is none.
     static Label problemLabel(ObservableValue<String> problem) {
         var label = new Label();
         label.getStyleClass().add("form-problem");
@@ -61,7 +61,7 @@ final class FieldView extends VBox {
         return field.doc().isEmpty() ? defaultOption : field.doc() + "\n" + defaultOption;
     }
 
-    /// `resourceManagers` as `resource managers`.
+    /// Converts a camel-case name such as `resourceManagers` to `Resource managers`.
     private static String toLabel(String name) {
         var spaced = name.replaceAll("(?<=\\p{Ll})(?=\\p{Lu})", " ");
         return Character.toUpperCase(spaced.charAt(0))
@@ -96,7 +96,7 @@ final class FieldView extends VBox {
         return box;
     }
 
-    /// A field with a step up and a step down; typing is checked as one types.
+    /// Creates a number field with buttons that decrease and increase its value.
     private static Node numberSpinner(BoundField field) {
         var input = textField(field);
         input.setAlignment(Pos.CENTER_RIGHT);

@@ -44,7 +44,7 @@ public final class FormViewModel {
     /// The bounds and deselected claims that are restored when a model is reopened.
     private record Input(Map<String, String> bounds, Set<String> deselected) {}
 
-    /// @param spec what names the open model on the command line; empty when none is open
+    /// @param spec the open model's command-line name, or an empty string
     public FormViewModel(ObservableValue<String> spec) {
         this.spec = spec;
         command =
@@ -80,13 +80,12 @@ public final class FormViewModel {
         return command;
     }
 
-    /// Why a run cannot start with what is in the form; empty when it can.
+    /// The form's first validation error, or an empty string.
     public StringBinding problem() {
         return problem;
     }
 
-    /// The next model that fills the form is another one. What was put in for this one is there again
-    /// when one comes back to it.
+    /// Saves the current model's input, so that it is restored when that model is reopened.
     public void prepareForAnotherModel() {
         if (filled) {
             inputs.put(spec.getValue(), new Input(bounds.values(), claims.deselected()));
@@ -95,7 +94,7 @@ public final class FormViewModel {
     }
 
     /// Fills the form, keeping what the user put in for the same model.
-    public void fill(Loaded model) {
+    public void showModel(Loaded model) {
         var input =
                 filled
                         ? new Input(bounds.values(), claims.deselected())
@@ -111,10 +110,10 @@ public final class FormViewModel {
         bounds.show(type, initial, previousValues, docs);
         claims.show(model, deselected);
         boolean symbolic = model.variant().filter(Variant::symbolic).isPresent();
-        options.searching().setDefaultOrder(symbolic ? Order.SYMBOLIC : Plan.DEFAULT.order());
+        options.strategy().setDefaultOrder(symbolic ? Order.SYMBOLIC : Plan.DEFAULT.order());
     }
 
-    /// Empties the form, unless it is filled by the same model before it was broken.
+    /// Empties the form, unless an earlier version of the same model has filled it.
     public void emptyUnlessFilled() {
         if (!filled) {
             bounds.clear();
@@ -122,36 +121,35 @@ public final class FormViewModel {
         }
     }
 
-    /// Puts everything back to what the model says.
+    /// Restores the default bounds, claims and options.
     public void reset() {
         bounds.reset();
         claims.reset();
         options.reset();
     }
 
-    /// The model with hosts, as the form says.
+    /// Instantiates the model with the form's bounds and selected claims.
     ///
-    /// @throws IllegalArgumentException when the model refuses the bounds
-    /// @throws dev.ironwright.protocols.model.MistakeException when the protocol is badly written
+    /// @throws IllegalArgumentException if the model rejects the bounds
+    /// @throws dev.ironwright.protocols.model.MistakeException if the model has an error
     public Instance instance(Loaded model) {
         var selectedClaims = claims.selectedClaimsProperty().get();
         return instantiate(
                 selectedClaims.isEmpty() ? model.model() : model.model().claiming(selectedClaims));
     }
 
-    /// The model with hosts and all of its claims.
+    /// Instantiates the model with the form's bounds and all claims.
     ///
-    /// @throws IllegalArgumentException when the model refuses the bounds
+    /// @throws IllegalArgumentException if the model rejects the bounds
     public Instance instanceWithAllClaims(Loaded model) {
         return instantiate(model.model());
     }
 
-    /// What is run, kept in a folder when the form says so. A search that is kept there, and is the
-    /// same, goes on.
+    /// Adds checkpointing if the form names a folder. A matching checkpoint is resumed.
     ///
-    /// @throws IllegalArgumentException when the folder keeps another search
+    /// @throws IllegalArgumentException if the folder has a checkpoint of a different search
     public Subject withCheckpoint(Subject subject) {
-        var folder = options.searching().checkpointFolderProperty().get().strip();
+        var folder = options.strategy().checkpointFolderProperty().get().strip();
         if (folder.isEmpty()) {
             return subject;
         }
@@ -178,29 +176,23 @@ public final class FormViewModel {
                 .toString();
     }
 
-    /// The command line that says how many states there are.
-    ///
-    /// @param flags options with their values
+    /// Returns an `estimate` command line with these additional options.
     public String estimateCommand(String spec, Map<String, String> flags) {
         return command("estimate", spec, List.of(), withNetworkFlag(flags)).toString();
     }
 
-    /// The command line of another command about the model.
-    ///
-    /// @param flags options with their values
+    /// Returns the command line of any command that takes the model and its bounds.
     public String modelCommand(String command, String spec, Map<String, String> flags) {
         return command(command, spec, List.of(), withNetworkFlag(flags)).toString();
     }
 
-    /// The command line that takes random walks.
-    ///
-    /// @param flags options with their values
+    /// Returns a `simulate` command line with these additional options.
     public String simulationCommand(String spec, Map<String, String> flags) {
         var selectedClaims = claims.selectedClaimsProperty().get();
         return command("simulate", spec, selectedClaims, withNetworkFlag(flags)).toString();
     }
 
-    /// These options, and the network when it is another than the protocol's own.
+    /// Returns the flags, preceded by `--network` if the form overrides the model's network.
     private Map<String, String> withNetworkFlag(Map<String, String> flags) {
         var combined = new LinkedHashMap<String, String>();
         options.networkProperty().get().ifPresent(kind -> combined.put("--network", kind.label()));
@@ -208,11 +200,12 @@ public final class FormViewModel {
         return combined;
     }
 
-    /// With the bounds of the form; refused as the command line refuses it.
+    /// Instantiates a model with the form's bounds. Like the command line, it rejects symmetry
+    /// reduction for a model that declares no symmetry.
     private Instance instantiate(Model model) {
         var instance =
                 model.within(bounds.settingsProperty().get(), options.networkProperty().get());
-        if (options.searching().symmetryProperty().get() == Plan.Symmetry.ON
+        if (options.strategy().symmetryProperty().get() == Plan.Symmetry.ON
                 && instance.setup().symmetries().isEmpty()) {
             throw new IllegalArgumentException(
                     "The model %s declares no symmetry. Set Symmetry to auto,"
@@ -222,17 +215,17 @@ public final class FormViewModel {
         return instance;
     }
 
-    /// The model with hosts, and this claim alone.
+    /// Instantiates the model with the form's bounds and a single claim.
     ///
-    /// @throws IllegalArgumentException when the model refuses the bounds
-    /// @throws dev.ironwright.protocols.model.MistakeException when the protocol is badly written
+    /// @throws IllegalArgumentException if the model rejects the bounds
+    /// @throws dev.ironwright.protocols.model.MistakeException if the model has an error
     public Instance instance(Loaded model, String claim) {
         return instantiate(model.model().claiming(List.of(claim)));
     }
 
-    /// The command line that looks at these claims, whether or not there are deadlocks.
+    /// Returns a `check` command line without deadlock detection.
     ///
-    /// @param claims all when it is empty
+    /// @param claims the claims to check; empty for all
     public String command(String spec, List<String> claims) {
         var flags = new LinkedHashMap<>(options.flags().get());
         flags.put("--deadlock", "off");
@@ -240,7 +233,8 @@ public final class FormViewModel {
         return command("check", spec, claims, search.flags()).toString();
     }
 
-    /// A command for the model within the bounds of the form.
+    /// Builds a command line with the form's class path and bounds, and these claims and
+    /// flags.
     private CommandLineBuilder command(
             String name, String spec, List<String> selectedClaims, Map<String, String> flags) {
         return new CommandLineBuilder(name)

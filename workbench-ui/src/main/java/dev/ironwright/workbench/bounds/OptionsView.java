@@ -61,16 +61,16 @@ final class OptionsView extends VBox {
                                 "Max time",
                                 text(model.maxTimeProperty(), "none", "max-time"),
                                 "Time limit, such as 60s, 5m or 1h."));
-        addSearchRows(model.searching());
+        addSearchRows(model.strategy());
         getChildren().add(FieldView.problemLabel(model.problem()));
     }
 
-    private void addSearchRows(SearchingViewModel model) {
+    private void addSearchRows(SearchStrategyViewModel model) {
         getChildren()
                 .addAll(
                         row(
                                 "Order",
-                                choice(
+                                comboBox(
                                         "search-order",
                                         model.orderProperty(),
                                         Order.values(),
@@ -79,21 +79,21 @@ final class OptionsView extends VBox {
                                         + " decision diagrams."),
                         row(
                                 "Symmetry",
-                                choice(
+                                comboBox(
                                         "symmetry",
                                         model.symmetryProperty(),
                                         Plan.Symmetry.values(),
-                                        SearchingViewModel::label),
+                                        SearchStrategyViewModel::label),
                                 "Symmetry reduction merges states that differ only by"
                                         + " a permutation of interchangeable hosts or values."
                                         + " Auto enables it for large searches."),
                         row(
                                 "Partial order",
-                                choice(
+                                comboBox(
                                         "por",
                                         model.partialOrderProperty(),
                                         Plan.PartialOrder.values(),
-                                        SearchingViewModel::label),
+                                        SearchStrategyViewModel::label),
                                 "Partial-order reduction skips redundant"
                                         + " interleavings. Auto enables it for large searches."),
                         row(
@@ -112,7 +112,7 @@ final class OptionsView extends VBox {
                         noOptimizationsBox(model));
     }
 
-    private static CheckBox noOptimizationsBox(SearchingViewModel model) {
+    private static CheckBox noOptimizationsBox(SearchStrategyViewModel model) {
         var box = new CheckBox("Disable optimizations");
         box.setId("no-optimizations");
         Buttons.setHelp(box, "Disables every cache, shortcut and reduction, to confirm a verdict.");
@@ -120,7 +120,7 @@ final class OptionsView extends VBox {
         return box;
     }
 
-    private static CheckBox exactBox(SearchingViewModel model) {
+    private static CheckBox exactBox(SearchStrategyViewModel model) {
         var exact = new CheckBox("Compare states exactly");
         exact.setId("exact");
         Buttons.setHelp(
@@ -131,7 +131,7 @@ final class OptionsView extends VBox {
         return exact;
     }
 
-    private static <T> Node choice(
+    private static <T> Node comboBox(
             String id, ObjectProperty<T> value, T[] values, Function<T, String> label) {
         var box = new ComboBox<String>();
         Arrays.stream(values).map(label).forEach(box.getItems()::add);

@@ -47,7 +47,7 @@ public final class OptionsViewModel {
                     SearchOptions.CHECKPOINT,
                     "checkpoint");
 
-    private final SearchingViewModel searching = new SearchingViewModel();
+    private final SearchStrategyViewModel strategy = new SearchStrategyViewModel();
     private final ObjectProperty<Optional<Network>> network =
             new SimpleObjectProperty<>(Optional.empty());
     private final BooleanProperty deadlock = new SimpleBooleanProperty(Plan.DEFAULT.deadlock());
@@ -65,14 +65,14 @@ public final class OptionsViewModel {
                     maxDepth,
                     maxStates,
                     maxTime,
-                    searching.flags());
+                    strategy.flags());
     private final StringBinding problem = Bindings.createStringBinding(this::validate, flags);
 
-    public SearchingViewModel searching() {
-        return searching;
+    public SearchStrategyViewModel strategy() {
+        return strategy;
     }
 
-    /// Another network than the protocol's own, when wanted.
+    /// The network that overrides the model's own, if any.
     public ObjectProperty<Optional<Network>> networkProperty() {
         return network;
     }
@@ -100,18 +100,18 @@ public final class OptionsViewModel {
         return maxTime;
     }
 
-    /// Why a run cannot start with these options; empty when it can.
+    /// The validation error, or an empty string.
     public StringBinding problem() {
         return problem;
     }
 
-    /// The options of the command line that say the same, without those that are usual.
+    /// The equivalent command-line options, omitting defaults.
     public ObjectBinding<Map<String, String>> flags() {
         return flags;
     }
 
     public void reset() {
-        searching.reset();
+        strategy.reset();
         network.set(Optional.empty());
         deadlock.set(Plan.DEFAULT.deadlock());
         workers.set(String.valueOf(Plan.DEFAULT.workers()));
@@ -120,9 +120,9 @@ public final class OptionsViewModel {
         maxTime.set("");
     }
 
-    /// The plan that [#flags] make on the command line.
+    /// Returns the search plan that [#flags] specifies.
     ///
-    /// @throws IllegalArgumentException when [#problem] says why
+    /// @throws IllegalArgumentException if [#problem] is not empty
     public Plan plan() {
         return searchOptions().plan();
     }
@@ -140,7 +140,7 @@ public final class OptionsViewModel {
     }
 
     SearchOptions searchOptions() {
-        var options = new LinkedHashMap<>(searching.flags().get());
+        var options = new LinkedHashMap<>(strategy.flags().get());
         network.get().ifPresent(kind -> options.put("--network", kind.label()));
         options.put("--deadlock", deadlock.get() ? "on" : "off");
         if (!workers.get().strip().equals(String.valueOf(Plan.DEFAULT.workers()))) {

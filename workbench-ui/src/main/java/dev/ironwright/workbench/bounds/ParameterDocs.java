@@ -12,7 +12,7 @@ public final class ParameterDocs {
 
     private ParameterDocs() {}
 
-    /// What a doc comment says about each parameter, on one line.
+    /// Returns the `@param` descriptions of a doc comment by name, each joined into one line.
     public static Map<String, String> parameters(String doc) {
         var parameters = new LinkedHashMap<String, String>();
         var matcher = PARAMETER.matcher(doc);

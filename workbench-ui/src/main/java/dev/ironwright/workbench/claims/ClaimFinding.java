@@ -24,7 +24,7 @@ import java.util.Optional;
 public record ClaimFinding(
         ClaimVerdict outcome, String detail, long tuples, Optional<Evidence> evidence) {
 
-    /// Before any search.
+    /// The result for a claim that has not been checked.
     public static final ClaimFinding NONE =
             new ClaimFinding(
                     ClaimVerdict.NOT_CHECKED,
@@ -32,7 +32,7 @@ public record ClaimFinding(
                     0,
                     Optional.empty());
 
-    /// Where the bounds leave it out.
+    /// The result for a claim that does not apply within the bounds.
     static final ClaimFinding NOT_APPLICABLE =
             new ClaimFinding(
                     ClaimVerdict.NOT_CHECKED,
@@ -40,7 +40,7 @@ public record ClaimFinding(
                     0,
                     Optional.empty());
 
-    /// What a search says of this claim, and no more than that.
+    /// Returns the verdict that a search establishes for one claim.
     public static ClaimFinding of(String claim, Evidence evidence) {
         if (!evidence.includesClaim(claim)) {
             return NOT_APPLICABLE;
@@ -50,23 +50,25 @@ public record ClaimFinding(
                 .orElseGet(() -> ofSafetyClaim(claim, evidence));
     }
 
-    /// True when a search for this claim alone may say more: something else ended this one.
+    /// Returns true if the claim is undecided for a reason other than a search limit, so that
+    /// checking it alone may decide it.
     boolean needsOwnSearch() {
         return outcome == ClaimVerdict.UNKNOWN
                 && evidence.filter(it -> !(it.verdict() instanceof Verdict.HoldsWithin))
                         .isPresent();
     }
 
-    /// This, or what was known before, when that says more of the same within the same bounds.
+    /// Returns the earlier result instead if this one is undecided and both have the same
+    /// bounds.
     ///
-    /// @param subject what this was found of
-    ClaimFinding orEarlierResult(ClaimFinding before, Subject subject) {
+    /// @param subject the subject of the search that produced this result
+    ClaimFinding orEarlierResult(ClaimFinding earlier, Subject subject) {
         boolean undecided = outcome == ClaimVerdict.UNKNOWN || outcome == ClaimVerdict.NOT_CHECKED;
         return undecided
-                        && before.evidence
+                        && earlier.evidence
                                 .filter(it -> it.subject().hasSameInstance(subject))
                                 .isPresent()
-                ? before
+                ? earlier
                 : this;
     }
 
@@ -172,7 +174,8 @@ public record ClaimFinding(
         };
     }
 
-    /// Every state was explored, and the claim was false of none.
+    /// Returns the result for a claim that no reachable state violates: it holds, or it is
+    /// vacuous if it was never evaluated or none of its premises was ever true.
     private static ClaimFinding ofCompleteSearch(ClaimCoverage coverage, Evidence evidence) {
         var vacuousPremises = vacuousPremises(coverage);
         if (coverage.tuples() == 0) {
@@ -203,7 +206,7 @@ public record ClaimFinding(
                 evidence);
     }
 
-    /// The parts whose premise was never true.
+    /// Returns the names of the claim's premises that were never true.
     static List<String> vacuousPremises(ClaimCoverage coverage) {
         return coverage.premises().entrySet().stream()
                 .filter(part -> part.getValue() == 0)

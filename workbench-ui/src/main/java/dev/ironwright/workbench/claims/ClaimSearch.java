@@ -26,12 +26,12 @@ final class ClaimSearch {
         job = new BackgroundJob<>(threads);
     }
 
-    /// How far the search is, such as `12,345 states`; empty at its beginning.
+    /// The search's progress, such as `12,345 states`; empty until the first report.
     ReadOnlyStringProperty progressProperty() {
         return progress.getReadOnlyProperty();
     }
 
-    /// Starts one, and tells how it ended; the one before has ended.
+    /// Starts a search. The previous one must have ended.
     void start(Subject subject, Consumer<Evidence> onDone, Consumer<Throwable> onFailure) {
         progress.set("");
         job.start(
@@ -41,7 +41,7 @@ final class ClaimSearch {
                 onFailure);
     }
 
-    /// Ends the search soon. What it says then is what it found by then.
+    /// Asks the search to stop. It still delivers its partial result.
     void cancel() {
         job.control().stop();
     }
@@ -49,8 +49,8 @@ final class ClaimSearch {
     private Evidence runSearch(
             Subject subject, Control control, Consumer<Progress.Snapshot> progress) {
         long start = System.nanoTime();
-        var found = check.check(subject.request(), control, BackgroundJob.snapshots(progress));
-        return new Evidence(subject, found, Duration.ofNanos(System.nanoTime() - start));
+        var result = check.check(subject.request(), control, BackgroundJob.snapshots(progress));
+        return new Evidence(subject, result, Duration.ofNanos(System.nanoTime() - start));
     }
 
     private void showProgress(Progress.Snapshot snapshot) {

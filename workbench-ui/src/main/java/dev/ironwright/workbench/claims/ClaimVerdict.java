@@ -17,12 +17,11 @@ public enum ClaimVerdict {
         this.label = label;
     }
 
-    /// It in a word or two.
+    /// Returns the verdict's display text.
     public String label() {
         return label;
     }
 
-    /// True when something is wrong.
     public boolean isFailure() {
         return switch (this) {
             case VIOLATED, BROKEN_CHAIN, NOT_REACHED -> true;
@@ -30,7 +29,7 @@ public enum ClaimVerdict {
         };
     }
 
-    /// True when the claim is true, and says something.
+    /// Returns true if the claim holds non-vacuously, or the goal is reached.
     public boolean isSuccess() {
         return this == HOLDS || this == REACHED;
     }

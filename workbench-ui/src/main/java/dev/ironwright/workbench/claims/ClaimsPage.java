@@ -29,9 +29,9 @@ public final class ClaimsPage extends StackPane {
     private final ClaimsTable table;
 
     /// @param openTrace shows a trace
-    /// @param induction what the second tab shows
+    /// @param induction the content of the second tab
     /// @param lemmas the content of the third tab
-    /// @param buttons over the list
+    /// @param buttons the buttons above the table
     public ClaimsPage(
             ClaimsPageViewModel model,
             Consumer<DisplayedTrace> openTrace,
@@ -52,7 +52,7 @@ public final class ClaimsPage extends StackPane {
         left.setMinWidth(420);
         var tabs =
                 new TabPane(
-                        new Tab("Why", new WhyView(model, openTrace)),
+                        new Tab("Why", new ExplanationView(model, openTrace)),
                         new Tab("Induction", induction),
                         new Tab("Lemmas", lemmas));
         tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);

@@ -73,22 +73,22 @@ public final class ClaimsPageViewModel {
         selected.subscribe(_ -> updateExplanation());
     }
 
-    /// One for each claim that is found true or false, by kind.
+    /// One row for each checkable claim, sorted by kind.
     public ReadOnlyObjectProperty<List<ClaimRow>> rowsProperty() {
         return rows.getReadOnlyProperty();
     }
 
-    /// The name of the claim that is looked at.
+    /// The name of the selected claim.
     public ObjectProperty<Optional<String>> selectedProperty() {
         return selected;
     }
 
-    /// Why the selected claim is as it is.
+    /// The explanation of the selected claim's verdict.
     public ReadOnlyObjectProperty<List<ReportLine>> explanationProperty() {
         return explanation.getReadOnlyProperty();
     }
 
-    /// What is being checked, and how far it is; empty when nothing is.
+    /// The running check and its progress, or an empty string.
     public StringBinding status() {
         return status;
     }
@@ -119,7 +119,7 @@ public final class ClaimsPageViewModel {
         return selected.get().flatMap(this::row);
     }
 
-    /// Lists the claims of a model; what was found of another, or before an edit, is forgotten.
+    /// Lists the claims of a model, discarding the results of any other model or version.
     public void show(Loaded model) {
         if (currentModel.filter(model::equals).isPresent()) {
             return;
@@ -158,7 +158,7 @@ public final class ClaimsPageViewModel {
         warning.set("");
     }
 
-    /// Notes that bounds, options or text are no longer those of what is listed.
+    /// Warns that the source, bounds or options have changed since the claims were checked.
     public void markOutdated() {
         if (rows.get().stream().anyMatch(row -> row.finding().evidence().isPresent())) {
             warning.set("These results predate your last changes. Check the claims again.");
@@ -166,10 +166,10 @@ public final class ClaimsPageViewModel {
     }
 
     /// Updates all claims from a completed search.
-    public void applyResult(Subject subject, LivenessReport found) {
+    public void applyResult(Subject subject, LivenessReport result) {
         if (currentModel.filter(subject.model()::equals).isPresent()) {
             warning.set("");
-            var evidence = new Evidence(subject, found, found.report().census().elapsed());
+            var evidence = new Evidence(subject, result, result.report().census().elapsed());
             updateRows(row ->
                     row.withFinding(
                             ClaimFinding.of(row.name(), evidence)
@@ -184,10 +184,10 @@ public final class ClaimsPageViewModel {
         }
     }
 
-    /// Checks claims in one search, and then those alone that it leaves open because something
-    /// else ended it. A limit that cut it would cut the others as well.
+    /// Checks claims in one search, then individually if a failure left them undecided. Claims
+    /// left undecided by a limit are not retried, because the same limit would apply.
     ///
-    /// @param individual a search for each of the claims
+    /// @param individual one search for each claim
     public void check(Task combined, List<Task> individual) {
         if (!working.get()) {
             warning.set("");
@@ -198,7 +198,7 @@ public final class ClaimsPageViewModel {
         }
     }
 
-    /// Stops checking. What is not known by then stays so.
+    /// Stops checking. Undecided claims remain undecided.
     public void cancel() {
         pendingTasks.clear();
         search.cancel();
@@ -226,7 +226,7 @@ public final class ClaimsPageViewModel {
         if (currentModel.filter(finished.subject().model()::equals).isPresent()) {
             storeFindings(finished, claim -> ClaimFinding.of(claim, evidence));
         }
-        pendingTasks.removeIf(later -> later.claims().stream().noneMatch(this::needsOwnSearch));
+        pendingTasks.removeIf(queued -> queued.claims().stream().noneMatch(this::needsOwnSearch));
         startNextTask();
     }
 

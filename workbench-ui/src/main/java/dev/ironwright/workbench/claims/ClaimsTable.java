@@ -59,7 +59,7 @@ final class ClaimsTable extends TableView<ClaimRow> {
     private void showRows(List<ClaimRow> rows, ClaimsPageViewModel model) {
         updating = true;
         if (rows.size() == getItems().size()) {
-            // In place, so that neither the selection nor what is in sight moves.
+            // Update in place, to keep the selection and scroll position.
             for (int i = 0; i < rows.size(); i++) {
                 if (!rows.get(i).equals(getItems().get(i))) {
                     getItems().set(i, rows.get(i));

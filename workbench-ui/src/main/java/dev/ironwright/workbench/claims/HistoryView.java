@@ -64,7 +64,8 @@ final class HistoryView extends ScrollPane {
         }
     }
 
-    /// Where the operation ends that begins there; after the last event when it does not.
+    /// Returns the index of the event that completes the operation invoked at `begin`, or the
+    /// number of events if the operation is still pending.
     private static int returnIndex(List<Event> events, int begin) {
         int end = begin + 1;
         while (end < events.size() && events.get(end).client() != events.get(begin).client()) {

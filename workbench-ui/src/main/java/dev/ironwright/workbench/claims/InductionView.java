@@ -42,7 +42,7 @@ public final class InductionView extends ScrollPane {
     private final Map<Consecution, Button> buttons = new HashMap<>();
     private final Consumer<DisplayedTrace> openTrace;
 
-    /// @param runCheck asks it of what is open
+    /// @param runCheck starts an induction check of the open model
     /// @param openTrace shows a trace
     public InductionView(
             InductionViewModel model, Runnable runCheck, Consumer<DisplayedTrace> openTrace) {
@@ -162,7 +162,7 @@ public final class InductionView extends ScrollPane {
         return button;
     }
 
-    /// Marks the cell, and says why it is as it is.
+    /// Selects a cell of the induction matrix, and shows the details of its result.
     private void show(Subject subject, InductionReport report, Consecution cell) {
         buttons.forEach((each, button) -> button.getStyleClass().remove(SELECTED_CELL));
         Optional.ofNullable(buttons.get(cell))

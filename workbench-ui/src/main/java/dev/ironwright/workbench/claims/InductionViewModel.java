@@ -42,7 +42,7 @@ public final class InductionViewModel {
         /// No check has been started.
         record Idle() implements State {}
 
-        /// The check is running; `progress` describes its progress.
+        /// The check is running.
         record Working(String progress) implements State {}
 
         /// The check finished or reached a limit.
@@ -57,7 +57,7 @@ public final class InductionViewModel {
         job = new BackgroundJob<>(threads);
     }
 
-    /// What can be chosen.
+    /// The invariants that the user can select.
     public ReadOnlyObjectProperty<List<Conjunct>> conjunctsProperty() {
         return conjuncts.getReadOnlyProperty();
     }
@@ -66,7 +66,7 @@ public final class InductionViewModel {
         return state.getReadOnlyProperty();
     }
 
-    /// True while it is being decided.
+    /// True while the check is running.
     public BooleanBinding working() {
         return working;
     }
@@ -89,26 +89,26 @@ public final class InductionViewModel {
         state.set(new State.Idle());
     }
 
-    /// The names that are chosen.
-    public List<String> chosen() {
-        return chosen(conjuncts.get());
+    /// Returns the names of the selected invariants.
+    public List<String> selectedNames() {
+        return selectedNames(conjuncts.get());
     }
 
-    static List<String> chosen(List<Conjunct> all) {
-        return all.stream().filter(each -> each.chosen().get()).map(Conjunct::name).toList();
+    static List<String> selectedNames(List<Conjunct> conjuncts) {
+        return conjuncts.stream().filter(each -> each.chosen().get()).map(Conjunct::name).toList();
     }
 
-    /// Those to name on the command line; none when all are chosen.
+    /// Returns the invariants to list on the command line, or none if all are selected.
     public List<String> commandLineInvariants() {
-        return chosen().size() == conjuncts.get().size() ? List.of() : chosen();
+        return selectedNames().size() == conjuncts.get().size() ? List.of() : selectedNames();
     }
 
-    /// Decides whether what is chosen is inductive within the bounds of the subject.
+    /// Checks whether the selected invariants are inductive within the subject's bounds.
     public void check(Subject subject) {
         if (working.get()) {
             return;
         }
-        if (chosen().isEmpty()) {
+        if (selectedNames().isEmpty()) {
             state.set(new State.Failed("Select at least one invariant."));
             return;
         }
@@ -121,14 +121,14 @@ public final class InductionViewModel {
                 thrown -> state.set(new State.Failed(reportFailure(thrown, threads))));
     }
 
-    /// Leaves undecided what is not decided yet.
+    /// Stops the check, leaving the remaining obligations undecided.
     public void cancel() {
         job.control().stop();
     }
 
     private InductionCheck createCheck(Subject subject) {
         var applicable =
-                chosen().stream()
+                selectedNames().stream()
                         .filter(name -> subject.instance().model().claim(name).isPresent())
                         .toList();
         return new InductionCheck(

@@ -71,8 +71,8 @@ public final class InferenceViewModel {
     }
 
     /// Returns the names of the selected properties.
-    public List<String> chosen() {
-        return InductionViewModel.chosen(properties.get());
+    public List<String> selectedNames() {
+        return InductionViewModel.selectedNames(properties.get());
     }
 
     /// Returns the inferred lemmas; none unless an inference has succeeded.
@@ -85,7 +85,7 @@ public final class InferenceViewModel {
             return;
         }
         var names =
-                chosen().stream()
+                selectedNames().stream()
                         .filter(name -> subject.instance().model().claim(name).isPresent())
                         .toList();
         if (names.isEmpty()) {

@@ -34,9 +34,9 @@ public final class ClusterView extends StackPane {
 
     private final ClusterViewModel model;
 
-    /// @param explore goes on by hand from the selected step
+    /// @param explore starts a manual exploration at the selected step
     /// @param openTrace opens a trace
-    /// @param buttons over the servers
+    /// @param buttons the buttons in the page's header
     public ClusterView(
             ClusterViewModel model,
             ObservableValue<Palette> palette,

@@ -63,7 +63,7 @@ public final class ClusterViewModel {
         return phase.getReadOnlyProperty();
     }
 
-    /// Why there is no cluster, when one was wanted.
+    /// Why the cluster failed to start, or an empty string.
     public ReadOnlyStringProperty problemProperty() {
         return problem.getReadOnlyProperty();
     }
@@ -81,7 +81,7 @@ public final class ClusterViewModel {
         return traffic.getReadOnlyProperty();
     }
 
-    /// What was asked by hand and answered, the last first.
+    /// The requests that the user sent, with their responses, newest first.
     public ReadOnlyObjectProperty<List<String>> responsesProperty() {
         return responses.getReadOnlyProperty();
     }
@@ -90,7 +90,7 @@ public final class ClusterViewModel {
         return request;
     }
 
-    /// How many clients ask all the time.
+    /// The number of clients that generate continuous load.
     public IntegerProperty clientsProperty() {
         return clients;
     }
@@ -108,7 +108,7 @@ public final class ClusterViewModel {
         return phase.isEqualTo(Phase.RUNNING);
     }
 
-    /// True when the servers can be asked something.
+    /// True if the servers accept client requests.
     public BooleanBinding acceptsRequests() {
         return Bindings.createBooleanBinding(
                 () -> cluster.filter(ServerCluster::servesClients).isPresent(), phase);
@@ -119,7 +119,7 @@ public final class ClusterViewModel {
         open(subject, () -> starter.start(subject.model(), subject.instance()));
     }
 
-    /// Follows servers of a model that others run, by the logs that they write into a folder.
+    /// Checks externally started servers against the model, using their step logs in a folder.
     public void follow(Subject subject, Path folder) {
         open(subject, () -> starter.follow(subject.model(), subject.instance(), folder));
     }
@@ -131,7 +131,7 @@ public final class ClusterViewModel {
         problem.set("");
         responses.set(List.of());
         title.set(subject.spec());
-        steps.begin(subject);
+        steps.reset(subject);
         phase.set(Phase.STARTING);
         threads.submit(
                 connect,
@@ -152,7 +152,7 @@ public final class ClusterViewModel {
         poll();
     }
 
-    /// Ends all servers.
+    /// Stops all servers in the background.
     public void stop() {
         if (phase.get() == Phase.NONE) {
             return;
@@ -175,7 +175,7 @@ public final class ClusterViewModel {
         phase.set(Phase.NONE);
     }
 
-    /// Ends all servers before the window closes; takes as long as they need.
+    /// Stops all servers, and blocks until they have exited.
     public void close() {
         cluster.ifPresent(ServerCluster::close);
         cluster = Optional.empty();
@@ -190,8 +190,9 @@ public final class ClusterViewModel {
         var polled = cluster.orElseThrow();
         threads.submit(
                 polled::conformance,
-                followed ->
-                        followed.filter(_ -> cluster.filter(polled::equals).isPresent())
+                conformance ->
+                        conformance
+                                .filter(_ -> cluster.filter(polled::equals).isPresent())
                                 .ifPresent(steps::show),
                 steps::fail);
         threads.submit(

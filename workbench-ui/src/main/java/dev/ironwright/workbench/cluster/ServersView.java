@@ -39,7 +39,7 @@ final class ServersView extends VBox {
         selection
                 .selectedToggleProperty()
                 .subscribe((before, selected) -> {
-                    // One of them is always shown.
+                    // One server is always selected.
                     if (selected == null && before != null) {
                         before.setSelected(true);
                     }
@@ -47,7 +47,7 @@ final class ServersView extends VBox {
                 });
     }
 
-    /// Chooses the server that took the step at which the diagram stands still.
+    /// Selects the server that took the selected step, unless the diagram is updating live.
     private void selectActingServer(Number step) {
         var steps = model.steps().path().stepsProperty().get();
         if (!model.steps().liveProperty().get() && step.intValue() < steps.size()) {

@@ -2,7 +2,7 @@ package dev.ironwright.workbench.cluster;
 
 import dev.ironwright.invariants.conform.ConformanceResult;
 import dev.ironwright.invariants.report.Calls;
-import dev.ironwright.workbench.services.FollowedSteps;
+import dev.ironwright.workbench.services.ConformanceProgress;
 
 import java.util.Optional;
 
@@ -11,17 +11,17 @@ final class StepSummary {
 
     private StepSummary() {}
 
-    static String of(Optional<FollowedSteps> followed) {
-        if (followed.isEmpty()) {
+    static String of(Optional<ConformanceProgress> conformance) {
+        if (conformance.isEmpty()) {
             return "Conformance checking begins when all servers have started.";
         }
-        var progress = followed.get();
+        var progress = conformance.get();
         return progress.failure()
                 .map(failure -> describeFailure(progress, failure))
                 .orElseGet(() -> describeConformance(progress));
     }
 
-    private static String describeFailure(FollowedSteps progress, ConformanceResult result) {
+    private static String describeFailure(ConformanceProgress progress, ConformanceResult result) {
         return switch (result) {
             case ConformanceResult.Agrees _ -> describeConformance(progress);
             case ConformanceResult.Differs(var _, var logLocation, var difference, var _) ->
@@ -36,7 +36,7 @@ final class StepSummary {
         };
     }
 
-    private static String describeConformance(FollowedSteps progress) {
+    private static String describeConformance(ConformanceProgress progress) {
         if (progress.steps() == 0) {
             return "No steps have been logged, so nothing has been checked.";
         }

@@ -37,7 +37,7 @@ final class StepsPane extends VBox {
     private final StepsViewModel model;
     private final PathViewModel path;
 
-    /// @param explore goes on by hand from the selected step
+    /// @param explore starts a manual exploration at the selected step
     /// @param openTrace opens a trace
     StepsPane(
             StepsViewModel model,
@@ -80,7 +80,7 @@ final class StepsPane extends VBox {
         return header;
     }
 
-    /// Which steps are shown: servers say often that they are there.
+    /// Creates the menu that hides the steps of frequent actions, such as heartbeats.
     private MenuButton actionsMenu() {
         var menu = new MenuButton("Actions");
         menu.setId("shown-actions");
@@ -145,7 +145,8 @@ final class StepsPane extends VBox {
         return line;
     }
 
-    /// The selected step in words, also for who cannot see the diagram.
+    /// Creates the pane that describes the selected step. Its text is also the diagram's
+    /// description for screen readers.
     private Node selectedStepPane(SequenceView diagram) {
         var title = new Label();
         title.setId("moment");

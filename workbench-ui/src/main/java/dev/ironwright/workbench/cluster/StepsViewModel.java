@@ -9,7 +9,7 @@ import dev.ironwright.invariants.report.Calls;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.workbench.run.Subject;
 import dev.ironwright.workbench.services.BackgroundJob;
-import dev.ironwright.workbench.services.FollowedSteps;
+import dev.ironwright.workbench.services.ConformanceProgress;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.PathViewModel;
 import dev.ironwright.workbench.trace.PathViewModel.Content;
@@ -37,7 +37,7 @@ import java.util.stream.IntStream;
 /// Holds a running cluster's recent steps, either updating live or frozen at a selected step.
 public final class StepsViewModel {
 
-    /// So many steps lead to a moment that is explored.
+    /// The maximum number of steps in a trace that is opened or explored.
     private static final int TRACE_LENGTH = 30;
 
     private final Threads threads;
@@ -46,17 +46,17 @@ public final class StepsViewModel {
     private final ObservableSet<String> hidden = FXCollections.observableSet(new TreeSet<>());
     private final ReadOnlyObjectWrapper<Set<String>> actions =
             new ReadOnlyObjectWrapper<>(Set.of());
-    private final ReadOnlyObjectWrapper<Optional<FollowedSteps>> conformance =
+    private final ReadOnlyObjectWrapper<Optional<ConformanceProgress>> conformance =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<Optional<DisplayedTrace>> counterexample =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyBooleanWrapper hasSteps = new ReadOnlyBooleanWrapper();
     private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
     private Optional<Subject> subject = Optional.empty();
-    private Optional<Frame> shown = Optional.empty();
+    private Optional<Frame> currentFrame = Optional.empty();
 
-    /// What was drawn last, or is being drawn.
-    private Optional<FollowedSteps> latest = Optional.empty();
+    /// The snapshot that was drawn last, or is being drawn.
+    private Optional<ConformanceProgress> latest = Optional.empty();
 
     private final BackgroundJob<Void> job;
     private boolean drawing;
@@ -95,7 +95,7 @@ public final class StepsViewModel {
             return recent.step(number).action().getClass().getSimpleName();
         }
 
-        /// The number of a step that is shown; 0 stands for the state before all.
+        /// Returns the number of the step in a row, or 0 for the row of the initial state.
         int stepNumber(int row) {
             return row == 0 ? 0 : numbers.get(row - 1);
         }
@@ -111,7 +111,9 @@ public final class StepsViewModel {
         });
         hidden.addListener(
                 (SetChangeListener<String>)
-                        _ -> shown.ifPresent(it -> draw(it.recent, it.stepNumber(selected()))));
+                        _ ->
+                                currentFrame.ifPresent(
+                                        it -> draw(it.recent, it.stepNumber(selected()))));
     }
 
     private int selected() {
@@ -123,7 +125,7 @@ public final class StepsViewModel {
         return path;
     }
 
-    /// True while new steps are shown as they come, false while the diagram stands still.
+    /// True while new steps are appended, and false while the diagram is frozen.
     public BooleanProperty liveProperty() {
         return live;
     }
@@ -135,7 +137,8 @@ public final class StepsViewModel {
 
     /// Hides the steps of the selected one's action.
     void hideSelected() {
-        shown.filter(_ -> selected() > 0)
+        currentFrame
+                .filter(_ -> selected() > 0)
                 .ifPresent(
                         it -> hidden.add(Frame.actionName(it.recent, it.stepNumber(selected()))));
     }
@@ -145,34 +148,34 @@ public final class StepsViewModel {
         return actions.getReadOnlyProperty();
     }
 
-    /// What was followed by now; empty before all servers have begun.
-    public ReadOnlyObjectProperty<Optional<FollowedSteps>> conformanceProperty() {
+    /// The progress of conformance checking; empty until all servers have started.
+    public ReadOnlyObjectProperty<Optional<ConformanceProgress>> conformanceProperty() {
         return conformance.getReadOnlyProperty();
     }
 
-    /// The way to a difference between the servers and the model, or to a false claim.
+    /// The trace to a conformance mismatch or claim violation, if one was found.
     public ReadOnlyObjectProperty<Optional<DisplayedTrace>> counterexampleProperty() {
         return counterexample.getReadOnlyProperty();
     }
 
-    /// True when there is a moment to explore.
+    /// True once there is a state to explore from.
     public ReadOnlyBooleanProperty hasStepsProperty() {
         return hasSteps.getReadOnlyProperty();
     }
 
-    /// Why the steps cannot be followed; empty when they can.
+    /// Why the step logs cannot be checked, or an empty string.
     public ReadOnlyStringProperty problemProperty() {
         return problem.getReadOnlyProperty();
     }
 
-    /// Nothing was followed yet.
-    void begin(Subject started) {
+    /// Resets the display for a newly started cluster.
+    void reset(Subject newSubject) {
         job.discard();
-        shown = Optional.empty();
-        if (subject.filter(it -> it.spec().equals(started.spec())).isEmpty()) {
+        currentFrame = Optional.empty();
+        if (subject.filter(it -> it.spec().equals(newSubject.spec())).isEmpty()) {
             hidden.clear();
         }
-        subject = Optional.of(started);
+        subject = Optional.of(newSubject);
         latest = Optional.empty();
         drawing = false;
         conformance.set(Optional.empty());
@@ -188,11 +191,11 @@ public final class StepsViewModel {
         problem.set(String.valueOf(thrown.getMessage()));
     }
 
-    /// Shows what was followed since.
-    void show(FollowedSteps update) {
+    /// Shows the latest progress of conformance checking.
+    void show(ConformanceProgress update) {
         var before = conformance.get();
         conformance.set(Optional.of(update));
-        if (before.flatMap(FollowedSteps::failure).isEmpty()) {
+        if (before.flatMap(ConformanceProgress::failure).isEmpty()) {
             update.failure().ifPresent(this::showCounterexample);
         }
         boolean hasChanged =
@@ -204,8 +207,8 @@ public final class StepsViewModel {
         }
     }
 
-    /// With what a server did that the model does not do, when that is so.
-    private void drawLatest(FollowedSteps update) {
+    /// Draws the most recent steps, or the steps that led to a failure if there is one.
+    private void drawLatest(ConformanceProgress update) {
         var recent =
                 update.failure().flatMap(StepsViewModel::stepsToFailure).orElse(update.recent());
         latest = Optional.of(update);
@@ -221,7 +224,8 @@ public final class StepsViewModel {
         };
     }
 
-    /// Selects a step, or the last one before it that is shown.
+    /// Redraws the diagram in the background, selecting the step with this number. If that
+    /// step is hidden, selects the last visible step before it.
     private void draw(RecentSteps recent, int number) {
         var hiddenActions = Set.copyOf(hidden);
         drawing = true;
@@ -229,7 +233,7 @@ public final class StepsViewModel {
                 () -> Frame.of(recent, hiddenActions, number),
                 frame -> {
                     drawing = false;
-                    shown = Optional.of(frame);
+                    currentFrame = Optional.of(frame);
                     hasSteps.set(true);
                     addActions(frame.actions);
                     path.show(frame.content, frame.selectedRow);
@@ -240,57 +244,58 @@ public final class StepsViewModel {
                 });
     }
 
-    private void addActions(Set<String> seen) {
-        if (!actions.get().containsAll(seen)) {
+    private void addActions(Set<String> names) {
+        if (!actions.get().containsAll(names)) {
             actions.set(
                     ImmutableSortedSet.<String>naturalOrder()
                             .addAll(actions.get())
-                            .addAll(seen)
+                            .addAll(names)
                             .build());
         }
     }
 
-    /// Stands still at a step.
+    /// Freezes the diagram, and selects the step in this row.
     private void select(int row) {
         live.set(false);
-        shown.ifPresent(it -> draw(it.recent, it.stepNumber(row)));
+        currentFrame.ifPresent(it -> draw(it.recent, it.stepNumber(row)));
     }
 
     /// When the selected step was taken, in milliseconds since 1970; empty before the first.
     OptionalLong time() {
-        return shown.filter(_ -> selected() > 0)
+        return currentFrame
+                .filter(_ -> selected() > 0)
                 .map(it -> OptionalLong.of(it.recent.time(it.stepNumber(selected()))))
                 .orElse(OptionalLong.empty());
     }
 
-    /// Goes on by hand from the selected step.
+    /// Starts a manual exploration at the selected step.
     public void explore(ExplorationStarter callback) {
-        shown.ifPresent(it -> {
+        currentFrame.ifPresent(it -> {
             int number = it.stepNumber(selected());
             live.set(false);
             threads.submit(
                     () -> it.recent.to(number, TRACE_LENGTH),
-                    steps -> callback.begin(subjectFor(it.recent.instance()), steps));
+                    steps -> callback.reset(subjectFor(it.recent.instance()), steps));
         });
     }
 
     /// Starts an interactive exploration at the end of a trace.
     @FunctionalInterface
     public interface ExplorationStarter {
-        void begin(Subject subject, Trace execution);
+        void reset(Subject subject, Trace execution);
     }
 
     private Subject subjectFor(Instance instance) {
-        var started = subject.orElseThrow();
-        return new Subject(started.spec(), started.model(), instance, started.plan(), "");
+        var original = subject.orElseThrow();
+        return new Subject(original.spec(), original.model(), instance, original.plan(), "");
     }
 
     private void showCounterexample(ConformanceResult result) {
-        var started = subject;
+        var subjectAtStart = subject;
         threads.submit(
                 () -> toDisplayedTrace(result),
                 it -> {
-                    if (started.equals(subject)) {
+                    if (subjectAtStart.equals(subject)) {
                         counterexample.set(it);
                     }
                 });

@@ -19,7 +19,7 @@ final class AutoIndent {
         this.area = area;
     }
 
-    /// Makes the keys work in this editor, while it can be edited.
+    /// Installs the key handlers, which edit the text only while the editor is editable.
     static void install(CodeArea area) {
         var indent = new AutoIndent(area);
         area.addEventFilter(KeyEvent.KEY_PRESSED, indent::onKeyPressed);
@@ -29,7 +29,7 @@ final class AutoIndent {
     private void onKeyPressed(KeyEvent event) {
         switch (event.getCode()) {
             case TAB -> {
-                // Tab writes; with Ctrl it leaves the editor, as in other fields of several lines.
+                // Tab indents, and Ctrl+Tab moves the focus, as in other text areas.
                 if (event.isControlDown() || !area.isEditable()) {
                     area.requestFocusTraversal(
                             event.isShiftDown()
@@ -77,7 +77,7 @@ final class AutoIndent {
         return line.substring(0, line.length() - line.stripLeading().length());
     }
 
-    /// A brace that closes stands below the line that opened it.
+    /// Aligns a newly typed closing brace with the line of its opening brace.
     private void onKeyTyped(KeyEvent event) {
         if (!event.getCharacter().equals("}") || !area.isEditable()) {
             return;
@@ -97,7 +97,8 @@ final class AutoIndent {
         }
     }
 
-    /// The brace that the one at this place closes; -1 when there is none.
+    /// Returns the offset of the brace that matches the one at `closing`, or -1 if there is
+    /// none. Ignores braces in comments and strings.
     private static int findOpeningBrace(String text, int closing) {
         var code = new StringBuilder(text.substring(0, closing));
         for (var token : JavaTokens.of(code.toString())) {
@@ -118,7 +119,7 @@ final class AutoIndent {
         return offset;
     }
 
-    /// Moves the selected lines to the right or to the left.
+    /// Indents or unindents the selected lines by one level.
     private void shiftLines(boolean right) {
         var selection = area.getSelection();
         int first = area.offsetToPosition(selection.getStart(), Bias.Forward).getMajor();

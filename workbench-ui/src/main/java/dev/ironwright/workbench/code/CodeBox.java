@@ -49,7 +49,7 @@ public final class CodeBox extends StackPane {
         return area;
     }
 
-    /// Replaces the text without a trace in the undo history.
+    /// Replaces the text, and clears the undo history.
     public void show(String text) {
         if (!area.getText().equals(text)) {
             area.replaceText(text);
@@ -60,7 +60,7 @@ public final class CodeBox extends StackPane {
         }
     }
 
-    /// Replaces what differs, as typing would: the caret stays, and undo brings the old text back.
+    /// Replaces only the part of the text that differs, as an edit that can be undone.
     public void replaceText(String text) {
         var current = area.getText();
         int maxCommon = Math.min(current.length(), text.length());
@@ -82,18 +82,18 @@ public final class CodeBox extends StackPane {
         }
     }
 
-    /// Marks these places and flags their lines in the gutter; earlier marks go. What is marked stays so
-    /// while the text around it changes.
+    /// Marks these locations and flags their lines in the gutter, replacing earlier marks.
+    /// Marks move with their text during edits.
     ///
-    /// @param locations each with its style class
+    /// @param locations the style class for each location
     public void markLocations(Map<Location, String> locations) {
-        var before = flaggedLines();
+        var previouslyFlagged = flaggedLines();
         var text = area.getText();
         marks.clear();
         locations.forEach((location, styleClass) ->
                 marks.put(location, createMark(location, styleClass, text)));
         highlight();
-        before.forEach(this::redrawGutter);
+        previouslyFlagged.forEach(this::redrawGutter);
         flaggedLines().forEach(this::redrawGutter);
     }
 
@@ -101,11 +101,11 @@ public final class CodeBox extends StackPane {
         if (marks.isEmpty()) {
             return;
         }
-        var before = flaggedLines();
+        var previouslyFlagged = flaggedLines();
         marks.replaceAll((_, mark) -> mark.after(change));
         var current = flaggedLines();
-        if (!current.equals(before)) {
-            before.forEach(this::redrawGutter);
+        if (!current.equals(previouslyFlagged)) {
+            previouslyFlagged.forEach(this::redrawGutter);
             current.forEach(this::redrawGutter);
         }
     }
@@ -117,7 +117,7 @@ public final class CodeBox extends StackPane {
                 .collect(Collectors.toSet());
     }
 
-    /// Puts the caret where this spot is now, and takes the focus.
+    /// Moves the caret to the current position of a marked location, and takes the focus.
     public void jump(Location location) {
         var mark = marks.get(location);
         if (mark == null) {
@@ -129,14 +129,14 @@ public final class CodeBox extends StackPane {
         }
     }
 
-    /// Marks these lines; earlier marks go.
+    /// Highlights these lines, replacing earlier highlights.
     public void markLines(List<Lines> ranges) {
         lines.forEach(each -> setLineStyle(each, List.of()));
         lines = List.copyOf(ranges);
         lines.forEach(each -> setLineStyle(each, List.of(each.styleClass())));
     }
 
-    /// Scrolls so that these lines are seen, the first of them near the top, unless all are in sight.
+    /// Scrolls the first of these lines to the top, unless all of them are visible.
     public void reveal(int first, int last) {
         if (!area.getVisibleParagraphs().isEmpty()
                 && first - 1 > area.firstVisibleParToAllParIndex()
@@ -184,7 +184,7 @@ public final class CodeBox extends StackPane {
         if (location.column() == 0) {
             return new Highlighting.Mark(start, lineEnd, styleClass);
         }
-        // A mark needs a character to stand under; at the end of a line that is the one before.
+        // An underline needs a character, so at the end of a line use the previous one.
         return end > start || start < lineEnd
                 ? new Highlighting.Mark(start, Math.max(end, start + 1), styleClass)
                 : new Highlighting.Mark(Math.max(0, start - 1), start, styleClass);

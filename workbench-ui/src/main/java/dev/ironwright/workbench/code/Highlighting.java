@@ -14,13 +14,14 @@ final class Highlighting {
     /// A character range and its CSS class.
     record Mark(int start, int end, String styleClass) {
 
-        /// The same characters after the text has changed.
+        /// Returns the mark's range after an edit of the text.
         Mark after(PlainTextChange change) {
             return new Mark(
                     shiftOffset(start, change, true), shiftOffset(end, change, false), styleClass);
         }
 
-        /// What is written right before a mark or right after it is no part of it.
+        /// Returns the offset of a mark's start or end after an edit. Text inserted at either
+        /// boundary stays outside the mark.
         private static int shiftOffset(int offset, PlainTextChange change, boolean isStart) {
             int from = change.getPosition();
             int removed = change.getRemoved().length();

@@ -54,7 +54,7 @@ public final class JavaTokens {
 
     private JavaTokens() {}
 
-    /// The pieces in the order of the text; what lies between them is plain.
+    /// Returns the tokens in source order. Text between them is not highlighted.
     public static List<Token> of(String text) {
         var tokens = new ArrayList<Token>();
         var matcher = TOKENS.matcher(text);

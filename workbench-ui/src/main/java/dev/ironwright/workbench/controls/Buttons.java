@@ -44,14 +44,14 @@ public final class Buttons {
         return button;
     }
 
-    /// Says what this is for, to a screen reader and in a tooltip.
+    /// Sets a control's help text, for screen readers and its tooltip.
     public static void setHelp(Control control, String text) {
         control.setAccessibleHelp(text);
         showHelp(control);
     }
 
-    /// Shows what a screen reader is told about this in a tooltip, which is made when the mouse first comes:
-    /// each is a window, and many of them would delay the first frame.
+    /// Shows a control's accessible help as a tooltip. The tooltip is created on the first
+    /// hover, because each is a window and many of them would delay the first frame.
     public static void showHelp(Control control) {
         control.hoverProperty()
                 .subscribe(hovered -> {

@@ -28,12 +28,12 @@ public record Command(
         keys = List.copyOf(keys);
     }
 
-    /// A command that can always be done.
+    /// Creates a command that is always enabled.
     public Command(String name, Feather icon, List<String> keys, Runnable action) {
         this(name, icon, keys, Bindings.createBooleanBinding(() -> true), action);
     }
 
-    /// Does it, when it can be done.
+    /// Runs the action if the command is enabled.
     public void run() {
         if (enabled.get()) {
             action.run();
@@ -54,7 +54,7 @@ public record Command(
         return button;
     }
 
-    /// An entry of a menu, which shows the keys.
+    /// Creates a menu item that shows the primary shortcut.
     public MenuItem menuItem() {
         var item = new MenuItem(name, Icons.of(icon));
         item.getStyleClass().add("command-item");
@@ -64,7 +64,7 @@ public record Command(
         return item;
     }
 
-    /// Makes the keys work in this window.
+    /// Registers the shortcuts in a scene.
     public void install(Scene scene) {
         keys.forEach(each -> scene.getAccelerators().put(KeyCombination.valueOf(each), this::run));
     }

@@ -27,14 +27,14 @@ public final class CopyField extends HBox {
         getChildren().addAll(field, copy);
     }
 
-    /// On one line.
+    /// Creates a single-line field.
     public static CopyField line(ObservableValue<String> text, String tip) {
         var line = new CopyField(new TextField(), text, tip);
         line.setAlignment(Pos.CENTER_LEFT);
         return line;
     }
 
-    /// On as many lines as it takes.
+    /// Creates a multi-line field that wraps its text.
     public static CopyField block(ObservableValue<String> text, String tip) {
         var area = new TextArea();
         area.setWrapText(true);

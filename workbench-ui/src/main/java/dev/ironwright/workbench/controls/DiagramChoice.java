@@ -33,18 +33,18 @@ public final class DiagramChoice extends HBox {
             ObservableValue<Boolean> available,
             Function<ObservableValue<Boolean>, Node> factory) {
 
-        /// One that is always there.
+        /// Creates a diagram that is always available.
         public Diagram(String name, Function<ObservableValue<Boolean>, Node> factory) {
             this(name, new SimpleBooleanProperty(true), factory);
         }
     }
 
-    /// @param shown the diagram that is shown at first
-    public DiagramChoice(String name, Node shown, List<Diagram> others) {
+    /// @param initialDiagram the diagram that is shown at first
+    public DiagramChoice(String name, Node initialDiagram, List<Diagram> others) {
         setAlignment(Pos.CENTER_LEFT);
         diagrams.setMinSize(0, 0);
         VBox.setVgrow(diagrams, Priority.ALWAYS);
-        first = add(new Diagram(name, _ -> shown));
+        first = add(new Diagram(name, _ -> initialDiagram));
         group.selectToggle(first);
         for (var other : others) {
             var button = add(other);
@@ -65,9 +65,9 @@ public final class DiagramChoice extends HBox {
         button.setMinWidth(USE_PREF_SIZE);
         button.setToggleGroup(group);
         button.setOnAction(_ -> group.selectToggle(button));
-        var shown = diagram.factory.apply(button.selectedProperty());
-        button.selectedProperty().subscribe(selected -> Panes.show(shown, selected));
-        diagrams.getChildren().add(shown);
+        var node = diagram.factory.apply(button.selectedProperty());
+        button.selectedProperty().subscribe(selected -> Panes.show(node, selected));
+        diagrams.getChildren().add(node);
         getChildren().add(button);
         return button;
     }
@@ -77,7 +77,7 @@ public final class DiagramChoice extends HBox {
         return first.selectedProperty();
     }
 
-    /// Where the chosen diagram is shown.
+    /// Returns the node that contains the selected diagram.
     public Node diagrams() {
         return diagrams;
     }

@@ -17,10 +17,11 @@ import java.util.function.DoubleConsumer;
 /// Layout utilities shared by the workbench's views.
 public final class Panes {
 
-    /// A pane that is no wider than this has its preferred width, for it is not shown yet.
+    /// A pane up to this width is assumed not to be shown yet, and to have its preferred
+    /// width.
     private static final double MAX_UNSHOWN_WIDTH = 680;
 
-    /// How much of a large window a part at the side has.
+    /// The minimum initial share of the width for a side pane.
     private static final double SIDE_FRACTION = 0.16;
 
     private Panes() {}
@@ -33,7 +34,7 @@ public final class Panes {
         return label;
     }
 
-    /// Takes the room that is left in a row.
+    /// Creates a region that fills the remaining width of a row.
     public static Region spacer() {
         var region = new Region();
         HBox.setHgrow(region, Priority.ALWAYS);
@@ -41,20 +42,20 @@ public final class Panes {
     }
 
     /// Shows the node, or leaves it out of the layout.
-    public static void show(Node node, boolean shown) {
-        node.setVisible(shown);
-        node.setManaged(shown);
+    public static void show(Node node, boolean visible) {
+        node.setVisible(visible);
+        node.setManaged(visible);
     }
 
-    /// Adds the nodes in this order, each from when it is first shown on: until then, it costs no
-    /// styling and no layout.
+    /// Adds each node to the pane when it first becomes visible, preserving their order. Until
+    /// then, a node costs no styling or layout.
     public static void addWhenShown(Pane pane, Node... nodes) {
         var added = new BitSet();
         for (int i = 0; i < nodes.length; i++) {
             int index = i;
             nodes[i].visibleProperty()
-                    .subscribe(shown -> {
-                        if (shown && !added.get(index)) {
+                    .subscribe(visible -> {
+                        if (visible && !added.get(index)) {
                             int previous = added.previousSetBit(index - 1);
                             added.set(index);
                             var children = pane.getChildren();
@@ -66,7 +67,7 @@ public final class Panes {
         }
     }
 
-    /// Does this when the window is laid out next: before that, what is new has no size.
+    /// Runs a task after the next layout pass, when new nodes have their sizes.
     public static void afterLayout(Node node, Runnable task) {
         var scene = node.getScene();
         if (scene == null) {
@@ -83,8 +84,8 @@ public final class Panes {
         Platform.requestNextPulse();
     }
 
-    /// Gives the first part of a split pane this width at first, or more in a large window, and keeps it
-    /// when the window changes.
+    /// Sets the initial width of a split pane's first item, which gets more in a large window.
+    /// The item keeps its width when the window is resized.
     public static void setFirstItemWidth(SplitPane split, Node item, double width) {
         SplitPane.setResizableWithParent(item, false);
         whenSized(
@@ -92,14 +93,14 @@ public final class Panes {
                 total -> split.setDividerPosition(0, Math.max(width / total, SIDE_FRACTION)));
     }
 
-    /// As above, for the last part.
+    /// Sets the initial width of a split pane's last item, which it keeps during resizing.
     public static void setLastItemWidth(SplitPane split, Node item, double width) {
         SplitPane.setResizableWithParent(item, false);
         int divider = split.getItems().size() - 2;
         whenSized(split, total -> split.setDividerPosition(divider, 1 - width / total));
     }
 
-    /// Divides the room like this at first; later the parts grow and shrink together.
+    /// Sets the initial divider positions. The items then resize proportionally.
     public static void setInitialDividers(SplitPane split, double... positions) {
         whenSized(split, _ -> split.setDividerPositions(positions));
     }
@@ -109,11 +110,12 @@ public final class Panes {
             Platform.runLater(() -> callback.accept(split.getWidth()));
             return;
         }
-        // Twice: what is shown first shares its room out in the first layout that it is part of.
+        // Wait for two passes, because a split pane sets its own dividers in its first layout.
         afterLayout(split, () -> afterLayout(split, () -> callback.accept(split.getWidth())));
     }
 
-    /// Once the pane has got its room and has shared it out in its own way, which would win else.
+    /// Passes the split pane's width to the callback once the pane is shown and laid out.
+    /// Divider positions that are set earlier would be overwritten by its first layout.
     private static void whenSized(SplitPane split, DoubleConsumer callback) {
         if (split.getWidth() > MAX_UNSHOWN_WIDTH) {
             afterInitialLayout(split, callback);

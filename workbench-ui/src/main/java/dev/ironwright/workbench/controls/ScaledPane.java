@@ -17,7 +17,7 @@ public final class ScaledPane extends Region {
     private final Scale transform = new Scale();
     private final ReadOnlyDoubleWrapper factor = new ReadOnlyDoubleWrapper(1);
 
-    /// @param onZoom told which size the wheel asks for
+    /// @param onZoom receives the scale that the mouse wheel requests
     public ScaledPane(Node content, ObservableDoubleValue scale, DoubleConsumer onZoom) {
         this.content = content;
         this.scale = scale;
@@ -32,12 +32,12 @@ public final class ScaledPane extends Region {
         });
     }
 
-    /// How large it is; less than was asked for where that would not fit.
+    /// The effective scale, which is less than the requested one if the content would not fit.
     public ReadOnlyDoubleProperty factorProperty() {
         return factor.getReadOnlyProperty();
     }
 
-    /// No larger than that all of it fits.
+    /// Limits the scale so that the content's minimum width fits.
     @Override
     protected void layoutChildren() {
         double maxFactor = Math.max(1, getWidth() / Math.max(1, content.minWidth(-1)));

@@ -17,7 +17,7 @@ public final class SharpCanvas extends Canvas {
         getTransforms().add(downscale);
     }
 
-    /// Takes this much room, in the units of what is around it.
+    /// Sets the size, in the parent's units.
     public void setLogicalSize(double newWidth, double newHeight) {
         width = newWidth;
         height = newHeight;
@@ -30,7 +30,7 @@ public final class SharpCanvas extends Canvas {
         getGraphicsContext2D().setTransform(scale, 0, 0, scale, 0, 0);
     }
 
-    /// What to paint with, in the units of what is around it.
+    /// Returns the graphics context, which draws in the parent's units.
     public GraphicsContext graphics() {
         return getGraphicsContext2D();
     }
@@ -48,7 +48,7 @@ public final class SharpCanvas extends Canvas {
         return event.getX() / scale;
     }
 
-    /// How far down an event on it is.
+    /// Returns the vertical position of a mouse event, in the parent's units.
     public double y(MouseEvent event) {
         return event.getY() / scale;
     }

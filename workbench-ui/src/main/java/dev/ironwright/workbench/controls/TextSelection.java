@@ -34,7 +34,7 @@ import java.util.Optional;
 /// one value. Buttons and input fields are unaffected.
 public final class TextSelection extends Pane {
 
-    /// Texts whose upper edges differ by no more than this stand on one line.
+    /// Texts whose top edges differ by at most this distance are on the same line.
     private static final double LINE_TOLERANCE = 4;
 
     /// A selected character range within one text node.
@@ -44,7 +44,8 @@ public final class TextSelection extends Pane {
             return from == 0 && to == text.getText().length();
         }
 
-        /// A text that is cut on screen is copied whole.
+        /// Returns the selected characters, or a truncated label's full text if all are
+        /// selected.
         private String clipboardText() {
             return text.getParent() instanceof Labeled label && isWhole()
                     ? label.getText()
@@ -56,7 +57,7 @@ public final class TextSelection extends Pane {
     private int anchorOffset;
     private List<Part> parts = List.of();
 
-    /// A layer that shows what is selected; it lies over all panes of a window.
+    /// Creates the transparent layer that highlights the selection above all panes.
     public TextSelection() {
         setMouseTransparent(true);
         setFocusTraversable(false);
@@ -102,16 +103,16 @@ public final class TextSelection extends Pane {
         boolean forward = fromIndex < toIndex || fromIndex == toIndex && anchorOffset <= end;
         int low = Math.min(fromIndex, toIndex);
         int high = Math.max(fromIndex, toIndex);
-        var found = new ArrayList<Part>();
+        var selectedParts = new ArrayList<Part>();
         for (int i = Math.max(0, low); i <= high; i++) {
             var text = texts.get(i);
-            found.add(
+            selectedParts.add(
                     new Part(
                             text,
                             i == low ? forward ? anchorOffset : end : 0,
                             i == high ? forward ? end : anchorOffset : text.getText().length()));
         }
-        select(found.stream().filter(part -> part.from() < part.to()).toList());
+        select(selectedParts.stream().filter(part -> part.from() < part.to()).toList());
     }
 
     private void onKeyPressed(KeyEvent event) {
@@ -126,7 +127,7 @@ public final class TextSelection extends Pane {
         }
     }
 
-    /// What is selected, line by line.
+    /// Returns the selected text, with a line break wherever it has one on screen.
     private String selectedText() {
         var text = new StringBuilder();
         Bounds last = null;
@@ -169,7 +170,8 @@ public final class TextSelection extends Pane {
         return Math.min(text.hitTest(point).getInsertionIndex(), text.getText().length());
     }
 
-    /// How far a text is from a place: first down, then across.
+    /// Returns the distance from a point to a text node, weighted so that the vertical
+    /// distance dominates.
     private static double distance(Text text, Point2D point) {
         var bounds = sceneBounds(text);
         double dy =
@@ -203,7 +205,8 @@ public final class TextSelection extends Pane {
                 .filter(text -> !isIcon(text));
     }
 
-    /// The list, the scrolled content or the part of a window in which one selects.
+    /// Returns the ancestor that limits a selection: the enclosing list, scroll pane, split
+    /// pane item or banner.
     private static Parent selectionRoot(Text text) {
         var pane = text.getParent();
         while (pane.getParent() != null
@@ -216,13 +219,13 @@ public final class TextSelection extends Pane {
         return pane;
     }
 
-    /// The texts that are seen, as one reads them.
+    /// Returns the visible text nodes in a pane, in reading order.
     private static List<Text> visibleTexts(Parent pane) {
         var texts = new ArrayList<Text>();
         collect(pane, texts);
-        texts.sort((one, other) -> {
-            var a = sceneBounds(one);
-            var b = sceneBounds(other);
+        texts.sort((first, second) -> {
+            var a = sceneBounds(first);
+            var b = sceneBounds(second);
             double dy = a.getMinY() - b.getMinY();
             return Math.abs(dy) > LINE_TOLERANCE
                     ? Double.compare(dy, 0)
@@ -245,7 +248,7 @@ public final class TextSelection extends Pane {
         }
     }
 
-    /// Icons are signs of a font.
+    /// Returns true for icons, which are text nodes in an icon font.
     private static boolean isIcon(Text text) {
         return text.getStyleClass().contains("ikonli-font-icon");
     }

@@ -22,13 +22,13 @@ public final class ZoomPane extends ScrollPane {
     private final double maxAutoScale;
     private boolean autoFit = true;
 
-    /// A pane for drawings that are to be read at first, even where they have to be scrolled then.
+    /// Creates a pane that initially keeps text readable, even if that requires scrolling.
     public ZoomPane() {
         this(MIN_READABLE_SCALE, 1.4);
     }
 
-    /// @param minAutoScale no drawing is made smaller than this by itself
-    /// @param maxAutoScale nor larger than this
+    /// @param minAutoScale the smallest scale that is chosen automatically
+    /// @param maxAutoScale the largest scale that is chosen automatically
     public ZoomPane(double minAutoScale, double maxAutoScale) {
         this.minAutoScale = minAutoScale;
         this.maxAutoScale = maxAutoScale;
@@ -53,14 +53,14 @@ public final class ZoomPane extends ScrollPane {
                 });
     }
 
-    /// Shows another drawing as large as is good to read.
+    /// Shows a drawing at an automatically chosen scale.
     public void show(Region next) {
         drawing = next;
         holder.getChildren().setAll(new Group(next));
         applyAutoFit();
     }
 
-    /// Shows another drawing in the place of one like it: who has made that larger sees this so, too.
+    /// Replaces the drawing, keeping the scale if the user has zoomed.
     public void replace(Region next) {
         next.setScaleX(drawing.getScaleX());
         next.setScaleY(drawing.getScaleY());
@@ -114,7 +114,7 @@ public final class ZoomPane extends ScrollPane {
         zoom(1 / 1.2);
     }
 
-    /// As large as it can be seen whole.
+    /// Zooms so that the whole drawing is visible.
     public void fit() {
         autoFit = false;
         scale(Math.clamp(scaleToFit(), MIN_SCALE, maxAutoScale));

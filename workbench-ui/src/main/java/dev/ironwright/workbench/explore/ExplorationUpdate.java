@@ -2,7 +2,7 @@ package dev.ironwright.workbench.explore;
 
 import dev.ironwright.workbench.explore.steps.ExploredModel;
 import dev.ironwright.workbench.explore.tree.ExplorationSession;
-import dev.ironwright.workbench.explore.tree.VisitReplay;
+import dev.ironwright.workbench.explore.tree.TreeReplay;
 import dev.ironwright.workbench.run.Subject;
 import dev.ironwright.workbench.services.Services;
 import dev.ironwright.workbench.services.Threads;
@@ -11,7 +11,7 @@ import dev.ironwright.workbench.services.Threads;
 public record ExplorationUpdate(
         ExploreViewModel explore, Services.Explore opener, Threads threads) {
 
-    /// Visits in this what was visited in what is explored now.
+    /// Replays the current exploration against this subject, or starts one if none is open.
     public void replay(Subject subject) {
         var current = explore.sessionProperty().get();
         if (current.isEmpty()) {
@@ -23,12 +23,12 @@ public record ExplorationUpdate(
         threads.submit(
                 () -> {
                     var initial = model.exploration(false).initial();
-                    var treeReplay = new VisitReplay(oldSession.subject().instance(), model);
+                    var treeReplay = new TreeReplay(oldSession.subject().instance(), model);
                     var tree = treeReplay.replay(oldSession.tree(), initial);
                     return new ExplorationSession(subject, model, initial, tree);
                 },
                 newSession -> {
-                    // Unless one has gone over to another exploration in the meantime.
+                    // Discard the result if the user has switched to another exploration.
                     if (explore.sessionProperty()
                             .get()
                             .filter(oldSession::hasSameTree)

@@ -6,9 +6,9 @@ import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.explore.ShortestPathViewModel.State;
+import dev.ironwright.workbench.explore.tree.ExplorationHistory;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
-import dev.ironwright.workbench.explore.tree.Explorations;
 import dev.ironwright.workbench.services.Exploration.ClaimResults;
 import dev.ironwright.workbench.theme.Icons;
 
@@ -35,7 +35,7 @@ final class ExploreStatusView extends VBox {
             "Manual bug hunt: take steps until a claim is violated, then save the"
                     + " path as your submission.";
 
-    /// A text up to this length is never cut.
+    /// A text shorter than this is never truncated.
     private static final int MAX_UNTRUNCATED_LENGTH = 60;
 
     private final ExploreViewModel model;
@@ -43,9 +43,9 @@ final class ExploreStatusView extends VBox {
     private final Runnable onRestart;
     private final Runnable onReplay;
 
-    /// @param outdated true when something else is open than what is explored
-    /// @param onRestart starts again with what is open
-    /// @param onReplay visits the same with what is open
+    /// @param outdated whether the model or bounds have changed since the exploration began
+    /// @param onRestart restarts with the current model
+    /// @param onReplay replays the explored steps against the current model
     ExploreStatusView(
             ExploreViewModel model,
             ObservableValue<Boolean> outdated,
@@ -105,7 +105,7 @@ final class ExploreStatusView extends VBox {
         Panes.show(this, !lines.isEmpty());
     }
 
-    private HBox previousExplorationLine(Explorations.Location previous) {
+    private HBox previousExplorationLine(ExplorationHistory.Location previous) {
         var name = previous.session().subject().name();
         var line =
                 line(
@@ -148,10 +148,10 @@ final class ExploreStatusView extends VBox {
                 cancel.setId("cancel-way");
                 lines.add(styled(new HBox(10, spinner, text, cancel), "standing-told"));
             }
-            case State.Finished(var text, var found) ->
+            case State.Finished(var text, var succeeded) ->
                     lines.add(
                             line(
-                                    found ? Feather.FAST_FORWARD : Feather.SLASH,
+                                    succeeded ? Feather.FAST_FORWARD : Feather.SLASH,
                                     text,
                                     "standing-told"));
         }
@@ -215,7 +215,7 @@ final class ExploreStatusView extends VBox {
         }
     }
 
-    /// Adds the results of the claims, and returns their last line.
+    /// Appends status lines for the node's violations and goals, and returns the last line.
     private HBox addClaimResults(List<Node> lines, ExplorationNode current) {
         if (current.claimResults().isEmpty()
                 || model.playback().runningProperty().get()
@@ -241,12 +241,12 @@ final class ExploreStatusView extends VBox {
         return (HBox) lines.getLast();
     }
 
-    /// The story of a scenario stands at its beginning.
+    /// Returns the scenario's title and description, which are shown in its initial state.
     private String introduction() {
         var title = model.scenario().titleProperty().get();
-        var story = model.scenario().descriptionProperty().get().replaceAll("\\s+", " ");
+        var description = model.scenario().descriptionProperty().get().replaceAll("\\s+", " ");
         var separator = title.matches(".*\\p{Punct}") ? " " : ". ";
-        return story.isBlank() || title.isBlank() ? title : title + separator + story;
+        return description.isBlank() || title.isBlank() ? title : title + separator + description;
     }
 
     private static String noViolationMessage(ClaimResults results) {

@@ -4,7 +4,7 @@ import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.explore.tree.Explorations;
+import dev.ironwright.workbench.explore.tree.ExplorationHistory;
 import dev.ironwright.workbench.services.Choosers;
 import dev.ironwright.workbench.services.Exploration.Target;
 import dev.ironwright.workbench.services.LibraryEntry;
@@ -162,7 +162,7 @@ final class ExploreToolbar extends HBox {
         return menu;
     }
 
-    private String label(Explorations.Location location) {
+    private String label(ExplorationHistory.Location location) {
         var tree = location.session().tree();
         var isCurrent = model.tree().filter(tree::equals).isPresent();
         var title =
@@ -244,7 +244,8 @@ final class ExploreToolbar extends HBox {
         return menu;
     }
 
-    /// Those of the protocol that is explored, then the others, a menu for each protocol.
+    /// Adds the current protocol's scenarios to the menu, then a submenu for each other
+    /// protocol.
     private void addLibraryScenarios(MenuButton menu, List<LibraryEntry> library) {
         var currentProtocol =
                 model.subject().map(subject -> subject.spec().replaceFirst(":.*$", "")).orElse("");
@@ -299,7 +300,7 @@ final class ExploreToolbar extends HBox {
 
     private static MenuItem item(String text, Runnable action) {
         var item = new MenuItem(text);
-        // What looks like a mnemonic is part of a name.
+        // An underscore is part of a name, not a mnemonic.
         item.setMnemonicParsing(false);
         item.setOnAction(_ -> action.run());
         return item;

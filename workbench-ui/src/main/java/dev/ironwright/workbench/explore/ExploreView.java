@@ -75,7 +75,7 @@ public final class ExploreView extends StackPane {
                         new ExploreStatusView(
                                 model, context.outdated(), context.restart(), context.replay()));
         VBox.setVgrow(hosts, Priority.ALWAYS);
-        side.getItems().setAll(actions, new VisitsView(model));
+        side.getItems().setAll(actions, new ExplorationTreeView(model));
         side.setMinWidth(230);
         details.getItems()
                 .setAll(
@@ -95,13 +95,13 @@ public final class ExploreView extends StackPane {
         getChildren().add(new VBox(new ExploreToolbar(model, choosers, library, context), stack));
         Runnable update =
                 () -> {
-                    var shown =
+                    var visible =
                             model.tree().isPresent()
                                     || model.scenario().questions().question().isPresent()
                                     || !model.problemProperty().get().isEmpty()
                                     || !model.scenario().messageProperty().get().isEmpty();
-                    Panes.show(columns, shown);
-                    Panes.show(placeholder, !shown);
+                    Panes.show(columns, visible);
+                    Panes.show(placeholder, !visible);
                     updateLayout();
                 };
         model.positionVersionProperty().subscribe(update);
@@ -123,7 +123,8 @@ public final class ExploreView extends StackPane {
         updateLayout();
     }
 
-    /// A presentation shows only the hosts, the diagram and a question about the next steps.
+    /// Adds or removes panes for the current mode. Presentation mode shows only the hosts, the
+    /// diagram and any quiz question about the next steps.
     private void updateLayout() {
         boolean presenting = model.presentingProperty().get();
         boolean showsQuestion =
@@ -136,9 +137,9 @@ public final class ExploreView extends StackPane {
         boolean changed = setIncluded(details, question, 0, presenting && showsQuestion);
         changed |= setIncluded(details, tabs, details.getItems().size(), !presenting);
         changed |= setIncluded(columns, side, 0, !presenting);
-        var shown = List.<Node>of(showsQuestion && !presenting ? question : choices);
-        if (!actions.getChildren().equals(shown)) {
-            actions.getChildren().setAll(shown);
+        var sidePanes = List.<Node>of(showsQuestion && !presenting ? question : choices);
+        if (!actions.getChildren().equals(sidePanes)) {
+            actions.getChildren().setAll(sidePanes);
         }
         if (presenting && !hosts.isFocusWithin() && !(showsQuestion && question.isFocusWithin())) {
             hosts.requestFocus();
@@ -172,7 +173,7 @@ public final class ExploreView extends StackPane {
         return true;
     }
 
-    /// Handles the keys that presentation remotes send.
+    /// Navigates in presentation mode with the keys that presentation remotes send.
     private void handlePresentationKey(KeyEvent event) {
         if (!model.presentingProperty().get()
                 || event.getTarget() instanceof TextInputControl
@@ -201,9 +202,9 @@ public final class ExploreView extends StackPane {
         var code =
                 new Diagram(
                         "Code",
-                        shown -> {
-                            shown.subscribe(model.inspection()::showCode);
-                            shown.subscribe((_, enabled) ->
+                        visible -> {
+                            visible.subscribe(model.inspection()::showCode);
+                            visible.subscribe((_, enabled) ->
                                     details.setDividerPositions(enabled ? 0.75 : 0.6));
                             return new SplitPane(
                                     new CodeSpotView(

@@ -5,12 +5,12 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.workbench.explore.hosts.Choice;
 import dev.ironwright.workbench.explore.hosts.ChoicesViewModel;
+import dev.ironwright.workbench.explore.steps.AvailableSteps;
 import dev.ironwright.workbench.explore.steps.ExploredModel;
-import dev.ironwright.workbench.explore.steps.Situation;
+import dev.ironwright.workbench.explore.tree.ExplorationHistory;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationSession;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
-import dev.ironwright.workbench.explore.tree.Explorations;
 import dev.ironwright.workbench.files.Outputs;
 import dev.ironwright.workbench.picture.ExecutionDiagrams;
 import dev.ironwright.workbench.run.Subject;
@@ -55,14 +55,14 @@ public final class ExploreViewModel {
     private final ExecutionDiagrams diagrams;
     private final ShortestPathViewModel shortestPath;
     private final ScenarioViewModel scenario;
-    private final Explorations explorations = new Explorations();
+    private final ExplorationHistory explorations = new ExplorationHistory();
     private final PlaybackViewModel playback;
     private final InspectionViewModel inspection;
     private final BooleanProperty bugHunt = new SimpleBooleanProperty();
     private final BooleanProperty presenting = new SimpleBooleanProperty();
     private String modelName = "";
 
-    private boolean opening;
+    private boolean loading;
     private final BackgroundJob<Void> job;
 
     public ExploreViewModel(Services services, Threads threads, Outputs outputs) {
@@ -83,9 +83,9 @@ public final class ExploreViewModel {
         return session.getReadOnlyProperty();
     }
 
-    /// True when something is explored, or is just being opened.
+    /// Returns true if an exploration is open or is being opened.
     public boolean isOpen() {
-        return opening || session.get().isPresent();
+        return loading || session.get().isPresent();
     }
 
     public Optional<Subject> subject() {
@@ -222,24 +222,24 @@ public final class ExploreViewModel {
             choices.filterProperty().set("");
             inspection.watches().clear();
         }
-        opening = false;
+        loading = false;
         problem.set("");
         if (session.get().filter(next::hasSameTree).isEmpty()) {
             shortestPath.cancel();
-            session.get().ifPresent(before -> scenario.leave(before.tree()));
+            session.get().ifPresent(before -> scenario.storeMetadata(before.tree()));
             initialStates.set(next.initial());
             session.set(Optional.of(next));
-            scenario.enter(next);
+            scenario.restoreMetadata(next);
         }
     }
 
-    Explorations explorations() {
+    ExplorationHistory explorations() {
         return explorations;
     }
 
-    /// Undoes the last step, jump or removal, or goes back to what was explored before.
+    /// Undoes the last step, jump, removal or switch between explorations.
     public void undo() {
-        // What was begun last may have failed, or may not have come yet.
+        // Without a session, the latest exploration has failed or is still loading.
         (session.get().isEmpty() ? explorations.current() : explorations.undo())
                 .ifPresent(this::restorePosition);
     }
@@ -249,14 +249,14 @@ public final class ExploreViewModel {
     }
 
     /// Jumps to a position in any exploration.
-    void restorePosition(Explorations.Location location) {
+    void restorePosition(ExplorationHistory.Location location) {
         job.discard();
         show(location.session());
         location.session().tree().moveTo(location.node());
         positionChanged();
     }
 
-    /// Removes a visit from the tree, with all that was visited from it.
+    /// Removes a node and its descendants from the tree.
     public void remove(ExplorationNode branch) {
         session.get()
                 .ifPresent(current ->
@@ -265,32 +265,33 @@ public final class ExploreViewModel {
                                 .ifPresent(removed -> {
                                     var node = current.tree().current();
                                     explorations.recordEdit(
-                                            removed, new Explorations.Location(current, node));
+                                            removed,
+                                            new ExplorationHistory.Location(current, node));
                                     positionChanged();
                                 }));
     }
 
     void close() {
         clear();
-        opening = false;
+        loading = false;
     }
 
-    /// True while nothing may be searched from here: the bug is to be found by hand, or a question is open.
+    /// Returns true during a manual bug hunt, and while a quiz question is open.
     public boolean isSearchDisabled() {
         return bugHunt.get() || scenario.questions().question().isPresent();
     }
 
-    /// True while the bug is to be found by hand: no search shows a way.
+    /// True during a manual bug hunt, which disables searches.
     public BooleanProperty bugHuntProperty() {
         return bugHunt;
     }
 
     private void clear() {
-        opening = true;
+        loading = true;
         playback.pause();
         playback.positionChanged();
         shortestPath.cancel();
-        session.get().ifPresent(before -> scenario.leave(before.tree()));
+        session.get().ifPresent(before -> scenario.storeMetadata(before.tree()));
         session.set(Optional.empty());
         initialStates.set(List.of());
         problem.set("");
@@ -308,15 +309,15 @@ public final class ExploreViewModel {
     }
 
     /// Returns the steps of the current state, unless they are being loaded or a question is open.
-    Optional<Situation> situation() {
-        return choices.situation().filter(_ -> scenario.questions().question().isEmpty());
+    Optional<AvailableSteps> availableSteps() {
+        return choices.availableSteps().filter(_ -> scenario.questions().question().isEmpty());
     }
 
     /// Takes a step, unless it belongs to an outdated action list or a question is open.
     public void take(Trace.Transition step) {
-        situation()
-                .flatMap(situation ->
-                        situation.offers().stream()
+        availableSteps()
+                .flatMap(availableSteps ->
+                        availableSteps.offers().stream()
                                 .filter(it -> it.transition().equals(step))
                                 .findFirst())
                 .ifPresent(offer -> {
@@ -353,12 +354,12 @@ public final class ExploreViewModel {
                 });
     }
 
-    /// Goes back to the initial state; everything visited stays.
+    /// Moves to the initial state, keeping the tree.
     public void restart() {
         tree().ifPresent(current -> moveTo(current.current().pathFromRoot().getFirst()));
     }
 
-    /// Goes to the initial state at this place.
+    /// Moves to the initial state with this index.
     public void restart(int index) {
         session.get()
                 .filter(_ -> index >= 0 && index < initialStates.get().size())
@@ -384,7 +385,7 @@ public final class ExploreViewModel {
                 .ifPresent(nodes -> moveTo(nodes.get(index)));
     }
 
-    /// Visits what a trace visits, and stands at its beginning or end as `selectNode` picks from its visits.
+    /// Adds a trace to the tree, and moves to the node that `selectNode` picks from its nodes.
     void addTrace(Trace trace, Function<List<ExplorationNode>, ExplorationNode> selectNode) {
         tree().ifPresent(currentTree -> {
             var nodes = currentTree.addTrace(trace);
@@ -393,7 +394,7 @@ public final class ExploreViewModel {
         });
     }
 
-    /// Notes changed.
+    /// Notifies the views that a note has changed.
     void notesChanged() {
         annotationVersion.set(annotationVersion.get() + 1);
     }
@@ -403,7 +404,7 @@ public final class ExploreViewModel {
         job.discard();
         var current = session.get().orElseThrow();
         var node = current.tree().current();
-        explorations.recordMove(new Explorations.Location(current, node));
+        explorations.recordMove(new ExplorationHistory.Location(current, node));
         shortestPath.positionChanged();
         playback.positionChanged();
         choices.load(job, current, bugHunt.get(), this::showError);
@@ -452,7 +453,7 @@ public final class ExploreViewModel {
     }
 
     private void showError(Throwable thrown) {
-        opening = false;
+        loading = false;
         problem.set(String.valueOf(thrown.getMessage()));
         choices.showFailure();
     }

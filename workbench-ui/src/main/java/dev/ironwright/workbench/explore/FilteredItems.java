@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 /// Adds a filter field to a long menu. Enter activates the first matching item.
 final class FilteredItems {
 
-    /// So many are seen at a glance.
     private static final int MAX_ITEMS_WITHOUT_FILTER = 6;
 
     private FilteredItems() {}
@@ -38,12 +37,12 @@ final class FilteredItems {
                             item.getParentPopup().hide();
                             item.fire();
                         }));
-        var all = new ArrayList<MenuItem>();
-        all.add(new CustomMenuItem(filter, false));
-        all.addAll(items);
+        var menuItems = new ArrayList<MenuItem>();
+        menuItems.add(new CustomMenuItem(filter, false));
+        menuItems.addAll(items);
         // The menu takes the focus when it opens.
         Platform.runLater(filter::requestFocus);
-        return all;
+        return menuItems;
     }
 
     private static boolean matchesAll(MenuItem item, String... words) {

@@ -6,8 +6,8 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.workbench.explore.hosts.ChoicesViewModel;
 import dev.ironwright.workbench.explore.hosts.HostControls;
 import dev.ironwright.workbench.explore.steps.Interventions;
+import dev.ironwright.workbench.explore.tree.ExplorationHistory;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
-import dev.ironwright.workbench.explore.tree.Explorations;
 
 import java.util.function.UnaryOperator;
 
@@ -44,22 +44,23 @@ public record HostsViewModel(ExploreViewModel explore) implements HostControls {
         if (session.isPresent() && allowsSteps()) {
             var node = current();
             var edit =
-                    new Explorations.Intervention(
+                    new ExplorationHistory.Intervention(
                             node, node.interventions(), change.apply(node.interventions()));
             edit.redo();
-            explore.explorations().recordEdit(edit, new Explorations.Location(session.get(), node));
+            explore.explorations()
+                    .recordEdit(edit, new ExplorationHistory.Location(session.get(), node));
             explore.positionChanged();
         }
     }
 
     @Override
     public void drop(Packet<?> packet) {
-        explore.situation()
-                .ifPresent(situation ->
-                        situation
+        explore.availableSteps()
+                .ifPresent(availableSteps ->
+                        availableSteps
                                 .dropStep(packet)
                                 .ifPresentOrElse(
                                         it -> take(it.transition()),
-                                        () -> intervene(it -> it.dropping(packet))));
+                                        () -> intervene(it -> it.withDropped(packet))));
     }
 }

@@ -16,7 +16,7 @@ final class InitialStateLabels {
 
     private InitialStateLabels() {}
 
-    /// A line for each: what differs from the first of them.
+    /// Returns one label for each state.
     static List<String> lines(List<GlobalState> states) {
         var lines = new ArrayList<String>();
         for (int i = 0; i < states.size(); i++) {

@@ -62,8 +62,8 @@ public final class InspectionViewModel {
     }
 
     /// Code is generated only while its panes are visible.
-    void showCode(boolean shown) {
-        showsCode = shown;
+    void showCode(boolean visible) {
+        showsCode = visible;
         locateCode();
     }
 

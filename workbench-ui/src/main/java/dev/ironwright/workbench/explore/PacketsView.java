@@ -6,7 +6,7 @@ import dev.ironwright.invariants.report.Calls;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.EmptyPane;
-import dev.ironwright.workbench.explore.hosts.InFlight;
+import dev.ironwright.workbench.explore.hosts.PacketRow;
 import dev.ironwright.workbench.trace.model.Field;
 
 import javafx.geometry.Pos;
@@ -30,7 +30,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// Lists in-flight packets, with buttons to deliver or drop them where the network allows it.
-final class PacketsView extends ListView<InFlight> {
+final class PacketsView extends ListView<PacketRow> {
 
     private final ExploreViewModel model;
 
@@ -50,14 +50,14 @@ final class PacketsView extends ListView<InFlight> {
         return model.subject().map(subject -> subject.instance());
     }
 
-    private final class Cell extends ListCell<InFlight> {
+    private final class Cell extends ListCell<PacketRow> {
 
         private Cell() {
             setPrefWidth(0);
         }
 
         @Override
-        protected void updateItem(@Nullable InFlight packet, boolean empty) {
+        protected void updateItem(@Nullable PacketRow packet, boolean empty) {
             super.updateItem(packet, empty);
             setText(null);
             setGraphic(
@@ -66,7 +66,7 @@ final class PacketsView extends ListView<InFlight> {
                             : instance().map(instance -> line(packet, instance)).orElse(null));
         }
 
-        private Node line(InFlight packet, Instance instance) {
+        private Node line(PacketRow packet, Instance instance) {
             var message = label(packet.message(), "packet-message");
             message.setTooltip(Buttons.tooltip(packet.message()));
             var texts = new VBox(1, message, label(route(packet), "packet-route"));
@@ -87,7 +87,7 @@ final class PacketsView extends ListView<InFlight> {
             return line;
         }
 
-        private HBox buttons(InFlight packet, Instance instance) {
+        private HBox buttons(PacketRow packet, Instance instance) {
             var drop =
                     Buttons.icon(
                             Feather.TRASH_2,
@@ -99,7 +99,7 @@ final class PacketsView extends ListView<InFlight> {
             return buttons;
         }
 
-        private Node deliverControl(InFlight packet, Instance instance) {
+        private Node deliverControl(PacketRow packet, Instance instance) {
             var calls = Calls.of(instance);
             if (packet.deliveries().size() > 1) {
                 var menu = new MenuButton("Deliver");
@@ -137,12 +137,12 @@ final class PacketsView extends ListView<InFlight> {
         };
     }
 
-    private static String route(InFlight packet) {
+    private static String route(PacketRow packet) {
         var route = packet.packet().source() + " → " + packet.packet().destination();
         return packet.count() == 1 ? route : route + "  × " + packet.count();
     }
 
-    /// A disabled button shows no tooltip of its own.
+    /// Wraps a button in a pane that shows its tooltip, because a disabled button shows none.
     private static Node withTooltipWhenDisabled(Button button) {
         var holder = new StackPane(button);
         var help = button.getAccessibleHelp();

@@ -2,8 +2,8 @@ package dev.ironwright.workbench.explore;
 
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.workbench.explore.hosts.ChoicesViewModel;
+import dev.ironwright.workbench.explore.steps.AvailableSteps;
 import dev.ironwright.workbench.explore.steps.Scheduler;
-import dev.ironwright.workbench.explore.steps.Situation;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
@@ -31,7 +31,7 @@ public final class PlaybackViewModel {
     private final SplittableRandom random = new SplittableRandom();
 
     /// A command that waits for the steps of the current state.
-    private Optional<Consumer<Situation>> pendingCommand = Optional.empty();
+    private Optional<Consumer<AvailableSteps>> pendingCommand = Optional.empty();
 
     PlaybackViewModel(ExploreViewModel explore, Threads threads) {
         explore.choices()
@@ -58,7 +58,7 @@ public final class PlaybackViewModel {
 
     /// Takes one step: along the path ahead if there is one, and otherwise an automatic one.
     public void tick() {
-        var situation = explore.situation();
+        var availableSteps = explore.availableSteps();
         var current = explore.tree().map(ExplorationTree::current);
         if (running.get() || current.isEmpty() || !explore.choices().isLoadedFor(current.get())) {
             return;
@@ -77,12 +77,12 @@ public final class PlaybackViewModel {
                                                                         .step())));
         if (nextOnPath.isPresent()) {
             explore.forward();
-        } else if (situation.isPresent()) {
-            var scheduler = Scheduler.playing(random.split());
+        } else if (availableSteps.isPresent()) {
+            var scheduler = Scheduler.forPlayback(random.split());
             start(
                     _ ->
                             state ->
-                                    state == situation.get()
+                                    state == availableSteps.get()
                                             ? scheduler.next(state)
                                             : Optional.empty(),
                     "");
@@ -96,17 +96,19 @@ public final class PlaybackViewModel {
     }
 
     public void deliverAll() {
-        start(Scheduler::deliveringAll, "No packet can be delivered.");
+        start(Scheduler::deliverAll, "No packet can be delivered.");
     }
 
     void fireTimeout(HostId host) {
         start(
-                state -> Scheduler.timingOut(host, state),
+                state -> Scheduler.fireTimeouts(host, state),
                 "A timeout of %s has no effect now.".formatted(host));
     }
 
-    /// @param noStepsMessage the message for a run without steps
-    private void start(Function<Situation, Scheduler> scheduler, String noStepsMessage) {
+    /// Runs a scheduler in the background, once the current state's steps are loaded.
+    ///
+    /// @param noStepsMessage the message to show if the scheduler takes no step
+    private void start(Function<AvailableSteps, Scheduler> scheduler, String noStepsMessage) {
         whenReady(state -> {
             job.discard();
             running.set(true);
@@ -122,13 +124,13 @@ public final class PlaybackViewModel {
         });
     }
 
-    private void whenReady(Consumer<Situation> command) {
+    private void whenReady(Consumer<AvailableSteps> command) {
         pendingCommand =
                 Optional.of(command)
                         .filter(_ ->
                                 explore.choices().statusProperty().get()
                                         == ChoicesViewModel.LoadStatus.WAITING);
-        explore.situation().ifPresent(command);
+        explore.availableSteps().ifPresent(command);
     }
 
     void pause() {
@@ -136,7 +138,7 @@ public final class PlaybackViewModel {
         playing.set(false);
     }
 
-    /// Takes the steps of a run, which are undone together.
+    /// Adds the scheduler's steps to the tree, as a single entry of the undo history.
     private void finish(List<Scheduler.CheckedStep> steps, String noStepsMessage) {
         running.set(false);
         if (steps.isEmpty()) {

@@ -56,8 +56,8 @@ public final class ScenarioViewModel {
     private final ReadOnlyStringWrapper command = new ReadOnlyStringWrapper("");
     private final Map<ExplorationTree, Metadata> metadataByTree = new HashMap<>();
 
-    /// What was written about each exploration when it was opened from a file or saved last.
-    private final Map<ExplorationTree, Contents> saved = new HashMap<>();
+    /// The contents of each exploration when it was last opened or saved.
+    private final Map<ExplorationTree, Contents> savedContents = new HashMap<>();
 
     private final ScenarioQuestions questions;
     private String baseCommand = "";
@@ -104,24 +104,24 @@ public final class ScenarioViewModel {
         return description;
     }
 
-    /// What came of opening or saving, in words; empty when there is nothing to tell.
+    /// The outcome of the last open or save, or an empty string.
     public ReadOnlyStringProperty messageProperty() {
         return message.getReadOnlyProperty();
     }
 
-    /// The command line that tells the same; empty while nothing is explored.
+    /// The equivalent command line; empty if no exploration is open.
     public ReadOnlyStringProperty commandProperty() {
         return command.getReadOnlyProperty();
     }
 
-    /// Remembers what is told of an exploration until one comes back to it.
-    void leave(ExplorationTree tree) {
+    /// Stores an exploration's title, description and command when the user switches away.
+    void storeMetadata(ExplorationTree tree) {
         metadataByTree.put(
                 tree, new Metadata(title.get(), description.get(), command.get(), baseCommand));
     }
 
-    /// Tells of an exploration what was told of it before.
-    void enter(ExplorationSession session) {
+    /// Restores an exploration's title, description, command and quiz questions.
+    void restoreMetadata(ExplorationSession session) {
         reset();
         var metadata = metadataByTree.getOrDefault(session.tree(), Metadata.NONE);
         title.set(metadata.title());
@@ -134,7 +134,7 @@ public final class ScenarioViewModel {
         }
     }
 
-    /// The title that an exploration had when one left it; empty when it had none.
+    /// Returns the stored title of an inactive exploration, or an empty string.
     String titleOf(ExplorationTree tree) {
         return metadataByTree.getOrDefault(tree, Metadata.NONE).title();
     }
@@ -142,13 +142,13 @@ public final class ScenarioViewModel {
     /// Returns a command that switches to an exploration with unsaved steps or notes, if there is one.
     public Optional<Runnable> findUnsaved() {
         return explore.explorations().locations().stream()
-                .filter(each -> unsaved(each.session().tree()))
+                .filter(each -> hasUnsavedChanges(each.session().tree()))
                 .findFirst()
                 .map(each -> () -> explore.restorePosition(each));
     }
 
-    private boolean unsaved(ExplorationTree tree) {
-        return !contentsOf(tree).isCoveredBy(saved.getOrDefault(tree, Contents.NONE));
+    private boolean hasUnsavedChanges(ExplorationTree tree) {
+        return !contentsOf(tree).isCoveredBy(savedContents.getOrDefault(tree, Contents.NONE));
     }
 
     private Contents contentsOf(ExplorationTree tree) {
@@ -177,7 +177,7 @@ public final class ScenarioViewModel {
         questions.leave();
     }
 
-    /// Exploring began with the model alone.
+    /// Computes the equivalent command for an exploration that starts from the model.
     void startedFromModel(Subject subject, GlobalState initial) {
         job.add(
                 () -> commandForInitialState(subject, initial),
@@ -190,18 +190,18 @@ public final class ScenarioViewModel {
                 thrown -> message.set(String.valueOf(thrown.getMessage())));
     }
 
-    /// A way on was found from the initial state.
+    /// Extends the equivalent command after a shortest-path search from the initial state.
     ///
-    /// @param option what finds it on the command line, such as `--goal NAME`
+    /// @param option the search's command-line option, such as `--goal NAME`
     void appendSearchOption(String option) {
         if (!baseCommand.isEmpty()) {
             command.set((baseCommand + " " + option).strip());
         }
     }
 
-    /// Exploring began with what a check has found.
+    /// Records that an exploration starts from a check's trace, so it has no unsaved steps.
     void startedFromTrace(Subject subject, ExplorationTree tree) {
-        saved.put(tree, contentsOf(tree));
+        savedContents.put(tree, contentsOf(tree));
         command.set(subject.command());
     }
 
@@ -227,9 +227,9 @@ public final class ScenarioViewModel {
         });
     }
 
-    /// Opens a scenario that comes with the workbench.
+    /// Opens a bundled scenario.
     ///
-    /// @param name what names it on the command line
+    /// @param name the scenario's command-line name
     public void open(String name, String text) {
         open(() -> {
             var scenario = Scenario.parse(name, text);
@@ -260,8 +260,8 @@ public final class ScenarioViewModel {
                 scenario, subject, explored, exploration.initial(), exploration.replay(scenario));
     }
 
-    /// Stands at the beginning, so that one can go through it step by step; at the first question when not
-    /// even the beginning is to be seen before it.
+    /// Opens an exploration of a replayed scenario. Shows only an error if the replay has no
+    /// states, or only the first quiz question if that hides the initial state.
     private void showScenario(OpenedScenario opened, Optional<ExplorationTree> loadedTree) {
         var replayed = opened.replayed();
         if (replayed.trace().isEmpty() && replayed.stop().isPresent()) {
@@ -280,7 +280,7 @@ public final class ScenarioViewModel {
         questions.start(opened, Optional.of(tree));
         title.set(opened.scenario().title());
         description.set(opened.scenario().story());
-        saved.put(tree, contentsOf(tree));
+        savedContents.put(tree, contentsOf(tree));
         baseCommand = "";
         command.set(opened.subject().command());
         message.set(
@@ -290,7 +290,8 @@ public final class ScenarioViewModel {
                                 + String.join("\n", replayed.problems()));
     }
 
-    /// Shows the states that an answer unlocks. A presentation advances by one step only.
+    /// Shows the states that a correct quiz answer unlocks. Presentation mode advances by one
+    /// step only.
     private void showUnlockedStates(OpenedScenario opened) {
         var tree = explore.tree();
         var trace = opened.replayed().trace();
@@ -318,7 +319,7 @@ public final class ScenarioViewModel {
         }
     }
 
-    /// Notes something to where one stands, instead of what was noted there; nothing for a blank text.
+    /// Replaces the current state's notes. A blank text removes them.
     public void setNote(String text) {
         explore.tree()
                 .ifPresent(tree -> {
@@ -344,10 +345,10 @@ public final class ScenarioViewModel {
 
     /// Runs a change that adds nothing worth saving to a tree.
     void withoutUnsavedChanges(ExplorationTree tree, Runnable change) {
-        boolean wasSaved = !unsaved(tree);
+        boolean wasSaved = !hasUnsavedChanges(tree);
         change.run();
         if (wasSaved) {
-            saved.put(tree, contentsOf(tree));
+            savedContents.put(tree, contentsOf(tree));
         }
         message.set("");
     }
@@ -366,19 +367,19 @@ public final class ScenarioViewModel {
                                                 Map.of(file, text),
                                                 new Outputs.Callbacks(
                                                         () -> markSaved(file, session.tree()),
-                                                        this::unsaved,
+                                                        this::showSaveError,
                                                         chooseAnotherFile)),
-                                this::unsaved));
+                                this::showSaveError));
     }
 
     private void markSaved(Path file, ExplorationTree tree) {
-        saved.put(tree, contentsOf(tree));
+        savedContents.put(tree, contentsOf(tree));
         baseCommand = "";
         command.set(new CommandLineBuilder("scenario").parameter(file.toString()).toString());
         message.set("Saved: " + file);
     }
 
-    private void unsaved(Throwable thrown) {
+    private void showSaveError(Throwable thrown) {
         message.set("The scenario cannot be saved: " + thrown.getMessage());
     }
 

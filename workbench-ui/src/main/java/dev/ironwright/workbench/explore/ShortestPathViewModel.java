@@ -32,7 +32,7 @@ public final class ShortestPathViewModel {
         record Searching(Target target, Optional<Census> census) implements State {}
 
         /// The search has ended, with a message for the user.
-        record Finished(String text, boolean found) implements State {}
+        record Finished(String text, boolean succeeded) implements State {}
     }
 
     private final ExploreViewModel explore;
@@ -49,7 +49,7 @@ public final class ShortestPathViewModel {
         return state.getReadOnlyProperty();
     }
 
-    /// What a way can lead to: the goals of the model, then the failures of its claims.
+    /// Returns the possible search targets: the model's goals, then violations of its claims.
     public List<Target> targets() {
         var model = explore.subject().map(subject -> subject.instance().model());
         var names = model.map(it -> it.claims().stream().map(ClaimType::name)).stream();
@@ -73,7 +73,7 @@ public final class ShortestPathViewModel {
         return targets;
     }
 
-    /// Starts a search, unless one goes on.
+    /// Starts a search, unless one is running.
     public void search(Target target) {
         var session = explore.sessionProperty().get();
         if (session.isEmpty()
@@ -99,13 +99,13 @@ public final class ShortestPathViewModel {
                         state.set(new State.Finished(String.valueOf(thrown.getMessage()), false)));
     }
 
-    /// Ends the search, if one goes on; what it says then is dropped.
+    /// Stops any running search, and discards its result.
     public void cancel() {
         job.discard();
         state.set(new State.Idle());
     }
 
-    /// Where one stands is another place: what was told of the old one goes. A search goes on.
+    /// Clears the last search's message after a move. A running search continues.
     void positionChanged() {
         if (state.get() instanceof State.Finished) {
             state.set(new State.Idle());
@@ -147,7 +147,8 @@ public final class ShortestPathViewModel {
         }
     }
 
-    /// Goes to the end of the way, unless one has gone elsewhere in the meantime.
+    /// Adds a found path to the tree and moves to its end, unless the user has moved since the
+    /// search began.
     private void appendToTree(ExplorationNode from, Trace suffix) {
         var fullTrace = from.trace();
         for (var step : suffix.transitions()) {
@@ -165,7 +166,8 @@ public final class ShortestPathViewModel {
         };
     }
 
-    /// What looks for it on the command line; nothing does for any claim.
+    /// Returns the command-line option that searches for the target, or an empty string if
+    /// there is no such option.
     private static String commandLineOption(Target target) {
         return switch (target) {
             case Target.Goal(var name) -> "--goal " + name;
@@ -174,7 +176,7 @@ public final class ShortestPathViewModel {
         };
     }
 
-    /// What is so at the end of the way, as the end of a sentence.
+    /// Describes the target as a clause, such as `Agreement is violated`.
     static String describe(Target target) {
         return switch (target) {
             case Target.Goal(var name) -> "the goal " + name + " is met";

@@ -23,13 +23,12 @@ public record FileText(String raw, Charset charset, boolean hasByteOrderMark) {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
 
-    /// A text that was never in a file: UTF-8 and `\n`.
+    /// Wraps a text that has no file yet. It is saved as UTF-8.
     public static FileText of(String text) {
         return new FileText(text, StandardCharsets.UTF_8, false);
     }
 
-    /// Reads a file. What is not UTF-8 is taken for Latin-1, in which every file can be read and
-    /// written back as it was.
+    /// Reads a file. Invalid UTF-8 is read as Latin-1, which preserves every byte.
     public static FileText read(Path file) throws IOException {
         return of(Files.readAllBytes(file));
     }
@@ -54,13 +53,13 @@ public record FileText(String raw, Charset charset, boolean hasByteOrderMark) {
         }
     }
 
-    /// The text as an editor has it: every line ends with `\n`.
+    /// Returns the text with all line endings converted to `\n`.
     public String text() {
         return LINE_END.matcher(raw).replaceAll("\n");
     }
 
-    /// Another text in the same file. Lines before and after what differs keep their ends; new ones
-    /// get the end that most lines have.
+    /// Returns the file with new text. Lines before and after the changed region keep their
+    /// endings, and the others get the file's most common ending.
     public FileText withText(String text) {
         var endings = LINE_END.matcher(raw).results().map(MatchResult::group).toList();
         if (endings.stream().allMatch("\n"::equals)) {
@@ -86,7 +85,7 @@ public record FileText(String raw, Charset charset, boolean hasByteOrderMark) {
         var mostCommonEnding = mostCommonEnding(endings);
         var result = new StringBuilder(newLines.getFirst());
         for (int i = 1; i < newLines.size(); i++) {
-            // The end of the line before this one.
+            // Find the original ending of the previous line.
             int oldIndex = i - 1 < prefix ? i - 1 : i - 1 + oldLines.size() - newLines.size();
             boolean unchanged = i - 1 < prefix || i - 1 >= newLines.size() - suffix;
             result.append(
@@ -105,9 +104,9 @@ public record FileText(String raw, Charset charset, boolean hasByteOrderMark) {
         return windows >= unix && windows >= classicMac ? "\r\n" : unix >= classicMac ? "\n" : "\r";
     }
 
-    /// What the file is to hold.
+    /// Returns the encoded contents.
     ///
-    /// @throws IOException when its encoding lacks one of the characters
+    /// @throws IOException if the encoding cannot represent a character
     public byte[] bytes() throws IOException {
         try {
             var bytes =

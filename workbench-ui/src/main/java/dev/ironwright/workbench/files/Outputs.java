@@ -3,8 +3,8 @@ package dev.ironwright.workbench.files;
 import dev.ironwright.workbench.questions.QuestionsViewModel;
 import dev.ironwright.workbench.questions.QuestionsViewModel.Answer;
 import dev.ironwright.workbench.questions.QuestionsViewModel.Question;
+import dev.ironwright.workbench.services.SafeFileWriter;
 import dev.ironwright.workbench.services.Threads;
-import dev.ironwright.workbench.services.WholeFile;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -36,14 +36,14 @@ public final class Outputs {
     public record Callbacks(
             Runnable done, Consumer<Throwable> failed, Runnable chooseAnotherFile) {}
 
-    /// Writes these texts in UTF-8, each to its file: all of them, or none when the user says no.
+    /// Writes each text to its file in UTF-8. Writes none if the user declines to overwrite.
     public void write(Map<Path, String> texts, Callbacks callbacks) {
         var bytes = new LinkedHashMap<Path, byte[]>();
         texts.forEach((file, text) -> bytes.put(file, text.getBytes(StandardCharsets.UTF_8)));
         writeBytes(bytes, callbacks);
     }
 
-    /// As above, for what is not text.
+    /// Like [#write], for binary contents.
     public void writeBytes(Map<Path, byte[]> bytes, Callbacks callbacks) {
         threads.submit(
                 () -> {
@@ -63,7 +63,8 @@ public final class Outputs {
                 callbacks.failed());
     }
 
-    /// The files whose present content would be lost.
+    /// Returns the existing files whose contents differ both from the new contents and from
+    /// those that this window last wrote.
     private List<Path> findConflicts(Map<Path, byte[]> contents) throws IOException {
         var onDisk = new HashMap<Path, byte[]>();
         for (var file : contents.keySet()) {
@@ -80,7 +81,7 @@ public final class Outputs {
 
     private void writeAll(Map<Path, byte[]> contents) throws IOException {
         for (var each : contents.entrySet()) {
-            WholeFile.write(each.getKey(), each.getValue());
+            SafeFileWriter.write(each.getKey(), each.getValue());
             written.put(normalize(each.getKey()), each.getValue());
         }
     }
@@ -93,7 +94,7 @@ public final class Outputs {
             List<Path> conflicts, Map<Path, byte[]> contents, Callbacks callbacks) {
         var singleFile = conflicts.size() == 1;
         var names = conflicts.stream().map(Path::toString).collect(Collectors.joining("\n"));
-        questions.ask(
+        questions.show(
                 new Question(
                         singleFile
                                 ? "Replace %s?".formatted(conflicts.getFirst().getFileName())

@@ -17,35 +17,36 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.function.Consumer;
 
 /// Renders a library entry's name and its description, truncated to fit.
-final class LibraryCell extends TreeCell<Item> {
+final class LibraryCell extends TreeCell<LibraryItem> {
 
     private final Consumer<String> removeRecent;
 
     LibraryCell(Consumer<String> removeRecent) {
         this.removeRecent = removeRecent;
         getStyleClass().add("library-cell");
-        // Cells are as wide as the tree: what does not fit is cut and told by the tooltip.
+        // Cells are as wide as the tree. The tooltip shows any truncated text.
         setPrefWidth(0);
         Buttons.showHelp(this);
     }
 
     @Override
-    protected void updateItem(@Nullable Item item, boolean empty) {
+    protected void updateItem(@Nullable LibraryItem item, boolean empty) {
         super.updateItem(item, empty);
         setText(null);
         setGraphic(empty || item == null ? null : graphic(item));
         setTooltip(null);
         setAccessibleHelp(empty || item == null || item.detail().isEmpty() ? null : item.detail());
-        setContextMenu(!empty && item != null && item.kind() == Item.Kind.FILE ? menu(item) : null);
+        setContextMenu(
+                !empty && item != null && item.kind() == LibraryItem.Kind.FILE ? menu(item) : null);
     }
 
-    private ContextMenu menu(Item item) {
+    private ContextMenu menu(LibraryItem item) {
         var entry = new MenuItem("Remove from this list");
         entry.setOnAction(_ -> removeRecent.accept(item.spec()));
         return new ContextMenu(entry);
     }
 
-    private static Node graphic(Item item) {
+    private static Node graphic(LibraryItem item) {
         return switch (item.kind()) {
             case HEADING -> label(item.title(), "library-heading");
             case PROTOCOL -> titledRow(Feather.BOX, item, "library-protocol");
@@ -55,7 +56,7 @@ final class LibraryCell extends TreeCell<Item> {
         };
     }
 
-    private static Node titledRow(Feather icon, Item item, String styleClass) {
+    private static Node titledRow(Feather icon, LibraryItem item, String styleClass) {
         var texts = new VBox(label(item.title(), "library-title"));
         if (!item.detail().isEmpty()) {
             texts.getChildren().add(label(item.detail().replaceAll("\\s+", " "), "library-detail"));

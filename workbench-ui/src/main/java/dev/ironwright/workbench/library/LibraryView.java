@@ -26,11 +26,11 @@ public final class LibraryView extends VBox {
 
     private final LibraryViewModel model;
     private final Consumer<String> open;
-    private final TreeView<Item> tree = new TreeView<>(new TreeItem<>());
+    private final TreeView<LibraryItem> tree = new TreeView<>(new TreeItem<>());
     private final TextField search = new TextField();
     private String openSpec = "";
 
-    /// @param current what is open, which is marked
+    /// @param current the open model's name, whose entry is selected
     public LibraryView(
             LibraryViewModel model,
             ObservableValue<String> current,
@@ -104,12 +104,12 @@ public final class LibraryView extends VBox {
         if (!spec.isEmpty() && !spec.equals(openSpec)) {
             selected.setExpanded(true);
             open.accept(spec);
-            // What is open may have to be saved first, and then stays.
+            // The previous model stays open while the user is asked to save it.
             selectOpenModel(openSpec);
         }
     }
 
-    private void showItems(List<Item> items, EmptyPane placeholder) {
+    private void showItems(List<LibraryItem> items, EmptyPane placeholder) {
         var searching = !model.searchProperty().get().isBlank();
         tree.getRoot()
                 .getChildren()
@@ -118,14 +118,14 @@ public final class LibraryView extends VBox {
         selectOpenModel(openSpec);
     }
 
-    private static TreeItem<Item> node(Item item, boolean expanded) {
+    private static TreeItem<LibraryItem> node(LibraryItem item, boolean expanded) {
         var node = new TreeItem<>(item);
         item.children().forEach(child -> node.getChildren().add(node(child, expanded)));
-        node.setExpanded(expanded || item.kind() == Item.Kind.HEADING);
+        node.setExpanded(expanded || item.kind() == LibraryItem.Kind.HEADING);
         return node;
     }
 
-    /// Selects what is open, wherever it was opened from.
+    /// Selects the open model's entry in the tree, if it has one.
     private void selectOpenModel(String spec) {
         openSpec = spec;
         if (!spec.isEmpty()) {
@@ -133,7 +133,7 @@ public final class LibraryView extends VBox {
         }
     }
 
-    private void expandTo(TreeItem<Item> from, String spec) {
+    private void expandTo(TreeItem<LibraryItem> from, String spec) {
         for (var child : from.getChildren()) {
             if (child.getValue().spec().equals(spec)) {
                 from.setExpanded(true);

@@ -33,7 +33,7 @@ public final class LibraryViewModel {
     private final ReadOnlyObjectWrapper<List<String>> recent;
     private final ReadOnlyBooleanWrapper loading = new ReadOnlyBooleanWrapper();
     private final StringProperty search = new SimpleStringProperty("");
-    private final ObjectBinding<List<Item>> items;
+    private final ObjectBinding<List<LibraryItem>> items;
 
     public LibraryViewModel(Services.Catalog catalog, Settings settings, Threads threads) {
         this.catalog = catalog;
@@ -43,13 +43,13 @@ public final class LibraryViewModel {
         this.items = Bindings.createObjectBinding(this::filteredItems, protocols, recent, search);
     }
 
-    /// Words that every shown item has, in its name or sentence.
+    /// The words that an entry's name or description must contain.
     public StringProperty searchProperty() {
         return search;
     }
 
-    /// The headings with what the search lets through. A protocol whose bug is found stays above it.
-    public ObjectBinding<List<Item>> items() {
+    /// The headings, with the entries that match the search or have a matching variant.
+    public ObjectBinding<List<LibraryItem>> items() {
         return items;
     }
 
@@ -68,9 +68,9 @@ public final class LibraryViewModel {
         loading.set(true);
         threads.submit(
                 catalog::protocols,
-                found -> {
+                entries -> {
                     loading.set(false);
-                    protocols.set(found);
+                    protocols.set(entries);
                 },
                 thrown -> {
                     loading.set(false);
@@ -78,7 +78,7 @@ public final class LibraryViewModel {
                 });
     }
 
-    /// Puts a file at the top of those used last.
+    /// Moves a file to the top of the recent files.
     public void addRecent(String path) {
         var paths = new ArrayList<>(recent.get());
         paths.remove(path);
@@ -86,13 +86,13 @@ public final class LibraryViewModel {
         saveRecent(paths.subList(0, Math.min(paths.size(), MAX_RECENT)));
     }
 
-    /// Takes a file from the list; the file itself stays.
+    /// Removes a file from the recent files, without deleting it.
     public void removeRecent(String path) {
         saveRecent(recent.get().stream().filter(each -> !each.equals(path)).toList());
     }
 
-    /// True of what names a file, a folder or a jar rather than a built-in protocol, whose name has
-    /// neither a dot nor a slash; known before the library is.
+    /// Returns true if the name is a path. Names of built-in protocols contain no dots or
+    /// slashes, so this works before the library is loaded.
     public boolean isFile(String spec) {
         return spec.contains("/") || spec.contains("\\") || spec.contains(".");
     }
@@ -102,42 +102,44 @@ public final class LibraryViewModel {
         settings.putList(RECENT, paths);
     }
 
-    private List<Item> filteredItems() {
+    private List<LibraryItem> filteredItems() {
         var words =
                 List.of(search.get().toLowerCase(Locale.ROOT).strip().split("\\s+")).stream()
                         .filter(word -> !word.isEmpty())
                         .toList();
-        var headings = new ArrayList<Item>();
-        var files = recent.get().stream().map(Item::file).filter(f -> f.matches(words)).toList();
+        var headings = new ArrayList<LibraryItem>();
+        var files =
+                recent.get().stream().map(LibraryItem::file).filter(f -> f.matches(words)).toList();
         if (!files.isEmpty()) {
-            headings.add(Item.heading("Your models", files));
+            headings.add(LibraryItem.heading("Your models", files));
         }
         var builtIn =
                 protocols.get().stream()
-                        .map(Item::of)
+                        .map(LibraryItem::of)
                         .map(item -> filterVariants(item, words))
                         .flatMap(Optional::stream)
                         .toList();
         if (!builtIn.isEmpty()) {
-            headings.add(Item.heading("Protocols", builtIn));
+            headings.add(LibraryItem.heading("Protocols", builtIn));
         }
         return headings;
     }
 
-    /// A protocol that is found has all its variants; one that is not has those that are.
-    private static Optional<Item> filterVariants(Item protocol, List<String> words) {
+    /// Returns the whole protocol if it matches the search words. Otherwise returns it with
+    /// only its matching variants, or empty if none match.
+    private static Optional<LibraryItem> filterVariants(LibraryItem protocol, List<String> words) {
         if (protocol.matches(words)) {
             return Optional.of(protocol);
         }
-        var found = protocol.children().stream().filter(it -> it.matches(words)).toList();
-        return found.isEmpty()
+        var matches = protocol.children().stream().filter(it -> it.matches(words)).toList();
+        return matches.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        new Item(
+                        new LibraryItem(
                                 protocol.kind(),
                                 protocol.spec(),
                                 protocol.title(),
                                 protocol.detail(),
-                                found));
+                                matches));
     }
 }

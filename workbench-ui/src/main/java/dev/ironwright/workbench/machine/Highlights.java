@@ -22,7 +22,7 @@ record Highlights(
 
     static final Highlights NOTHING = new Highlights(Set.of(), Set.of(), Set.of(), Map.of());
 
-    /// The way of an execution, after this step of it.
+    /// Returns the highlights of a trace with this step selected.
     static Highlights of(TracePath path, int step) {
         if (step >= path.positions().size()) {
             return NOTHING;

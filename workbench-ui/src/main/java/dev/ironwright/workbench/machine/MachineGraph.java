@@ -56,7 +56,6 @@ final class MachineGraph extends Pane {
         getChildren().addAll(boxes);
     }
 
-    /// Lights up what the trace does.
     void highlight(Highlights highlights) {
         for (int i = 0; i < boxes.size(); i++) {
             var hostNames = highlights.hostsByNode().getOrDefault(i, List.of());
@@ -76,7 +75,7 @@ final class MachineGraph extends Pane {
         boxes.forEach(Node::toFront);
     }
 
-    /// Where hosts went in the selected step, or where they are; empty when nothing is lit.
+    /// Returns the bounds of the selected step's edges, or else of a node that a host is in.
     Optional<Bounds> focusBounds(Highlights highlights) {
         var parts = new ArrayList<Node>();
         highlights.currentEdges().forEach(i -> parts.addAll(lines.get(i)));

@@ -37,10 +37,10 @@ public final class MachineView extends VBox {
     private Optional<MachineGraph> graph = Optional.empty();
     private boolean updating;
 
-    /// @param save saves the graph to show it to others
-    /// @param shown true while somebody looks at it
+    /// @param save exports the graph
+    /// @param visible true while the view is visible
     public MachineView(
-            MachineViewModel model, Consumer<Exported<?>> save, ObservableValue<Boolean> shown) {
+            MachineViewModel model, Consumer<Exported<?>> save, ObservableValue<Boolean> visible) {
         this.model = model;
         getStyleClass().add("machine");
         var placeholder =
@@ -64,12 +64,12 @@ public final class MachineView extends VBox {
                     graph.ifPresent(it -> highlight(it, highlights));
                     table.highlight(highlights);
                 });
-        shown.subscribe((before, current) -> {
+        visible.subscribe((before, current) -> {
             if (!before.equals(current)) {
                 model.setVisible(current);
             }
         });
-        if (shown.getValue()) {
+        if (visible.getValue()) {
             model.setVisible(true);
         }
     }
@@ -142,7 +142,7 @@ public final class MachineView extends VBox {
         machineGraph.focusBounds(highlights).ifPresent(zoom::reveal);
     }
 
-    /// An entry that leaves the menu open, since several are chosen.
+    /// Creates a check box item for a field. The menu stays open, so several can be toggled.
     private CustomMenuItem fieldItem(String name, ShownMachine current) {
         var box = new CheckBox(name);
         box.setMnemonicParsing(false);

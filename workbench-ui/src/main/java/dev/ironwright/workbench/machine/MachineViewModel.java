@@ -42,7 +42,7 @@ public final class MachineViewModel {
         shownMachine.subscribe(this::updateHighlights);
     }
 
-    /// Whose state machines there are; see [Machines#subjects].
+    /// The hosts and roles that have a state machine; see [Machines#subjects].
     ReadOnlyObjectProperty<List<String>> subjectsProperty() {
         return subjects.getReadOnlyProperty();
     }
@@ -55,9 +55,9 @@ public final class MachineViewModel {
         return highlights.getReadOnlyProperty();
     }
 
-    /// Shows the hosts of another search, or nothing.
+    /// Shows the state machines of a search, or nothing.
     ///
-    /// @param spec what names the model on the command line
+    /// @param spec the model's command-line name
     public void show(String spec, Optional<Report> searchReport) {
         modelSpec = spec;
         report = searchReport;
@@ -69,9 +69,9 @@ public final class MachineViewModel {
         loadIfVisible();
     }
 
-    /// Lights up the way of a trace.
-    public void setTrace(Optional<Trace> shown) {
-        trace = shown;
+    /// Sets the trace to highlight.
+    public void setTrace(Optional<Trace> newTrace) {
+        trace = newTrace;
         updateHighlights();
     }
 
@@ -82,8 +82,8 @@ public final class MachineViewModel {
     }
 
     /// Records that a view became visible or hidden.
-    void setVisible(boolean shown) {
-        visibleViews += shown ? 1 : -1;
+    void setVisible(boolean visible) {
+        visibleViews += visible ? 1 : -1;
         loadIfVisible();
     }
 
@@ -113,7 +113,7 @@ public final class MachineViewModel {
         }
     }
 
-    /// Tells states apart by this field too, or no longer.
+    /// Sets whether a field distinguishes the machine's states.
     void setFieldIncluded(String field, boolean included) {
         shownMachine
                 .get()

@@ -14,12 +14,12 @@ import java.util.Optional;
 record ShownMachine(
         StateMachine machine, List<String> availableFields, Optional<StateDiagram> diagram) {
 
-    /// A node names the hosts that are in it on a line of this length.
+    /// The maximum length of the line that lists the hosts in a node.
     private static final int MAX_HOST_LINE_LENGTH = 40;
 
-    /// Takes long where hosts have many states.
+    /// Builds and lays out a state machine, which is slow if hosts have many states.
     ///
-    /// @param fields those that tell states apart; empty for a good choice
+    /// @param fields the fields that distinguish states, or empty to choose them automatically
     static ShownMachine of(Machines machines, String subject, Optional<List<String>> fields) {
         var chosen = fields.orElseGet(() -> machines.suggested(subject));
         var machine = machines.machine(subject, chosen);

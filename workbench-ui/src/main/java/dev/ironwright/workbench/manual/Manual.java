@@ -82,7 +82,7 @@ public final class Manual {
         });
     }
 
-    /// Writes all of it into a folder, from where a browser opens `window.html` and the others.
+    /// Writes the HTML pages and their images to a folder.
     public void writeTo(Path folder) throws IOException {
         for (var page : PAGES) {
             Files.writeString(folder.resolve(page + ".html"), html(page));

@@ -36,20 +36,20 @@ public final class NoticesViewModel {
     private final BooleanProperty paused = new SimpleBooleanProperty();
     private final ObservableList<Notice> notices = FXCollections.observableArrayList();
 
-    /// Kept: it hears of changes only as long as somebody holds it.
+    /// Stored in a field, because the underlying list references this view only weakly.
     private final ObservableList<Notice> view = FXCollections.unmodifiableObservableList(notices);
 
-    /// The newest first, no more than a few.
+    /// Returns the current notices, newest first.
     public ObservableList<Notice> notices() {
         return view;
     }
 
-    /// Tells something that went as it should.
+    /// Shows an informational notice.
     public void inform(String text) {
         add(new Notice(Kind.INFORMATION, text, ""));
     }
 
-    /// Tells what was thrown and by whom.
+    /// Shows an error notice, with the stack trace as its details.
     public void reportError(Throwable thrown) {
         var trace = new StringWriter();
         thrown.printStackTrace(new PrintWriter(trace));
@@ -63,7 +63,7 @@ public final class NoticesViewModel {
         notices.remove(notice);
     }
 
-    /// Dismisses all faults, when they no longer apply.
+    /// Dismisses all error notices.
     public void dismissErrors() {
         notices.removeIf(notice -> notice.kind() == Kind.ERROR);
     }

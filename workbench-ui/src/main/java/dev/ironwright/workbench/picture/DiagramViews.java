@@ -16,19 +16,20 @@ public final class DiagramViews {
 
     private DiagramViews() {}
 
-    /// Those of this execution.
+    /// Returns the diagrams of an execution.
     ///
-    /// @param save saves what is drawn, to show it to others
+    /// @param save exports a drawing
     public static List<Diagram> of(
             ExecutionDiagrams model, ObservableValue<Palette> palette, Consumer<Exported<?>> save) {
         return List.of(
                 new Diagram(
-                        "State machine", shown -> new MachineView(model.machine(), save, shown)),
+                        "State machine",
+                        visible -> new MachineView(model.machine(), save, visible)),
                 picture("Picture", model.pictures(), palette, save),
                 picture("History", model.histories(), palette, save));
     }
 
-    /// One that can be chosen while there is something to draw.
+    /// Creates a diagram that is selectable only while its view model has something to draw.
     private static Diagram picture(
             String name,
             PictureViewModel model,
@@ -37,6 +38,6 @@ public final class DiagramViews {
         return new Diagram(
                 name,
                 model.availableProperty(),
-                shown -> new PictureView(model, palette, save, shown));
+                visible -> new PictureView(model, palette, save, visible));
     }
 }

@@ -95,26 +95,26 @@ final class JavaFxPen implements Pen {
 
     @Override
     public void text(String text, Point2D position, Type type, String fullText) {
-        var shown = new Text(text);
-        shown.getStyleClass().add("picture-text");
+        var node = new Text(text);
+        node.getStyleClass().add("picture-text");
         var weight = type.bold() ? FontWeight.BOLD : FontWeight.NORMAL;
-        shown.setFont(Font.font(Fonts.TEXT, weight, type.size()));
-        // The window's style sheet names a font, which wins over one that is set.
-        shown.setStyle(
+        node.setFont(Font.font(Fonts.TEXT, weight, type.size()));
+        // The style sheet's font overrides setFont, so an inline style is needed too.
+        node.setStyle(
                 String.format(
                         Locale.ROOT,
                         "-fx-font: %s %.1fpx '%s'",
                         type.bold() ? "bold" : "normal",
                         type.size(),
                         Fonts.TEXT));
-        shown.setFill(colour(type.colour()));
-        shown.setTextOrigin(VPos.CENTER);
-        shown.setY(position.getY());
-        shown.setX(position.getX() - type.anchor() * shown.getLayoutBounds().getWidth());
+        node.setFill(colour(type.colour()));
+        node.setTextOrigin(VPos.CENTER);
+        node.setY(position.getY());
+        node.setX(position.getX() - type.anchor() * node.getLayoutBounds().getWidth());
         if (!text.equals(fullText)) {
-            Tooltip.install(shown, Buttons.tooltip(fullText));
+            Tooltip.install(node, Buttons.tooltip(fullText));
         }
-        add(shown);
+        add(node);
     }
 
     private void add(Node node) {

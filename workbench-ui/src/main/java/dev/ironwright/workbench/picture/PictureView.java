@@ -26,13 +26,13 @@ final class PictureView extends StackPane {
     private final ObservableValue<Palette> palette;
     private final ZoomPane zoom = new ZoomPane(MIN_SCALE, MAX_SCALE);
 
-    /// @param save saves a picture to show it to others
-    /// @param shown true while somebody looks at it
+    /// @param save exports a picture
+    /// @param visible true while the view is visible
     PictureView(
             PictureViewModel model,
             ObservableValue<Palette> palette,
             Consumer<Exported<?>> save,
-            ObservableValue<Boolean> shown) {
+            ObservableValue<Boolean> visible) {
         this.palette = palette;
         getStyleClass().add("picture");
         setMinSize(0, 0);
@@ -49,7 +49,7 @@ final class PictureView extends StackPane {
         getChildren().setAll(zoom, saveButton);
         model.selectedDrawingProperty().subscribe(this::show);
         palette.subscribe(_ -> show(model.selectedDrawingProperty().get()));
-        shown.subscribe(model::setVisible);
+        visible.subscribe(model::setVisible);
     }
 
     private void show(Optional<StateDrawing> drawing) {

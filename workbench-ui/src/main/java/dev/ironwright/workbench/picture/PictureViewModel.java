@@ -39,7 +39,7 @@ final class PictureViewModel {
         return available.getReadOnlyProperty();
     }
 
-    /// The selected state, when it is drawn.
+    /// The drawing of the selected state, once it is ready.
     ReadOnlyObjectProperty<Optional<StateDrawing>> selectedDrawingProperty() {
         return selectedDrawing.getReadOnlyProperty();
     }

@@ -51,7 +51,7 @@ enum StateDrawings {
                     .limit(states.size() - 1L)
                     .map(state -> HistoryDiagram.of(state).orElseThrow())
                     .forEach(history -> drawings.add(toDrawing(history)));
-            // Only the last state can be one that no order explains.
+            // Only the last state's history can be non-linearizable.
             drawings.add(toDrawing(HistoryDiagram.of(states.getLast(), instance).orElseThrow()));
             return drawings;
         }
@@ -68,6 +68,6 @@ enum StateDrawings {
 
     abstract boolean isAvailable(Instance instance, List<GlobalState> states);
 
-    /// One for each state. May take long.
+    /// Returns one drawing for each state. May be slow.
     abstract List<StateDrawing> drawAll(Instance instance, List<GlobalState> states);
 }

@@ -27,7 +27,7 @@ public final class QuestionsView extends StackPane {
     private final Node blockedContent;
     private @Nullable Node previousFocus;
 
-    /// @param blockedContent what can do nothing while something is asked
+    /// @param blockedContent the node that is disabled while a dialog is open
     public QuestionsView(QuestionsViewModel model, Node blockedContent) {
         this.model = model;
         this.blockedContent = blockedContent;
@@ -36,7 +36,8 @@ public final class QuestionsView extends StackPane {
         model.questionProperty().subscribe(this::show);
     }
 
-    /// No key that means something in the window does so while something is asked.
+    /// Cancels the dialog on Escape, and keeps the window's shortcuts from firing while it is
+    /// open.
     private void onKeyPressed(KeyEvent event) {
         if (event.getCode() == KeyCode.ESCAPE) {
             model.cancel();

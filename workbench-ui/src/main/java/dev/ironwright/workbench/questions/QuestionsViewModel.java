@@ -43,8 +43,8 @@ public final class QuestionsViewModel {
         return question.getReadOnlyProperty();
     }
 
-    /// Asks, once everything that was asked before is answered.
-    public void ask(Question newQuestion) {
+    /// Shows a dialog after all earlier ones are closed.
+    public void show(Question newQuestion) {
         if (question.get().isEmpty()) {
             question.set(Optional.of(newQuestion));
         } else if (!question.get().get().title().equals(newQuestion.title())) {
@@ -52,14 +52,14 @@ public final class QuestionsViewModel {
         }
     }
 
-    /// Does what the answer says.
+    /// Closes the dialog, and runs the chosen button's action.
     public void answer(Answer chosen) {
         question.set(Optional.empty());
         chosen.action().run();
         showNext();
     }
 
-    /// Does nothing of what was asked.
+    /// Closes the dialog without running any action.
     public void cancel() {
         question.set(Optional.empty());
         showNext();

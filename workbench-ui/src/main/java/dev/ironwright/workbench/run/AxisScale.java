@@ -9,7 +9,7 @@ final class AxisScale {
 
     private static final double[] QUARTERS = {1, 1.5, 2, 2.5, 3, 4, 5, 6, 8};
 
-    /// The least round number that is at least this, and has round quarters that are whole.
+    /// Returns the smallest axis maximum that covers a value and has round integer quarters.
     static double roundedMaximum(double maximum) {
         double quarter = Math.max(1, maximum / 4);
         double power = Math.pow(10, Math.floor(Math.log10(quarter)));
@@ -22,7 +22,7 @@ final class AxisScale {
         return 40 * power;
     }
 
-    /// The number on an axis, in as few characters as it takes.
+    /// Formats an axis value compactly, such as `25k`.
     static String label(double value) {
         if (value < 10_000) {
             return value == Math.rint(value)

@@ -35,11 +35,12 @@ public final class BannerView extends HBox {
     private final StackPane iconHolder = new StackPane();
     private Severity severity = Severity.NEUTRAL;
 
-    /// Kept, because what it watches holds it only weakly.
+    /// Prevents garbage collection, because the observed properties hold the model only
+    /// weakly.
     @SuppressWarnings({"unused", "FieldCanBeLocal"})
     private final BannerViewModel model;
 
-    /// @param buttons buttons at the right end
+    /// @param buttons the controls at the right end
     public BannerView(BannerViewModel model, Node... buttons) {
         this.model = model;
         getStyleClass().add("banner");

@@ -16,9 +16,9 @@ public final class BannerViewModel {
 
     private final ObjectBinding<Banner> banner;
 
-    /// @param modelName the name of what is open; empty when nothing is
-    /// @param disabledReason why Run can do nothing now
-    /// @param pageBanner what is to be said in place of how the run stands
+    /// @param modelName the open model's name, or an empty string
+    /// @param disabledReason why Run is disabled, or an empty string
+    /// @param pageBanner a banner that overrides the search status
     public BannerViewModel(
             RunViewModel run,
             ObservableValue<String> modelName,

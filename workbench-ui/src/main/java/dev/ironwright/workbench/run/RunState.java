@@ -34,7 +34,7 @@ public sealed interface RunState {
         return this instanceof Running;
     }
 
-    /// What is or was explored.
+    /// Returns the subject of the current or last search.
     default Optional<Subject> subjectOfRun() {
         return switch (this) {
             case Idle _ -> Optional.empty();

@@ -43,7 +43,7 @@ public final class RunViewModel {
         return state.getReadOnlyProperty();
     }
 
-    /// What the last search that ended said of each claim; set before the state says so.
+    /// The result of the last search. It is set before the state changes to finished.
     public ReadOnlyObjectProperty<Optional<LivenessReport>> resultProperty() {
         return result.getReadOnlyProperty();
     }
@@ -63,12 +63,12 @@ public final class RunViewModel {
         return outdated.getReadOnlyProperty();
     }
 
-    /// How the search went so far; read it when the state changes.
+    /// Returns the search's statistics over time. They change only when the state does.
     public SearchHistory history() {
         return history;
     }
 
-    /// Starts exploring, unless an exploration is going on.
+    /// Starts a search, unless one is running.
     public void start(Subject subject) {
         if (state.get().running()) {
             return;
@@ -88,7 +88,7 @@ public final class RunViewModel {
                 thrown -> state.set(new RunState.Crashed(subject, thrown)));
     }
 
-    /// Pauses a search that goes on, and resumes one that is paused.
+    /// Pauses a running search, or resumes a paused one.
     public void togglePause() {
         if (!(state.get() instanceof RunState.Running(var subject, var phase, var latest))) {
             return;
@@ -106,7 +106,7 @@ public final class RunViewModel {
         }
     }
 
-    /// Asks the search to end soon; its verdict says how far it came.
+    /// Asks the search to stop. It still reports a partial verdict.
     public void stop() {
         if (state.get() instanceof RunState.Running(var subject, _, var latest)) {
             job.control().stop();
@@ -114,7 +114,7 @@ public final class RunViewModel {
         }
     }
 
-    /// Forgets the last result, because another model is open. A search that goes on stays.
+    /// Discards the last result when another model is opened. A running search is unaffected.
     public void clearResult() {
         if (!state.get().running()) {
             resetOutdated();
@@ -123,14 +123,14 @@ public final class RunViewModel {
         }
     }
 
-    /// Notes that the text no longer is what was explored.
+    /// Records that the source has been edited since the search.
     public void markOutdated() {
         sourceEdited = true;
         updateOutdated();
     }
 
-    /// Notes which command would do the same as Run now: bounds and options may differ from those
-    /// of the result.
+    /// Marks the result as outdated while the form's command differs from the one that was
+    /// run.
     public void commandChanged(String spec, String command) {
         optionsChanged =
                 state.get()

@@ -32,7 +32,7 @@ public final class SearchView extends VBox {
     private final SplitPane body = new SplitPane();
     private boolean collapsed;
 
-    /// @param extraTabs what else is told of the protocol, in tabs beside the coverage
+    /// @param extraTabs the analysis tabs that follow the Coverage tab
     public SearchView(RunViewModel model, ObservableValue<Palette> palette, Tab... extraTabs) {
         getStyleClass().add("search");
         var chart = new SearchChart(palette);
@@ -69,7 +69,7 @@ public final class SearchView extends VBox {
         Panes.setInitialDividers(body, 0);
     }
 
-    /// Takes the focus: else the command line would have it, selected, as the first field there is.
+    /// Takes the focus, which would otherwise go to the command field and select its text.
     public void focus() {
         requestFocus();
     }

@@ -32,15 +32,14 @@ public record Subject(
         this(spec, model, instance, plan, command, Optional.empty());
     }
 
-    /// The same, explored like this.
     public Subject withPlan(Plan other) {
         return new Subject(spec, model, instance, other, command, prefix);
     }
 
-    /// What can follow an execution, searched for claims about states: what behaviours do is
-    /// decided from the initial states alone, and so is what is the same by symmetry.
+    /// Returns the subject of a search from the end of an execution. Liveness claims and
+    /// symmetry reduction are omitted, because both require starting from the initial states.
     ///
-    /// @param basePlan as from the initial states
+    /// @param basePlan the plan for a search from the initial states
     public Subject continuingFrom(Trace execution, Plan basePlan) {
         var fullModel = instance.model();
         var safetyClaims =
@@ -55,14 +54,14 @@ public record Subject(
         return new Subject(spec, model, restricted, plan, "", Optional.of(execution));
     }
 
-    /// True when the other explores the same model within the same bounds.
+    /// Returns true if the other subject has the same model, bounds and network.
     public boolean hasSameInstance(Subject other) {
         return model.equals(other.model)
                 && instance.bounds().equals(other.instance.bounds())
                 && instance.setup().network().equals(other.instance.setup().network());
     }
 
-    /// What names a model, without its folder.
+    /// Returns a model's command-line name without its folder.
     public static String shortName(String spec) {
         return spec.substring(Math.max(spec.lastIndexOf('/'), spec.lastIndexOf('\\')) + 1);
     }

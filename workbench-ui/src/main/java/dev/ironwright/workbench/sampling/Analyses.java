@@ -67,7 +67,6 @@ public final class Analyses {
         return generation;
     }
 
-    /// The atomic steps of a trace.
     public AnalysisViewModel reduction() {
         return reduction;
     }
@@ -84,7 +83,7 @@ public final class Analyses {
         return form;
     }
 
-    /// Forgets all, because another model is open.
+    /// Discards all reports and running analyses, when another model is opened.
     public void clear() {
         estimation.clear();
         simulation.clear();
@@ -94,9 +93,9 @@ public final class Analyses {
         reduction.clear();
     }
 
-    /// Tries small mistakes in the model.
+    /// Starts mutation testing.
     ///
-    /// @param command the command line that does the same
+    /// @param command the equivalent command line
     public void mutate(Subject subject, String command) {
         if (mutation.working().get()) {
             return;
@@ -116,9 +115,9 @@ public final class Analyses {
                 });
     }
 
-    /// Writes the implementation into this folder, when it does the same as the model.
+    /// Generates the implementation into a folder, if it conforms to the model.
     ///
-    /// @param command the command line that does the same
+    /// @param command the equivalent command line
     public void generate(Subject subject, Path folder, String command) {
         var output = new Generation.Output(folder, false, false, command);
         var request =
@@ -145,16 +144,16 @@ public final class Analyses {
                 });
     }
 
-    /// Reduces an execution to atomic steps, with its receives and sends in another order each
-    /// time.
+    /// Randomly interleaves an execution's sends and receives, and reduces them to atomic
+    /// steps.
     public void reduce(Subject subject, Trace trace) {
         long seed = new SplittableRandom().nextLong(Integer.MAX_VALUE);
         reduction.start("Reducing", (_, _) -> AtomicStepsReport.of(subject, trace, seed));
     }
 
-    /// Explores for as long as the form allows, or for ten seconds.
+    /// Estimates the state space, searching for the form's time limit or else ten seconds.
     ///
-    /// @param command the command line that does the same, with these options
+    /// @param command builds the equivalent command line from additional options
     public void estimate(Subject subject, Function<Map<String, String>, String> command) {
         var request = new Estimation(subject.instance(), subject.plan(), false);
         var time = request.plan().maxTime();
@@ -176,10 +175,10 @@ public final class Analyses {
                 progress.accept("Exploring: " + Words.count(event.census().distinct(), "state")));
     }
 
-    /// Walks as the form says.
+    /// Starts random simulation with the form's options.
     ///
-    /// @param command the command line that does the same, with these options
-    /// @throws IllegalArgumentException when a number in the form is none
+    /// @param command builds the equivalent command line from additional options
+    /// @throws IllegalArgumentException if a number in the form is invalid
     public void simulate(Subject subject, Function<Map<String, String>, String> command) {
         var plan = form.plan(subject.plan().deadlock());
         var simulated =

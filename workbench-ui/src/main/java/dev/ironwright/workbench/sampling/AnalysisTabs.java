@@ -25,10 +25,7 @@ public final class AnalysisTabs {
 
     private AnalysisTabs() {}
 
-    /// How many states there are.
-    ///
-    /// @param estimate asks
-    /// @param openTrace shows a trace
+    /// Creates the tab for size estimation.
     public static Tab estimation(
             AnalysisViewModel model, Command estimate, Consumer<DisplayedTrace> openTrace) {
         var placeholder =
@@ -41,10 +38,7 @@ public final class AnalysisTabs {
         return tab("Size", new AnalysisView(model, header, placeholder, openTrace), model);
     }
 
-    /// Random walks.
-    ///
-    /// @param simulate asks
-    /// @param openTrace shows a trace
+    /// Creates the tab for random simulation.
     public static Tab simulation(
             AnalysisViewModel model,
             WalkFormViewModel form,
@@ -84,10 +78,7 @@ public final class AnalysisTabs {
         return tab("Mutants", new AnalysisView(model, header, body), model);
     }
 
-    /// The implementation, as files.
-    ///
-    /// @param generate asks
-    /// @param openTrace shows a trace
+    /// Creates the tab for code generation.
     public static Tab generation(
             AnalysisViewModel model, Command generate, Consumer<DisplayedTrace> openTrace) {
         var placeholder =
@@ -101,10 +92,7 @@ public final class AnalysisTabs {
                 "Implementation", new AnalysisView(model, header, placeholder, openTrace), model);
     }
 
-    /// The atomic steps of a trace.
-    ///
-    /// @param reduce asks
-    /// @param openTrace shows a trace
+    /// Creates the tab that reduces a trace to atomic steps.
     public static Tab reduction(
             AnalysisViewModel model, Command reduce, Consumer<DisplayedTrace> openTrace) {
         var placeholder =

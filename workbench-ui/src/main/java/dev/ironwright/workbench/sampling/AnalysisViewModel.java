@@ -25,25 +25,24 @@ public final class AnalysisViewModel {
         job = new BackgroundJob<>(threads);
     }
 
-    /// How far it is; empty when nothing is asked.
+    /// The progress message, or an empty string if no analysis is running.
     public ReadOnlyStringProperty statusProperty() {
         return status.getReadOnlyProperty();
     }
 
-    /// True until it has ended.
+    /// True while an analysis is running.
     public BooleanBinding working() {
         return working;
     }
 
-    /// What came of it.
+    /// The report of the last analysis.
     public ReadOnlyObjectProperty<List<ReportLine>> reportProperty() {
         return report.getReadOnlyProperty();
     }
 
-    /// Asks, unless something is being asked.
+    /// Starts an analysis, unless one is running.
     ///
-    /// @param initialStatus it is, in words, until there are figures
-    /// @param work answers in lines, and reports how far it is in words
+    /// @param initialStatus the message to show until the first progress report
     public void start(String initialStatus, BackgroundJob.Work<String, List<ReportLine>> work) {
         if (working.get()) {
             return;
@@ -57,12 +56,12 @@ public final class AnalysisViewModel {
                 thrown -> finish(List.of(ReportLine.of(ReportLine.Style.BAD, text(thrown)))));
     }
 
-    /// Ends it soon; it tells what it found by then.
+    /// Asks the analysis to stop. It still delivers its partial report.
     public void cancel() {
         job.control().stop();
     }
 
-    /// Forgets what was told, and what is being asked.
+    /// Discards the report and any running analysis.
     public void clear() {
         job.discard();
         status.set("");

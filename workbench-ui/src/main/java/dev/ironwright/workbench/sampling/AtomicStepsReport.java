@@ -34,11 +34,11 @@ final class AtomicStepsReport {
         }
         var log = Interleaving.of(trace, network, new SplittableRandom(seed));
         var text = new ReductionText(AnsiStyle.NONE);
-        var breach = Obligation.breach(log);
-        if (breach.isPresent()) {
+        var violation = Obligation.breach(log);
+        if (violation.isPresent()) {
             return toReportLines(
                     ReportLine.of(Style.BAD, "The trace is not reducible"),
-                    text.lines(breach.get()));
+                    text.lines(violation.get()));
         }
         var reduced = Reduction.of(log);
         return toReportLines(

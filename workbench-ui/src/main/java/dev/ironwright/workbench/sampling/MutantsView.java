@@ -99,7 +99,8 @@ final class MutantsView extends StackPane {
         return view(ReportLine.of(style, text));
     }
 
-    /// Mutation reports contain no traces to open.
+    /// Creates the view of a report line. It needs no trace handler, since mutation reports
+    /// have no traces.
     private static Node view(ReportLine line) {
         return new ReportLineView(line, _ -> {});
     }

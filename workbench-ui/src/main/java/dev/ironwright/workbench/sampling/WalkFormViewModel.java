@@ -23,7 +23,7 @@ public final class WalkFormViewModel {
     private final BooleanProperty guided = new SimpleBooleanProperty(true);
     private final LongSupplier randomSeed;
 
-    /// @param randomSeed gives a seed where none is written
+    /// @param randomSeed supplies the seed if the field is blank
     public WalkFormViewModel(LongSupplier randomSeed) {
         this.randomSeed = randomSeed;
     }
@@ -41,14 +41,14 @@ public final class WalkFormViewModel {
         return seed;
     }
 
-    /// True to go where walks went least often.
+    /// True if walks prefer rarely taken steps.
     public BooleanProperty guidedProperty() {
         return guided;
     }
 
-    /// The plan that says the same.
+    /// Returns the simulation plan that the form specifies.
     ///
-    /// @throws IllegalArgumentException when a number is none, or too small
+    /// @throws IllegalArgumentException if a number is malformed or too small
     WalkPlan plan(boolean deadlock) {
         return new WalkPlan(
                 seed.get().isBlank() ? randomSeed.getAsLong() : parseNumber("seed", seed),
@@ -58,7 +58,7 @@ public final class WalkFormViewModel {
                 guided.get() ? WalkPlan.Choice.GUIDED : WalkPlan.Choice.UNIFORM);
     }
 
-    /// The options of the command line that say the same as this plan.
+    /// Returns the command-line options that are equivalent to a plan.
     static Map<String, String> flags(WalkPlan plan) {
         var flags = new LinkedHashMap<String, String>();
         flags.put("--seed", String.valueOf(plan.seed()));

@@ -93,8 +93,8 @@ public final class BackgroundJob<P> {
         latest = new Run<>(_ -> {});
     }
 
-    /// Called on the worker thread. Queues at most one report, to avoid flooding the JavaFX
-    /// thread.
+    /// Posts a progress report from the worker thread to the JavaFX thread. At most one report
+    /// is queued, to avoid flooding that thread.
     private void queueProgress(Run<P> run, P report) {
         if (run.pendingReport.getAndSet(report) == null) {
             threads.fx().execute(() -> deliverProgress(run));

@@ -29,14 +29,14 @@ public interface Choosers {
     /// Where to save a scenario.
     Optional<Path> saveScenario(String suggestion);
 
-    /// Where to save a trace; the end of the name says of which kind.
+    /// Asks where to save a trace. The extension selects the format.
     Optional<Path> saveTrace(String suggestion);
 
-    /// Where to save a drawing; the end of the name says of which kind.
+    /// Asks where to save a drawing. The extension selects the format.
     Optional<Path> saveDrawing(String suggestion, FileFormats<?> formats);
 
     /// Shows the manual.
     ///
-    /// @param section a page, with the heading that is wanted, such as `window.html#claims`
+    /// @param section a page with an optional anchor, such as `window.html#claims`
     void showManual(String section);
 }

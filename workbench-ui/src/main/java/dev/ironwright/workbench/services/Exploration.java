@@ -25,13 +25,13 @@ public interface Exploration {
     /// Every action that is not enabled in this state, with its reason.
     List<Disabled> disabled(GlobalState state);
 
-    /// What the claims say at the end of this trace.
+    /// Evaluates the claims on the last state and step of a trace.
     ClaimResults evaluateClaims(Trace trace);
 
-    /// Follows a scenario.
+    /// Replays a scenario.
     ReplayResult replay(Scenario scenario);
 
-    /// The shortest way on from a state.
+    /// Searches for the shortest path from a state to a target.
     PathFinder.Way shortestPath(
             GlobalState from, Target target, Control control, Progress.Listener listener);
 

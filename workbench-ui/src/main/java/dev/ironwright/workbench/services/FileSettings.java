@@ -35,7 +35,7 @@ public final class FileSettings implements Settings {
         }
     }
 
-    /// The usual place on this system: `ironwright/window.properties` in the configuration folder.
+    /// Returns `ironwright/window.properties` in the platform's configuration folder.
     public static Path defaultLocation(Map<String, String> environment, Path home, String system) {
         var folder =
                 switch (system) {
@@ -65,13 +65,13 @@ public final class FileSettings implements Settings {
         if (value.equals(values.getProperty(key))) {
             return;
         }
-        // Another window may have put something there since.
+        // Another window may have changed the file.
         read();
         values.setProperty(key, value);
         try {
             var text = new StringWriter();
             values.store(text, "Ironwright window settings");
-            WholeFile.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
+            SafeFileWriter.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             reportOnce("written", e);
         }

@@ -22,10 +22,10 @@ public record Implementation(List<SourceFile> files, Map<String, Span> methods) 
         methods = Map.copyOf(methods);
     }
 
-    /// Generates it.
+    /// Generates a model's implementation.
     ///
-    /// @throws dev.ironwright.protocols.generator.GenerationException when the model has no hosts
-    ///     and messages, or no source
+    /// @throws dev.ironwright.protocols.generator.GenerationException if the model has no
+    /// hosts and messages, or no source
     static Implementation of(Loaded model) {
         var project = Generator.generate(model);
         var files = new LinkedHashMap<String, SourceFile>();

@@ -40,7 +40,7 @@ public record LibraryEntry(
                         .toList());
     }
 
-    /// The first line of a scenario is its title.
+    /// Creates the entry for a scenario file, using its first line as the title.
     private static BundledScenario bundledScenario(String protocol, SourceFile file) {
         var name = file.name().replaceFirst("^.*/", "").replaceFirst("\\.scenario$", "");
         var title = file.text().strip().lines().findFirst().orElse(name);

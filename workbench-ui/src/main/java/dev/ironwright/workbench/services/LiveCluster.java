@@ -240,7 +240,7 @@ final class LiveCluster implements ServerCluster {
     }
 
     @Override
-    public Optional<FollowedSteps> conformance() throws IOException {
+    public Optional<ConformanceProgress> conformance() throws IOException {
         return follower.snapshot();
     }
 
@@ -253,12 +253,12 @@ final class LiveCluster implements ServerCluster {
         try {
             Runtime.getRuntime().removeShutdownHook(shutdownHook);
         } catch (IllegalStateException _) {
-            // The workbench is ending, and the servers with it.
+            // The JVM is already shutting down.
         }
         delete(folder);
     }
 
-    /// What cannot be deleted stays in the system's folder for temporary files.
+    /// Deletes the cluster's temporary folder. A failure is logged and otherwise ignored.
     private static void delete(Path folder) {
         try {
             MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);

@@ -5,7 +5,6 @@ import com.google.common.collect.Maps;
 import dev.ironwright.invariants.conform.ConformanceResult;
 import dev.ironwright.invariants.conform.LogReplayer;
 import dev.ironwright.invariants.conform.Logs;
-import dev.ironwright.invariants.conform.UnreadableLogException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
@@ -42,8 +41,8 @@ final class LogFollower implements AutoCloseable {
 
     private record Session(Logs logs, Instance instance, LogReplayer replayer) {}
 
-    /// @param configuredInstance the model within the bounds that say how many hosts there are
-    /// @param folder where the servers write their logs
+    /// @param configuredInstance the model with the bounds that determine the number of hosts
+    /// @param folder the folder of the servers' step logs
     LogFollower(Loaded model, Instance configuredInstance, Path folder, int hosts) {
         this.model = model;
         this.configuredInstance = configuredInstance;
@@ -63,7 +62,7 @@ final class LogFollower implements AutoCloseable {
                 Thread.sleep(isBehind() ? 1 : PAUSE_MILLIS);
             }
         } catch (InterruptedException _) {
-            // It is closed.
+            // The follower was closed.
         } catch (IOException | RuntimeException e) {
             fail(e);
         } finally {
@@ -91,7 +90,7 @@ final class LogFollower implements AutoCloseable {
         failure = Optional.of(e);
     }
 
-    /// Follows some steps more; false when there is nothing to go on with.
+    /// Checks the next batch of logged steps. Returns false after a mismatch or violation.
     private synchronized boolean checkNextBatch() throws IOException {
         if (session.isEmpty()) {
             session = open();
@@ -114,7 +113,8 @@ final class LogFollower implements AutoCloseable {
         return lagging;
     }
 
-    /// Empty until every server has begun.
+    /// Opens the step logs for replay, or returns empty if some server has not started its
+    /// log.
     private Optional<Session> open() throws IOException {
         var logs = Logs.growing(folder, StepLog.ENDING, hosts);
         if (logs.isEmpty()) {
@@ -131,10 +131,10 @@ final class LogFollower implements AutoCloseable {
         return Optional.of(new Session(logs.get(), instance, replayer));
     }
 
-    /// What was followed by now; empty until every server has begun.
+    /// Returns the progress of checking, or empty until every server has started.
     ///
-    /// @throws UnreadableLogException when the steps cannot be followed
-    synchronized Optional<FollowedSteps> snapshot() throws IOException {
+    /// @throws IOException if the logs cannot be checked
+    synchronized Optional<ConformanceProgress> snapshot() throws IOException {
         if (failure.isPresent()) {
             throw new IOException(
                     "Cannot check the servers' step logs: " + failure.get().getMessage(),
@@ -143,7 +143,7 @@ final class LogFollower implements AutoCloseable {
         return session.map(it -> {
             var recent = it.replayer.recent();
             var extent = it.replayer.extent();
-            return new FollowedSteps(
+            return new ConformanceProgress(
                     it.instance,
                     recent,
                     extent.steps(),

@@ -68,7 +68,7 @@ final class LoggedCluster implements ServerCluster {
     }
 
     @Override
-    public Optional<FollowedSteps> conformance() throws IOException {
+    public Optional<ConformanceProgress> conformance() throws IOException {
         return follower.snapshot();
     }
 

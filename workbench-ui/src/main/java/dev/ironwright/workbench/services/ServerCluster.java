@@ -16,14 +16,14 @@ public interface ServerCluster extends AutoCloseable {
     @FunctionalInterface
     interface Starter {
 
-        /// Starts as many servers as the model has within its bounds.
+        /// Starts one server for each host of the instance.
         ///
-        /// @throws Exception when the protocol cannot run, with a message for people
+        /// @throws Exception if the protocol cannot run, with a message for the user
         ServerCluster start(Loaded model, Instance instance) throws Exception;
 
-        /// Follows servers of the model that others run, by the logs that they write into a folder.
+        /// Observes externally started servers through their step logs in a folder.
         ///
-        /// @throws Exception when there are none, with a message for people
+        /// @throws Exception if there are no logs, with a message for the user
         default ServerCluster follow(Loaded model, Instance instance, Path folder)
                 throws Exception {
             return LoggedCluster.open(model, instance, folder);
@@ -44,7 +44,7 @@ public interface ServerCluster extends AutoCloseable {
     /// All servers, in order.
     List<Server> servers();
 
-    /// Ends a server at once, as a loss of power would.
+    /// Kills a server without letting it shut down.
     void stop(String server) throws Exception;
 
     /// Starts a server again.
@@ -53,22 +53,22 @@ public interface ServerCluster extends AutoCloseable {
     /// False when the protocol has no clients.
     boolean servesClients();
 
-    /// Asks the servers once.
+    /// Sends one request, and returns the future response.
     CompletableFuture<String> send(String request);
 
-    /// Keeps so many clients asking this, one request after the other; with 0 they stop.
+    /// Sets the number of clients that repeat this request in a closed loop. Zero stops the
+    /// load.
     void setLoad(int clients, String request);
 
-    /// What was seen since the last call.
+    /// Returns the throughput and latency since the last call.
     Traffic traffic();
 
-    /// The steps of the servers, as far as they were followed through the model; empty until every
-    /// server has begun.
+    /// Returns the progress of conformance checking, or empty until every server has started.
     ///
-    /// @throws Exception when they cannot be followed, with a message for people
-    Optional<FollowedSteps> conformance() throws Exception;
+    /// @throws Exception if the logs cannot be checked, with a message for the user
+    Optional<ConformanceProgress> conformance() throws Exception;
 
-    /// Ends all servers.
+    /// Stops all servers.
     @Override
     void close();
 }

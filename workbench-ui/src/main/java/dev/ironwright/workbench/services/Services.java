@@ -35,9 +35,9 @@ public record Services(
     /// Loads a model by its name, file, folder or jar.
     @FunctionalInterface
     public interface Opener {
-        /// The model that this names.
+        /// Loads the named model.
         ///
-        /// @throws dev.ironwright.protocols.loader.LoadException when it cannot
+        /// @throws dev.ironwright.protocols.loader.LoadException if it cannot be loaded
         Loaded open(String spec);
 
         /// Opens the model of a stored trace, which names the libraries that it needs.
@@ -70,12 +70,12 @@ public record Services(
         Exploration explore(Instance instance, Plan plan);
     }
 
-    /// The real ones.
+    /// Returns the production services.
     public static Services real() {
         return real(List.of());
     }
 
-    /// The real ones, for models that use these libraries.
+    /// Returns the production services, loading models with this class path.
     public static Services real(List<Path> classPath) {
         return new Services(
                 () -> Library.builtIn().entries().stream().map(LibraryEntry::of).toList(),

@@ -13,22 +13,23 @@ public interface Settings {
 
     void put(String key, String value);
 
-    /// The folder that they are in, for other things to be remembered; empty when there is none.
+    /// Returns the folder of the settings, in which other files may be stored, if there is
+    /// one.
     default Optional<Path> folder() {
         return Optional.empty();
     }
 
-    /// A list that was remembered with [#putList]; empty when there is none.
+    /// Returns a list that was stored with [#putList], or an empty list.
     default List<String> getList(String key) {
         return get(key).map(text -> text.lines().toList()).orElse(List.of());
     }
 
-    /// Remembers values without line breaks.
+    /// Stores a list of values, which must not contain line breaks.
     default void putList(String key, List<String> values) {
         put(key, String.join("\n", values));
     }
 
-    /// Remembers until the program ends.
+    /// Returns settings that are not persisted.
     static Settings inMemory() {
         Map<String, String> values = new HashMap<>();
         return new Settings() {

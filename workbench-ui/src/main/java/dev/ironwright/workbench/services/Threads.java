@@ -21,7 +21,8 @@ public record Threads(Executor background, Executor fx, Consumer<Throwable> fail
         submit(task, onResult, failed);
     }
 
-    /// As above, with what to do when the task throws. Nothing that is thrown is swallowed.
+    /// Runs the task in the background, and passes its result or exception to the JavaFX
+    /// thread.
     public <T> void submit(
             Task<T> task, Consumer<? super T> onResult, Consumer<Throwable> onFailure) {
         background.execute(() -> {

@@ -13,7 +13,7 @@ public final class ChangedLines {
 
     private ChangedLines() {}
 
-    /// One block for each hunk that is found. A hunk that only removes lines is seen nowhere.
+    /// Returns the lines of each hunk that is found. Hunks that only delete lines are omitted.
     public static List<Block> of(Variant variant, String text) {
         var lines = text.lines().map(String::strip).toList();
         var blocks = new ArrayList<Block>();

@@ -30,12 +30,12 @@ final class CodeAssistance {
         lastReady = Optional.of(model);
     }
 
-    /// Another model is opened.
+    /// Discards the compiled model when another one is opened.
     void reset() {
         lastReady = Optional.empty();
     }
 
-    /// Finds the names that can stand at a place of a file.
+    /// Computes the completions at the caret.
     void complete(OpenFile file, int caret, Consumer<List<Completion>> callback) {
         var sources = sources();
         job.start(() -> Completion.at(sources, sourceOf(file, sources), caret), callback, _ -> {});
@@ -45,23 +45,24 @@ final class CodeAssistance {
         job.discard();
     }
 
-    /// Gives what stands at a place of a file another name in all files.
+    /// Renames the symbol at an offset in all open files.
     ///
-    /// @param onError told why this cannot be
+    /// @param onError receives the reason if the rename is rejected
     void rename(
             OpenFile file, int offset, String name, Runnable callback, Consumer<String> onError) {
         var sources = sources();
-        var before = sourceOf(file, sources).text();
+        var originalText = sourceOf(file, sources).text();
         threads.submit(
                 () -> Renaming.rename(sources, sourceOf(file, sources), offset, name),
                 changed -> {
-                    var open = files.allProperty().get();
-                    var otherFiles = changed.subList(open.size(), changed.size());
-                    if (!file.textProperty().get().equals(before)) {
+                    var openFiles = files.filesProperty().get();
+                    var otherFiles = changed.subList(openFiles.size(), changed.size());
+                    if (!file.textProperty().get().equals(originalText)) {
                         onError.accept("The file changed during the rename. Try again.");
-                    } else if (otherFiles.equals(sources.subList(open.size(), sources.size()))) {
-                        for (int i = 0; i < open.size(); i++) {
-                            open.get(i).textProperty().set(changed.get(i).text());
+                    } else if (otherFiles.equals(
+                            sources.subList(openFiles.size(), sources.size()))) {
+                        for (int i = 0; i < openFiles.size(); i++) {
+                            openFiles.get(i).textProperty().set(changed.get(i).text());
                         }
                         callback.run();
                     } else {
@@ -79,16 +80,18 @@ final class CodeAssistance {
                 .orElseThrow();
     }
 
-    /// The model as the editor has it: the open files, then the others that it is compiled from.
+    /// Returns the editor's text of the open files, followed by the model's other source
+    /// files.
     private List<SourceFile> sources() {
-        var open = files.allProperty().get();
-        var names = open.stream().map(OpenFile::name).toList();
+        var openFiles = files.filesProperty().get();
+        var names = openFiles.stream().map(OpenFile::name).toList();
         var others =
                 lastReady.stream()
                         .flatMap(it -> it.sources().files().stream())
                         .filter(it -> !names.contains(it.name()));
         return Stream.concat(
-                        open.stream().map(it -> new SourceFile(it.name(), it.textProperty().get())),
+                        openFiles.stream()
+                                .map(it -> new SourceFile(it.name(), it.textProperty().get())),
                         others)
                 .toList();
     }

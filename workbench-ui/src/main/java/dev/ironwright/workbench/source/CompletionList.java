@@ -65,7 +65,7 @@ final class CompletionList extends VBox {
         getChildren().addAll(list, doc);
     }
 
-    /// Offers names while one types here, after a dot or Ctrl+Space.
+    /// Shows completions in this editor after a dot or Ctrl+Space.
     void attachTo(CodeArea editor, OpenFile file) {
         editor.addEventFilter(KeyEvent.KEY_PRESSED, event -> onKeyPressed(event, editor, file));
         editor.addEventHandler(
@@ -127,10 +127,10 @@ final class CompletionList extends VBox {
                 .complete(
                         file,
                         caret,
-                        found -> {
+                        completions -> {
                             if (editor.isFocused()) {
                                 area = editor;
-                                proposals = found;
+                                proposals = completions;
                                 prefixStart = wordStart(editor.getText(), caret);
                                 filterByPrefix(editor.getCaretPosition());
                             }
@@ -145,7 +145,8 @@ final class CompletionList extends VBox {
         return start;
     }
 
-    /// Shows what begins with what is written by now.
+    /// Lists the proposals that start with the typed prefix. Hides the popup if there are
+    /// none, or if the caret has left the word.
     private void filterByPrefix(int caret) {
         var editor = area;
         if (editor == null

@@ -25,8 +25,8 @@ record DependencyFiles(Map<Path, Integer> stamps) {
         stamps = Map.copyOf(stamps);
     }
 
-    /// @param edited what the editor has, which is not looked at here
-    /// @param sources what the model was compiled from
+    /// @param edited the files open in the editor, which are not watched here
+    /// @param sources the files that the model was compiled from
     static DependencyFiles of(String spec, List<FileSnapshot> edited, List<SourceFile> sources) {
         int colon = spec.lastIndexOf(':');
         var modelFile = path(spec).or(() -> path(spec.substring(0, Math.max(colon, 0))));
@@ -47,7 +47,7 @@ record DependencyFiles(Map<Path, Integer> stamps) {
                                 modelFile.stream(),
                                 variantFile.stream(),
                                 sources.stream().flatMap(file -> path(file.name()).stream()))
-                        .flatMap(all -> all)
+                        .flatMap(paths -> paths)
                         .filter(file ->
                                 Files.isRegularFile(file) && !editedNames.contains("" + file))
                         .distinct()
@@ -63,7 +63,7 @@ record DependencyFiles(Map<Path, Integer> stamps) {
         }
     }
 
-    /// The same files, as they are now.
+    /// Returns the current stamps of the same files.
     DependencyFiles refreshed() {
         return new DependencyFiles(stamps(List.copyOf(stamps.keySet())));
     }

@@ -40,11 +40,12 @@ final class EditConflictView extends VBox {
         model.fileProperty().subscribe(this::observe);
     }
 
-    private void observe(Optional<OpenFile> shown) {
+    private void observe(Optional<OpenFile> displayedFile) {
         subscription.unsubscribe();
         Panes.show(this, false);
         subscription =
-                shown.map(file ->
+                displayedFile
+                        .map(file ->
                                 file.conflictProperty().subscribe(conflict -> show(file, conflict)))
                         .orElse(Subscription.EMPTY);
     }

@@ -35,7 +35,7 @@ record FileSnapshot(String name, Optional<FileText> text, String problem) {
         }
     }
 
-    /// The file itself, or the Java files in a folder and below it, as a model is made of them.
+    /// Reads a single file, or all Java sources of a model's folder.
     static List<FileSnapshot> readAll(Path root) throws IOException {
         if (!Files.isDirectory(root)) {
             return List.of(read(root));

@@ -46,7 +46,7 @@ final class FindBar extends HBox {
         HBox.setHgrow(replaceControls, Priority.ALWAYS);
         HBox.setHgrow(field, Priority.ALWAYS);
         field.setOnAction(_ -> findNext());
-        // Not at once: an editor takes a while to make, and the window opens without one.
+        // Use a listener, since subscribing would create the slow editor at startup.
         field.textProperty()
                 .addListener(_ -> findFrom(code.get().area().getSelection().getStart()));
         setOnKeyPressed(event -> {
@@ -67,7 +67,7 @@ final class FindBar extends HBox {
                         Buttons.icon(Feather.X, "Close (Esc)", this::close));
     }
 
-    /// @param replace true to ask also for what is to stand there instead
+    /// @param replace whether to show the replacement field too
     void open(boolean replace) {
         Panes.show(this, true);
         Panes.show(replaceControls, replace);
@@ -88,7 +88,7 @@ final class FindBar extends HBox {
         findFrom(code.get().area().getSelection().getEnd());
     }
 
-    /// Replaces what is selected when it was found, and goes on to the next.
+    /// Replaces the selection if it matches the search text, and selects the next match.
     private void replace() {
         var area = code.get().area();
         if (!field.getText().isEmpty()
@@ -102,14 +102,15 @@ final class FindBar extends HBox {
         var area = code.get().area();
         var query = field.getText();
         if (!query.isEmpty()) {
-            var found =
+            var matcher =
                     Pattern.compile(
                                     Pattern.quote(query),
                                     Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
                             .matcher(area.getText());
-            long count = found.results().count();
+            long count = matcher.results().count();
             code.get()
-                    .replaceText(found.replaceAll(Matcher.quoteReplacement(replacement.getText())));
+                    .replaceText(
+                            matcher.replaceAll(Matcher.quoteReplacement(replacement.getText())));
             result.setText(count == 1 ? "1 replaced" : count + " replaced");
         }
     }
@@ -117,22 +118,27 @@ final class FindBar extends HBox {
     private void findFrom(int start) {
         var text = code.get().area().getText().toLowerCase(Locale.ROOT);
         var query = field.getText().toLowerCase(Locale.ROOT);
-        int found = query.isEmpty() ? -1 : text.indexOf(query, start);
-        select(found < 0 && !query.isEmpty() ? text.indexOf(query) : found, query.length());
+        int matchIndex = query.isEmpty() ? -1 : text.indexOf(query, start);
+        select(
+                matchIndex < 0 && !query.isEmpty() ? text.indexOf(query) : matchIndex,
+                query.length());
     }
 
     private void findPrevious() {
         var text = code.get().area().getText().toLowerCase(Locale.ROOT);
         var query = field.getText().toLowerCase(Locale.ROOT);
-        int before = code.get().area().getSelection().getStart() - 1;
-        int found = query.isEmpty() || before < 0 ? -1 : text.lastIndexOf(query, before);
-        select(found < 0 && !query.isEmpty() ? text.lastIndexOf(query) : found, query.length());
+        int searchFrom = code.get().area().getSelection().getStart() - 1;
+        int matchIndex =
+                query.isEmpty() || searchFrom < 0 ? -1 : text.lastIndexOf(query, searchFrom);
+        select(
+                matchIndex < 0 && !query.isEmpty() ? text.lastIndexOf(query) : matchIndex,
+                query.length());
     }
 
-    private void select(int found, int length) {
-        result.setText(length > 0 && found < 0 ? "not found" : "");
-        if (found >= 0) {
-            code.get().area().selectRange(found, found + length);
+    private void select(int matchIndex, int length) {
+        result.setText(length > 0 && matchIndex < 0 ? "not found" : "");
+        if (matchIndex >= 0) {
+            code.get().area().selectRange(matchIndex, matchIndex + length);
             code.get().area().requestFollowCaret();
         }
     }

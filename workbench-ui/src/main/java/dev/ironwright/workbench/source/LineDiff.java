@@ -9,7 +9,7 @@ final class LineDiff {
 
     private static final int CONTEXT_LINES = 2;
 
-    /// Beyond this many pairs of lines, what differs is shown as one block.
+    /// Above this many pairs of lines, the changed region is shown as one block.
     private static final long MAX_LINE_PAIRS = 4_000_000;
 
     private LineDiff() {}
@@ -17,18 +17,18 @@ final class LineDiff {
     /// Lines that begin with `-` are only in the first text, those with `+` only in the second.
     static String of(String first, String second) {
         var lines = diff(first.split("\n", -1), second.split("\n", -1));
-        var shown = new ArrayList<String>();
+        var output = new ArrayList<String>();
         int last = -1;
         for (int i = 0; i < lines.size(); i++) {
             if (isNearChange(lines, i)) {
                 if (i > last + 1) {
-                    shown.add("…");
+                    output.add("…");
                 }
-                shown.add(lines.get(i));
+                output.add(lines.get(i));
                 last = i;
             }
         }
-        return String.join("\n", shown);
+        return String.join("\n", output);
     }
 
     private static boolean isNearChange(List<String> lines, int index) {
@@ -57,12 +57,13 @@ final class LineDiff {
         return lines;
     }
 
-    /// By the longest common subsequence of the lines from `from` to the two ends.
+    /// Diffs the lines from index `from` to each text's end index, using their longest common
+    /// subsequence.
     private static List<String> diffRange(
             String[] first, String[] second, int from, int firstEnd, int secondEnd) {
         var common = new int[firstEnd - from + 1][secondEnd - from + 1];
-        boolean small = (long) (firstEnd - from) * (secondEnd - from) <= MAX_LINE_PAIRS;
-        for (int a = firstEnd - from - 1; small && a >= 0; a--) {
+        boolean useLcs = (long) (firstEnd - from) * (secondEnd - from) <= MAX_LINE_PAIRS;
+        for (int a = firstEnd - from - 1; useLcs && a >= 0; a--) {
             for (int b = secondEnd - from - 1; b >= 0; b--) {
                 common[a][b] =
                         first[from + a].equals(second[from + b])
@@ -74,11 +75,12 @@ final class LineDiff {
         int a = 0;
         int b = 0;
         while (a < firstEnd - from || b < secondEnd - from) {
-            boolean both = small && a < firstEnd - from && b < secondEnd - from;
-            if (both && first[from + a].equals(second[from + b])) {
+            boolean bothRemain = useLcs && a < firstEnd - from && b < secondEnd - from;
+            if (bothRemain && first[from + a].equals(second[from + b])) {
                 lines.add("  " + first[from + a++]);
                 b++;
-            } else if (a < firstEnd - from && (!both || common[a + 1][b] >= common[a][b + 1])) {
+            } else if (a < firstEnd - from
+                    && (!bothRemain || common[a + 1][b] >= common[a][b + 1])) {
                 lines.add("- " + first[from + a++]);
             } else {
                 lines.add("+ " + second[from + b++]);

@@ -11,7 +11,8 @@ public final class ModelCopy {
 
     private ModelCopy() {}
 
-    /// The texts of a copy: one file, or a folder with the same files below it.
+    /// Returns the text to write to each path. The target is a folder if there are several
+    /// files.
     public static Map<Path, String> of(List<OpenFile> files, Path target) {
         if (files.size() == 1) {
             return Map.of(target, files.getFirst().textForCopy());
@@ -26,7 +27,7 @@ public final class ModelCopy {
         return copies;
     }
 
-    /// The innermost folder that holds all of them.
+    /// Returns the deepest folder that contains all of these files.
     private static Optional<Path> commonParent(List<Path> names) {
         var root = Optional.ofNullable(names.getFirst().getParent());
         while (root.isPresent()) {

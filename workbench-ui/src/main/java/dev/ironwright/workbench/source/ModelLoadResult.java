@@ -33,15 +33,15 @@ record ModelLoadResult(
         problems = List.copyOf(problems);
     }
 
-    /// Opens a model by what names it. Its text is there even when it does not compile.
+    /// Loads a model. The result includes its source even if that does not compile.
     static ModelLoadResult of(String spec, Supplier<Loaded> load) throws IOException {
         var saveLocation = saveLocation(spec);
-        // Read before it is compiled: what is changed meanwhile is noticed when one looks next.
+        // Read before compiling, so that the next poll detects changes made meanwhile.
         var files =
                 saveLocation.isPresent()
                         ? FileSnapshot.readAll(saveLocation.get())
                         : List.<FileSnapshot>of();
-        var before = DependencyFiles.of(spec, files, List.of());
+        var initialStamps = DependencyFiles.of(spec, files, List.of());
         try {
             var model = load.get();
             var snapshots = saveLocation.isPresent() ? files : snapshots(model);
@@ -56,7 +56,7 @@ record ModelLoadResult(
             var filesWithErrors =
                     e.diagnostics().stream().map(d -> new SourceFile(d.file(), "")).toList();
             var visible = new HashMap<>(DependencyFiles.of(spec, files, filesWithErrors).stamps());
-            visible.putAll(before.stamps());
+            visible.putAll(initialStamps.stamps());
             return new ModelLoadResult(
                     saveLocation,
                     files,
@@ -67,7 +67,11 @@ record ModelLoadResult(
             var sources = files.stream().flatMap(file -> source(file).stream()).toList();
             var problems = Loader.mistakes(e).stream().map(m -> Problem.of(m, sources)).toList();
             return new ModelLoadResult(
-                    saveLocation, files, before, new ModelState.Broken(message(e)), problems);
+                    saveLocation,
+                    files,
+                    initialStamps,
+                    new ModelState.Broken(message(e)),
+                    problems);
         }
     }
 
@@ -85,14 +89,15 @@ record ModelLoadResult(
         return e.getMessage() == null ? e.toString() : e.getMessage();
     }
 
-    /// The Java file or the folder that a spec names; a variant of a file is not saved there.
+    /// Returns the file or folder to save edits to, or empty for a read-only model such as a
+    /// built-in protocol, variant or jar.
     private static Optional<Path> saveLocation(String spec) {
         try {
             var path = Path.of(spec);
             var writable = Files.isDirectory(path) || spec.endsWith(".java");
             return Optional.of(path)
-                    .filter(there ->
-                            writable && Files.exists(there) && !ModelPlace.isBuiltIn(spec));
+                    .filter(existing ->
+                            writable && Files.exists(existing) && !ModelPlace.isBuiltIn(spec));
         } catch (InvalidPathException _) {
             return Optional.empty();
         }

@@ -22,7 +22,7 @@ public final class OpenFile {
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private FileText disk;
 
-    /// True when the user knows that the file is gone, and wants it back.
+    /// True if the file was deleted and the user has chosen to save it again.
     private boolean recreateOnSave;
 
     OpenFile(String name, FileText disk) {
@@ -51,42 +51,42 @@ public final class OpenFile {
         return saved.getReadOnlyProperty();
     }
 
-    /// What the user has to decide before this file can be saved; empty when that is nothing.
+    /// The conflict that the user must resolve before this file can be saved, if any.
     public ReadOnlyObjectProperty<Optional<EditConflict>> conflictProperty() {
         return conflict.getReadOnlyProperty();
     }
 
-    /// True when the editor has a text that the disk has not.
+    /// Returns true if the editor's text is not saved on disk.
     public boolean dirty() {
         return recreateOnSave || conflict.get().isPresent() || !text.get().equals(saved.get());
     }
 
-    /// What is on disk, as far as the window knows.
+    /// Returns the last known contents on disk.
     FileText disk() {
         return disk;
     }
 
-    /// Has this text again, which was edited when the disk held that one.
-    void recover(FileText before, String edited) {
-        disk = before;
-        saved.set(before.text());
+    /// Restores backed-up edits, and the disk contents on which they were based.
+    void recover(FileText previous, String edited) {
+        disk = previous;
+        saved.set(previous.text());
         text.set(edited);
     }
 
-    /// What a copy holds, with the same ends of lines.
+    /// Returns the editor's text with the file's original line endings.
     public String textForCopy() {
         return disk.withText(text.get()).raw();
     }
 
-    /// What saving writes now.
-    Edit pendingEdit() {
-        return new Edit(
+    /// Returns the write that would save the editor's text.
+    FileEdit pendingEdit() {
+        return new FileEdit(
                 this,
                 recreateOnSave ? Optional.empty() : Optional.of(disk),
                 disk.withText(text.get()));
     }
 
-    /// Notes what was written.
+    /// Records the contents that are now on disk.
     void markSaved(FileText written) {
         disk = written;
         recreateOnSave = false;
@@ -94,54 +94,54 @@ public final class OpenFile {
         saved.set(written.text());
     }
 
-    /// Learns what is on disk now. Text that was not edited follows it; text that was is kept, and
-    /// what is to become of it is a question.
+    /// Applies the file's current disk contents. Unedited text is reloaded; edited text is
+    /// kept, and marked as conflicting.
     ///
-    /// @return true when what is on disk is another text than before
+    /// @return true if the file has changed on disk
     boolean syncWithDisk(FileSnapshot onDisk) {
         if (recreateOnSave && onDisk.isMissing()) {
             return false;
         }
         recreateOnSave = false;
         if (onDisk.text().isEmpty()) {
-            var before = conflict.get();
-            var found =
+            var previous = conflict.get();
+            var newConflict =
                     onDisk.isMissing()
                             ? new EditConflict.Deleted()
                             : new EditConflict.Unreadable(onDisk.problem());
-            conflict.set(Optional.of(found));
-            return before.filter(found::equals).isEmpty();
+            conflict.set(Optional.of(newConflict));
+            return previous.filter(newConflict::equals).isEmpty();
         }
-        var theirs = onDisk.text().get();
-        if (theirs.equals(disk)) {
+        var diskVersion = onDisk.text().get();
+        if (diskVersion.equals(disk)) {
             conflict.set(Optional.empty());
             return false;
         }
-        var edited = !text.get().equals(saved.get()) && !text.get().equals(theirs.text());
+        var edited = !text.get().equals(saved.get()) && !text.get().equals(diskVersion.text());
         if (edited) {
-            var found = Optional.<EditConflict>of(new EditConflict.Changed(theirs));
-            var isNew = !conflict.get().equals(found);
-            conflict.set(found);
+            var newConflict = Optional.<EditConflict>of(new EditConflict.Changed(diskVersion));
+            var isNew = !conflict.get().equals(newConflict);
+            conflict.set(newConflict);
             return isNew;
         }
-        loadFromDisk(theirs);
+        loadFromDisk(diskVersion);
         return true;
     }
 
-    /// Gives up the text of the editor for the one on disk.
-    void loadFromDisk(FileText theirs) {
-        disk = theirs;
+    /// Replaces the editor's text with the version on disk.
+    void loadFromDisk(FileText diskVersion) {
+        disk = diskVersion;
         conflict.set(Optional.empty());
-        saved.set(theirs.text());
-        text.set(theirs.text());
+        saved.set(diskVersion.text());
+        text.set(diskVersion.text());
     }
 
-    /// Keeps the text of the editor: saving writes it over what is on disk now.
+    /// Resolves a conflict so that the next save overwrites the version on disk.
     void keepMine() {
         conflict.get()
                 .ifPresent(current -> {
                     switch (current) {
-                        case EditConflict.Changed(var theirs) -> markSaved(theirs);
+                        case EditConflict.Changed(var diskVersion) -> markSaved(diskVersion);
                         case EditConflict.Deleted _ -> {
                             recreateOnSave = true;
                             conflict.set(Optional.empty());
@@ -152,12 +152,12 @@ public final class OpenFile {
     }
 
     void takeTheirs() {
-        if (conflict.get().orElse(null) instanceof EditConflict.Changed(var theirs)) {
-            loadFromDisk(theirs);
+        if (conflict.get().orElse(null) instanceof EditConflict.Changed(var diskVersion)) {
+            loadFromDisk(diskVersion);
         }
     }
 
-    /// Gives up what was edited.
+    /// Discards unsaved edits.
     void discard() {
         recreateOnSave = false;
         conflict.set(Optional.empty());

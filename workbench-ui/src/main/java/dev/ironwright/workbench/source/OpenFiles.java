@@ -18,21 +18,21 @@ import java.util.Optional;
 /// edits.
 final class OpenFiles {
 
-    private final ReadOnlyObjectWrapper<List<OpenFile>> all =
+    private final ReadOnlyObjectWrapper<List<OpenFile>> files =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ObjectProperty<Optional<OpenFile>> shown =
+    private final ObjectProperty<Optional<OpenFile>> displayedFile =
             new SimpleObjectProperty<>(Optional.empty());
     private final ReadOnlyBooleanWrapper dirty = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<Optional<OpenFile>> conflictingFile =
             new ReadOnlyObjectWrapper<>(Optional.empty());
 
-    ReadOnlyObjectProperty<List<OpenFile>> allProperty() {
-        return all.getReadOnlyProperty();
+    ReadOnlyObjectProperty<List<OpenFile>> filesProperty() {
+        return files.getReadOnlyProperty();
     }
 
     /// The file that the editor shows.
-    ObjectProperty<Optional<OpenFile>> shownProperty() {
-        return shown;
+    ObjectProperty<Optional<OpenFile>> displayedFileProperty() {
+        return displayedFile;
     }
 
     /// True when text was changed and not saved.
@@ -40,44 +40,44 @@ final class OpenFiles {
         return dirty.getReadOnlyProperty();
     }
 
-    /// The first for which the user has to decide between two texts.
+    /// The first file with an unresolved conflict.
     ReadOnlyObjectProperty<Optional<OpenFile>> conflictingFileProperty() {
         return conflictingFile.getReadOnlyProperty();
     }
 
-    /// Opens these in place of what was open.
-    void open(List<FileSnapshot> found) {
-        setFiles(found.stream().flatMap(each -> toOpenFile(each).stream()).toList());
-        shown.set(all.get().stream().findFirst());
+    /// Replaces the open files.
+    void open(List<FileSnapshot> snapshots) {
+        setFiles(snapshots.stream().flatMap(each -> toOpenFile(each).stream()).toList());
+        displayedFile.set(files.get().stream().findFirst());
     }
 
-    /// Shows the file for which the user has to decide; false when there is none.
+    /// Shows the first conflicting file, and returns false if there is none.
     boolean showConflict() {
-        conflictingFile.get().ifPresent(file -> shown.set(Optional.of(file)));
+        conflictingFile.get().ifPresent(file -> displayedFile.set(Optional.of(file)));
         return conflictingFile.get().isPresent();
     }
 
     void show(String name) {
-        all.get().stream()
+        files.get().stream()
                 .filter(each -> each.name().equals(name) || each.shortName().equals(name))
                 .findFirst()
-                .ifPresent(each -> shown.set(Optional.of(each)));
+                .ifPresent(each -> displayedFile.set(Optional.of(each)));
     }
 
     void closeFile(OpenFile file) {
-        setFiles(all.get().stream().filter(each -> each != file).toList());
-        shown.set(all.get().stream().findFirst());
+        setFiles(files.get().stream().filter(each -> each != file).toList());
+        displayedFile.set(files.get().stream().findFirst());
     }
 
-    private static Optional<OpenFile> toOpenFile(FileSnapshot found) {
-        return found.text().map(text -> new OpenFile(found.name(), text));
+    private static Optional<OpenFile> toOpenFile(FileSnapshot snapshot) {
+        return snapshot.text().map(text -> new OpenFile(snapshot.name(), text));
     }
 
-    private void setFiles(List<OpenFile> open) {
-        var before = all.get();
-        all.set(List.copyOf(open));
-        for (var each : open) {
-            if (!before.contains(each)) {
+    private void setFiles(List<OpenFile> openFiles) {
+        var previous = files.get();
+        files.set(List.copyOf(openFiles));
+        for (var each : openFiles) {
+            if (!previous.contains(each)) {
                 each.textProperty().subscribe(this::updateStatus);
                 each.savedProperty().subscribe(this::updateStatus);
                 each.conflictProperty().subscribe(this::updateStatus);
@@ -86,60 +86,61 @@ final class OpenFiles {
         updateStatus();
     }
 
-    /// Compares what is open with what is on disk; true when a text on disk is another one.
+    /// Applies the current disk contents, and returns true if any file has changed.
     boolean syncWithDisk(List<FileSnapshot> snapshots) {
         var onDisk = new LinkedHashMap<String, FileSnapshot>();
         snapshots.forEach(each -> onDisk.put(each.name(), each));
         var readError = snapshots.size() == 1 ? snapshots.getFirst().problem() : "";
         boolean anyReadable = snapshots.stream().anyMatch(each -> each.text().isPresent());
         boolean changed = false;
-        var open = new ArrayList<OpenFile>();
-        for (var each : all.get()) {
-            var found =
+        var openFiles = new ArrayList<OpenFile>();
+        for (var each : files.get()) {
+            var snapshot =
                     Optional.ofNullable(onDisk.remove(each.name()))
                             .orElse(new FileSnapshot(each.name(), Optional.empty(), readError));
-            // Of several files, one that was deleted and not edited goes from the editor as well.
-            boolean removed = found.isMissing() && anyReadable && !each.dirty();
-            changed |= removed || each.syncWithDisk(found);
+            // Close a deleted file if it has no edits and other files remain.
+            boolean removed = snapshot.isMissing() && anyReadable && !each.dirty();
+            changed |= removed || each.syncWithDisk(snapshot);
             if (!removed) {
-                open.add(each);
+                openFiles.add(each);
             }
         }
-        onDisk.values().forEach(each -> toOpenFile(each).ifPresent(open::add));
-        open.sort(Comparator.comparing(each -> Path.of(each.name())));
-        if (!open.equals(all.get())) {
+        onDisk.values().forEach(each -> toOpenFile(each).ifPresent(openFiles::add));
+        openFiles.sort(Comparator.comparing(each -> Path.of(each.name())));
+        if (!openFiles.equals(files.get())) {
             changed = true;
-            setFiles(open);
-            if (shown.get().filter(open::contains).isEmpty()) {
-                shown.set(open.stream().findFirst());
+            setFiles(openFiles);
+            if (displayedFile.get().filter(openFiles::contains).isEmpty()) {
+                displayedFile.set(openFiles.stream().findFirst());
             }
         }
         updateStatus();
         return changed;
     }
 
-    /// Brings back text that was not saved when the window ended. Where the disk has changed since,
-    /// looking there makes it a question.
-    void recover(Unsaved.Text backup) {
+    /// Restores a file's backed-up edits. The next poll reports any conflict with the disk.
+    void recover(UnsavedEdits.Text backup) {
         var existing =
-                all.get().stream().filter(each -> each.name().equals(backup.file())).findFirst();
+                files.get().stream().filter(each -> each.name().equals(backup.file())).findFirst();
         var file =
                 existing.orElseGet(() -> {
                     var created = new OpenFile(backup.file(), backup.disk());
-                    var extended = new ArrayList<>(all.get());
+                    var extended = new ArrayList<>(files.get());
                     extended.add(created);
                     setFiles(extended);
                     return created;
                 });
         file.recover(backup.disk(), backup.text());
-        shown.set(Optional.of(file));
+        displayedFile.set(Optional.of(file));
         updateStatus();
     }
 
     void updateStatus() {
-        var open = all.get();
+        var openFiles = files.get();
         conflictingFile.set(
-                open.stream().filter(it -> it.conflictProperty().get().isPresent()).findFirst());
-        dirty.set(open.stream().anyMatch(OpenFile::dirty));
+                openFiles.stream()
+                        .filter(it -> it.conflictProperty().get().isPresent())
+                        .findFirst());
+        dirty.set(openFiles.stream().anyMatch(OpenFile::dirty));
     }
 }

@@ -38,7 +38,7 @@ public record Problem(Severity severity, String file, int line, int column, Stri
         return model.warnings().stream().map(each -> of(Severity.WARNING, each)).toList();
     }
 
-    /// A modeller's mistake, at the line it names or else where its class is declared.
+    /// Locates a model error at its reported line, or else at its class declaration.
     static Problem of(Mistake error, List<SourceFile> files) {
         var type = error.site().type();
         var outermost = type.substring(type.lastIndexOf('.') + 1).replaceAll("\\$.*", "");
@@ -59,7 +59,8 @@ public record Problem(Severity severity, String file, int line, int column, Stri
                 error.what() + ". " + error.usualCause());
     }
 
-    /// The line that declares the innermost class of a binary name; 0 when none does.
+    /// Returns the 1-based line that declares the class with this binary name, or 0 if not
+    /// found.
     private static int declarationLine(SourceFile file, String type) {
         var simple = type.substring(Math.max(type.lastIndexOf('$'), type.lastIndexOf('.')) + 1);
         var declares =
@@ -73,12 +74,12 @@ public record Problem(Severity severity, String file, int line, int column, Stri
                 + 1;
     }
 
-    /// The same, at the beginning of these lines.
+    /// Returns this problem, moved to the first line of a span.
     Problem at(Span span) {
         return new Problem(severity, span.file().name(), span.firstLine(), 0, message);
     }
 
-    /// `Paxos.java:12:5`, as far as the place is known.
+    /// Returns the location, such as `Paxos.java:12:5`, omitting unknown parts.
     public String location() {
         var location = new StringBuilder(fileName(file));
         Optional.of(line).filter(n -> n > 0).ifPresent(n -> location.append(':').append(n));

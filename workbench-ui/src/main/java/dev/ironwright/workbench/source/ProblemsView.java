@@ -69,7 +69,9 @@ final class ProblemsView extends VBox {
 
     private void show(List<Problem> problems, ModelState state) {
         var loadError =
-                state instanceof ModelState.Broken(var why) && problems.isEmpty() ? why : "";
+                state instanceof ModelState.Broken(var message) && problems.isEmpty()
+                        ? message
+                        : "";
         reason.setText(loadError);
         Panes.show(reason, !loadError.isEmpty());
         Panes.show(list, !problems.isEmpty());

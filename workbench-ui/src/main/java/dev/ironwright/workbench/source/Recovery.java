@@ -21,7 +21,7 @@ public final class Recovery {
     private final Path folder;
     private final SourceViewModel source;
     private final Threads threads;
-    private Unsaved backedUp = new Unsaved("", List.of());
+    private UnsavedEdits backedUp = new UnsavedEdits("", List.of());
     private final List<Path> handledBackups = new ArrayList<>();
     private boolean writing;
 
@@ -31,9 +31,9 @@ public final class Recovery {
         this.threads = threads;
     }
 
-    /// Keeps what is not saved now, unless it is kept already. Called again and again.
+    /// Backs up the unsaved edits if they have changed. Called periodically.
     public void backUp() {
-        var current = Unsaved.of(source.specProperty().get(), source.unsavedFiles());
+        var current = UnsavedEdits.of(source.specProperty().get(), source.unsavedFiles());
         var nothingUnsaved = current.texts().isEmpty() && backedUp.texts().isEmpty();
         if (writing || handledBackups.isEmpty() && (current.equals(backedUp) || nothingUnsaved)) {
             return;
@@ -58,47 +58,47 @@ public final class Recovery {
                     handledBackups.removeAll(obsolete);
                 },
                 thrown -> {
-                    // Told once for each text, not every second.
+                    // Report the failure once for each edit, not at every poll.
                     writing = false;
                     backedUp = current;
                     threads.failed().accept(thrown);
                 });
     }
 
-    /// Forgets what was kept, because the user has decided about it and the window closes.
+    /// Deletes this window's backup, once the user has confirmed closing it.
     public void deleteBackup() {
-        // Nothing is written any more.
+        // Prevent further backups.
         writing = true;
         try {
             Files.deleteIfExists(backupFile());
         } catch (IOException _) {
-            // The next window offers it, and loses nothing by that.
+            // The next start offers to recover the backup, which is harmless.
         }
     }
 
-    /// Notes that the editor has what was kept there, or that the user has given it up.
+    /// Schedules a backup for deletion, after the user has recovered or discarded it.
     public void markHandled(Path backup) {
         handledBackups.add(backup);
     }
 
-    /// Hands over what windows that are no longer there have not saved, by where it is kept.
-    public void findOrphanedBackups(Consumer<Map<Path, Unsaved>> callback) {
+    /// Passes the backups of processes that no longer run to the callback, by file.
+    public void findOrphanedBackups(Consumer<Map<Path, UnsavedEdits>> callback) {
         threads.submit(this::findOrphanedBackups, callback);
     }
 
-    private Map<Path, Unsaved> findOrphanedBackups() throws IOException {
-        var backups = new LinkedHashMap<Path, Unsaved>();
+    private Map<Path, UnsavedEdits> findOrphanedBackups() throws IOException {
+        var backups = new LinkedHashMap<Path, UnsavedEdits>();
         if (Files.isDirectory(folder)) {
             try (var files = Files.list(folder)) {
                 for (var file : files.filter(Recovery::isOrphaned).sorted().toList()) {
-                    backups.put(file, Unsaved.read(file));
+                    backups.put(file, UnsavedEdits.read(file));
                 }
             }
         }
         return backups;
     }
 
-    /// A file is named after the process that wrote it, and when that began.
+    /// Returns this process's backup file, which is named after its process id and start time.
     private Path backupFile() {
         return folder.resolve(name(ProcessHandle.current()));
     }
@@ -117,7 +117,7 @@ public final class Recovery {
         return ProcessHandle.of(pid).map(Recovery::name).filter(name::equals).isEmpty();
     }
 
-    /// Where it is kept when settings have a folder.
+    /// Returns a recovery that stores backups in the settings folder, if there is one.
     public static Optional<Recovery> inSettingsFolder(
             Optional<Path> settings, SourceViewModel source, Threads threads) {
         return settings.map(folder -> new Recovery(folder.resolve("unsaved"), source, threads));

@@ -80,8 +80,8 @@ final class SourceHead extends HBox {
                     }
                 });
         choice.valueProperty()
-                .subscribe(picked ->
-                        Optional.ofNullable(picked).ifPresent(file -> model.show(file.name())));
+                .subscribe(selected ->
+                        Optional.ofNullable(selected).ifPresent(file -> model.show(file.name())));
     }
 
     private void showFiles(List<OpenFile> files) {

@@ -26,7 +26,7 @@ public final class SourceView extends VBox {
 
     private final SourceViewModel model;
     private final Map<OpenFile, CodeBox> boxes = new HashMap<>();
-    private Optional<OpenFile> shown = Optional.empty();
+    private Optional<OpenFile> displayedFile = Optional.empty();
     private final Supplier<FindBar> find =
             Suppliers.memoize(() -> insertAboveEditor(new FindBar(this::currentEditor)));
     private final Supplier<RenameBar> rename;
@@ -49,7 +49,7 @@ public final class SourceView extends VBox {
         var problems = new ProblemsView(model, this::jump);
         Panes.addWhenShown(body, editor, completions, placeholder());
         VBox.setVgrow(body, Priority.ALWAYS);
-        model.filesProperty().subscribe(open -> boxes.keySet().retainAll(open));
+        model.filesProperty().subscribe(openFiles -> boxes.keySet().retainAll(openFiles));
         model.fileProperty().subscribe(this::show);
         model.stateProperty().subscribe(_ -> showVariant());
         model.saveLocationProperty()
@@ -65,34 +65,34 @@ public final class SourceView extends VBox {
                 problems);
     }
 
-    /// A bar that is made when it is first opened.
+    /// Inserts a bar directly above the editor, and returns the bar.
     private <T extends Node> T insertAboveEditor(T bar) {
         getChildren().add(getChildren().indexOf(body), bar);
         return bar;
     }
 
-    /// Opens the search field over the text.
+    /// Opens the find bar.
     public void find() {
-        if (shown.isPresent()) {
+        if (displayedFile.isPresent()) {
             find.get().open(false);
         }
     }
 
-    /// Opens the search field with another for what is to stand there instead.
+    /// Opens the find bar, with a replacement field if the model is editable.
     public void replace() {
-        if (shown.isPresent()) {
+        if (displayedFile.isPresent()) {
             find.get().open(model.saveLocationProperty().get().isPresent());
         }
     }
 
-    /// Asks for a new name of what is at the caret.
+    /// Prompts for a new name for the symbol at the caret.
     public void rename() {
         if (model.saveLocationProperty().get().isPresent()) {
-            shown.ifPresent(file -> rename.get().open(currentEditor().area(), file));
+            displayedFile.ifPresent(file -> rename.get().open(currentEditor().area(), file));
         }
     }
 
-    /// Shows this place of the source and puts the caret there.
+    /// Shows a file, and moves the caret to this location.
     public void jump(String file, int line, int column) {
         model.show(file);
         currentEditor().jump(new CodeBox.Location(line, column));
@@ -110,15 +110,16 @@ public final class SourceView extends VBox {
     }
 
     private void show(Optional<OpenFile> file) {
-        shown = file;
+        displayedFile = file;
         Panes.show(editor, file.isPresent());
         editor.getChildren().setAll(file.map(_ -> currentEditor()).stream().toList());
         showVariant();
     }
 
-    /// The editor of the file that is shown; each has its own caret and undo history.
+    /// Returns the editor of the displayed file. Each file has its own caret and undo history.
     private CodeBox currentEditor() {
-        return shown.map(file -> boxes.computeIfAbsent(file, this::createEditor))
+        return displayedFile
+                .map(file -> boxes.computeIfAbsent(file, this::createEditor))
                 .orElseGet(CodeBox::new);
     }
 
@@ -134,20 +135,21 @@ public final class SourceView extends VBox {
     }
 
     private void showVariant() {
-        if (shown.isEmpty()) {
+        if (displayedFile.isEmpty()) {
             Panes.show(variantDescription, false);
             return;
         }
         var variant = model.variant();
         Panes.show(variantDescription, variant.isPresent());
-        // Its lines end where those of the file do; here they have another width.
+        // Join the description's lines, so that it wraps to the pane's width.
         variant.ifPresent(current ->
                 variantDescription.setText(
                         current.story().strip().replaceAll("(?<!\n)\n(?!\n)", " ")));
         var blocks =
-                shown.flatMap(open ->
+                displayedFile
+                        .flatMap(file ->
                                 variant.map(current ->
-                                        ChangedLines.of(current, open.textProperty().get())))
+                                        ChangedLines.of(current, file.textProperty().get())))
                         .orElse(List.of());
         currentEditor()
                 .markLines(

@@ -52,18 +52,18 @@ public final class SourceViewModel {
         return assistance;
     }
 
-    /// What names the open model on the command line; empty when none is open.
+    /// The open model's command-line name, or an empty string.
     public ReadOnlyStringProperty specProperty() {
         return spec.getReadOnlyProperty();
     }
 
     public ReadOnlyObjectProperty<List<OpenFile>> filesProperty() {
-        return files.allProperty();
+        return files.filesProperty();
     }
 
     /// The file that the editor shows.
     public ObjectProperty<Optional<OpenFile>> fileProperty() {
-        return files.shownProperty();
+        return files.displayedFileProperty();
     }
 
     public ReadOnlyObjectProperty<ModelState> stateProperty() {
@@ -80,7 +80,7 @@ public final class SourceViewModel {
         return files.dirtyProperty();
     }
 
-    /// The file or folder to save to; empty for what is read only.
+    /// The file or folder to save to; empty for a read-only model.
     public ReadOnlyObjectProperty<Optional<Path>> saveLocationProperty() {
         return saveLocation.getReadOnlyProperty();
     }
@@ -95,7 +95,7 @@ public final class SourceViewModel {
         return state.get().ready().flatMap(Loaded::variant);
     }
 
-    /// Opens a model by its name, file, folder or jar. What was not saved before is given up.
+    /// Opens a model by its name, file, folder or jar, discarding unsaved edits.
     public void open(String modelSpec) {
         assistance.reset();
         pendingCallback = Optional.empty();
@@ -108,14 +108,14 @@ public final class SourceViewModel {
         });
     }
 
-    /// Opens a model with text that was not saved when the window ended.
+    /// Opens a model, and restores its backed-up edits.
     ///
-    /// @param callback done when the editor has it
-    public void recover(Unsaved backup, Runnable callback) {
+    /// @param callback runs once the edits are in the editor
+    public void recover(UnsavedEdits backup, Runnable callback) {
         spec.set(backup.spec());
         dependencies = DependencyFiles.NOTHING;
         compile(result -> {
-            // The file may be gone: then its text is what is left of it.
+            // Set the location even if the file was deleted, so that it can be saved again.
             saveLocation.set(Optional.of(Path.of(backup.spec())));
             files.open(result.files());
             applyLoadResult(result);
@@ -140,10 +140,10 @@ public final class SourceViewModel {
     }
 
     private void runPendingCallback() {
-        var next = pendingCallback;
+        var callback = pendingCallback;
         pendingCallback = Optional.empty();
         if (state.get() instanceof ModelState.Ready) {
-            next.ifPresent(this::withCurrentModel);
+            callback.ifPresent(this::withCurrentModel);
         }
     }
 
@@ -158,11 +158,13 @@ public final class SourceViewModel {
         }
     }
 
-    /// @param callback told whether anything was changed; not called when something else was begun
+    /// Compares the open files and their dependencies with the disk, in the background.
+    ///
+    /// @param callback receives whether any changed; skipped if a later load or poll has begun
     private void checkDisk(Consumer<Boolean> callback) {
         var location = saveLocation.get();
-        var before = dependencies;
-        if (location.isEmpty() && before.equals(DependencyFiles.NOTHING)) {
+        var previous = dependencies;
+        if (location.isEmpty() && previous.equals(DependencyFiles.NOTHING)) {
             callback.accept(false);
             return;
         }
@@ -175,13 +177,13 @@ public final class SourceViewModel {
                                 location.isPresent()
                                         ? FileSnapshot.readAll(location.get())
                                         : List.of(),
-                                before.refreshed()),
+                                previous.refreshed()),
                 disk -> {
                     polling = false;
                     if (isCurrent.getAsBoolean() && number == pollCount) {
                         boolean filesChanged =
                                 location.isPresent() && files.syncWithDisk(disk.files());
-                        callback.accept(filesChanged || !disk.dependencies().equals(before));
+                        callback.accept(filesChanged || !disk.dependencies().equals(previous));
                     }
                 },
                 thrown -> {
@@ -192,15 +194,15 @@ public final class SourceViewModel {
 
     private record DiskState(List<FileSnapshot> files, DependencyFiles dependencies) {}
 
-    /// Reads and compiles again; what the editor shows stays in sight.
+    /// Reloads and recompiles the model, keeping the same file displayed.
     private void reload(Consumer<Loaded> callback) {
         compile(result -> {
             if (result.saveLocation().isPresent()) {
                 files.syncWithDisk(result.files());
             } else if (!result.files().isEmpty()) {
-                var shown = files.shownProperty().get().map(OpenFile::name);
+                var displayedName = files.displayedFileProperty().get().map(OpenFile::name);
                 files.open(result.files());
-                shown.ifPresent(this::show);
+                displayedName.ifPresent(this::show);
             }
             problems.set(result.problems());
             state.set(result.state());
@@ -236,7 +238,7 @@ public final class SourceViewModel {
         save(_ -> {});
     }
 
-    /// As above, and hands over the model when it compiles.
+    /// Saves edits, compiles the model and, if that succeeds, passes it to the callback.
     public void save(Consumer<Loaded> callback) {
         if (saveLocation.get().isEmpty()) {
             state.get().ready().ifPresent(callback);
@@ -250,19 +252,19 @@ public final class SourceViewModel {
                 }));
     }
 
-    /// Saves what was changed, and goes on when all of it is on disk. Nothing is written when another
-    /// program has changed one of the files since.
+    /// Saves edits, and then runs the callback. Writes nothing if another program has changed
+    /// one of the files.
     public void write(Runnable callback) {
         if (files.showConflict()) {
             return;
         }
         var edits = unsavedFiles().stream().map(OpenFile::pendingEdit).toList();
-        var before = state.get();
+        var previous = state.get();
         job.discard();
         var isCurrent = job.stillCurrent();
         state.set(new ModelState.Compiling());
         threads.submit(
-                () -> Edit.write(edits),
+                () -> FileEdit.write(edits),
                 conflicts -> {
                     if (conflicts.isEmpty()) {
                         edits.forEach(edit -> edit.file().markSaved(edit.after()));
@@ -271,18 +273,19 @@ public final class SourceViewModel {
                     }
                     files.updateStatus();
                     if (isCurrent.getAsBoolean()) {
-                        state.set(before);
+                        state.set(previous);
                         continueOrRetry(conflicts.isEmpty(), callback);
                     }
                 },
                 thrown -> {
                     pendingCallback = Optional.empty();
-                    state.set(before);
+                    state.set(previous);
                     threads.failed().accept(thrown);
                 });
     }
 
-    /// Retries the write if the external change turned out to be identical.
+    /// Runs the callback if the edits were written. Otherwise shows the conflict, or retries
+    /// the write if the external change turned out not to conflict.
     private void continueOrRetry(boolean written, Runnable callback) {
         if (written) {
             callback.run();
@@ -299,13 +302,13 @@ public final class SourceViewModel {
         threads.failed().accept(thrown);
     }
 
-    /// Keeps the text of the editor, which saving will write over what is on disk now.
+    /// Resolves a conflict so that the next save overwrites the version on disk.
     public void keepMine(OpenFile file) {
         file.keepMine();
         files.updateStatus();
     }
 
-    /// Takes the text that is on disk; undoing that in the editor brings the other one back.
+    /// Resolves a conflict by loading the version on disk. The editor can undo this.
     public void takeTheirs(OpenFile file) {
         file.takeTheirs();
         if (!files.dirtyProperty().get()) {
@@ -313,27 +316,27 @@ public final class SourceViewModel {
         }
     }
 
-    /// Gives up the text of a file that is no longer there.
+    /// Closes a file that no longer exists, discarding its text.
     public void closeFile(OpenFile file) {
         files.closeFile(file);
         pollForChanges();
     }
 
-    /// Gives up all that was edited and not saved.
+    /// Discards all unsaved edits.
     public void discard() {
-        files.allProperty().get().forEach(OpenFile::discard);
+        files.filesProperty().get().forEach(OpenFile::discard);
         files.updateStatus();
     }
 
-    /// Marks the place of a mistake that a run found.
+    /// Marks the source location of a model error that a search found.
     public void markError(Loaded model, Mistake error) {
-        var found = Problem.of(error, model.sources().files());
+        var problem = Problem.of(error, model.sources().files());
         var span = model.sources().locate(error.site());
-        problems.set(List.of(span.map(found::at).orElse(found)));
+        problems.set(List.of(span.map(problem::at).orElse(problem)));
     }
 
     public List<OpenFile> unsavedFiles() {
-        return files.allProperty().get().stream().filter(OpenFile::dirty).toList();
+        return files.filesProperty().get().stream().filter(OpenFile::dirty).toList();
     }
 
     private void applyLoadResult(ModelLoadResult result) {

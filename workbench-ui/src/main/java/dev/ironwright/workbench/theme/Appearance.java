@@ -22,7 +22,7 @@ public final class Appearance {
     public Appearance(Theme initial) {
         theme = new ReadOnlyObjectWrapper<>(initial);
         palette = theme.map(Theme::palette);
-        // Before the first control is made, which would load the style sheet of JavaFX too.
+        // Set this before any control is created, or JavaFX loads its default sheet too.
         theme.subscribe(
                 current -> Application.setUserAgentStylesheet(current.userAgentStylesheet()));
     }
@@ -36,12 +36,12 @@ public final class Appearance {
         return palette;
     }
 
-    /// How large everything is; 1 is the usual size.
+    /// The zoom factor; 1 is the normal size.
     public ReadOnlyDoubleProperty scaleProperty() {
         return scale.getReadOnlyProperty();
     }
 
-    /// Makes everything as large as this, if it is a size at which one can work.
+    /// Sets the zoom factor, rounded and clamped to the supported range.
     public void scale(double requested) {
         if (Double.isFinite(requested)) {
             scale.set(Math.clamp(Math.round(requested * 20) / 20.0, MIN_SCALE, MAX_SCALE));
@@ -66,7 +66,7 @@ public final class Appearance {
                 Appearance.class
                         .getResource("/dev/ironwright/workbench/theme/workbench.css")
                         .toExternalForm();
-        // On the scene: with one on a parent, JavaFX looks for the styles of each node anew.
+        // Add the sheet to the scene: on a parent, JavaFX would repeat the lookup per node.
         root.sceneProperty()
                 .subscribe(scene -> {
                     if (scene != null) {

@@ -38,7 +38,7 @@ public final class Fonts {
         return Font.font(TEXT, size);
     }
 
-    /// As above, standing out.
+    /// The font of emphasized labels in drawings.
     public static Font strong(double size) {
         return Font.font(TEXT, FontWeight.SEMI_BOLD, size);
     }

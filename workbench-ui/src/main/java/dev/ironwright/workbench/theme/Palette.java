@@ -54,17 +54,16 @@ public record Palette(
         return List.of(web).stream().map(Color::web).toList();
     }
 
-    /// True of colours for a dark window.
     public boolean isDark() {
         return surface.getBrightness() < 0.5;
     }
 
-    /// The colour of the role at this place in the setup.
+    /// Returns the colour of the role with this index.
     public Color lane(int role) {
         return lanes.get(Math.floorMod(role, lanes.size()));
     }
 
-    /// The colour, as seen through: 0 is the surface, 1 the colour itself.
+    /// Returns a colour blended with the background, at an opacity from 0 to 1.
     public Color blend(Color colour, double opacity) {
         return surface.interpolate(colour, opacity);
     }

@@ -15,7 +15,7 @@ public final class Popups {
 
     private Popups() {}
 
-    /// Sizes everything that opens over this window from now on.
+    /// Applies the zoom factor to every popup that this window opens from now on.
     public static void scale(Window owner, ObservableDoubleValue scale) {
         ListChangeListener<Window> listener =
                 change -> {
@@ -36,7 +36,7 @@ public final class Popups {
                 });
     }
 
-    /// A menu may belong to another menu.
+    /// Returns true if a popup belongs to the window, directly or through parent menus.
     private static boolean isOwnedBy(PopupWindow popup, Window owner) {
         var ancestor = popup.getOwnerWindow();
         while (ancestor instanceof PopupWindow menu) {

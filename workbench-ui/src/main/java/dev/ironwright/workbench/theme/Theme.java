@@ -22,7 +22,7 @@ public enum Theme {
         };
     }
 
-    /// The colours of what is drawn rather than styled.
+    /// Returns the colours for canvas drawings.
     public Palette palette() {
         return switch (this) {
             case LIGHT -> Palette.LIGHT;
@@ -30,12 +30,12 @@ public enum Theme {
         };
     }
 
-    /// The name under which it is remembered, and the style class of the window's root.
+    /// Returns the theme's name in the settings, which is also the root node's style class.
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// The theme with this label; the light one when there is none such.
+    /// Returns the theme with this label, or the light theme if the label is unknown.
     public static Theme of(String label) {
         return label.equals(DARK.label()) ? DARK : LIGHT;
     }

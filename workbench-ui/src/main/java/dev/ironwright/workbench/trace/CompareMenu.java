@@ -24,7 +24,7 @@ final class CompareMenu extends MenuButton {
     private final TraceViewModel model;
     private final Command compareWithFile;
 
-    /// @param compareWithFile opens one from a file
+    /// @param compareWithFile the command that compares with a trace file
     CompareMenu(TraceViewModel model, Command compareWithFile) {
         super("", Icons.of(Feather.COLUMNS));
         this.model = model;
@@ -37,7 +37,7 @@ final class CompareMenu extends MenuButton {
         model.choicesProperty().subscribe(this::rebuildItems);
         model.displayedTraceProperty().subscribe(this::rebuildItems);
         model.earlierProperty().subscribe(this::rebuildItems);
-        model.comparison().shownProperty().subscribe(this::rebuildItems);
+        model.comparison().comparedTraceProperty().subscribe(this::rebuildItems);
         rebuildItems();
     }
 
@@ -46,14 +46,14 @@ final class CompareMenu extends MenuButton {
         model.choicesProperty().get().stream()
                 .filter(it -> model.displayedTraceProperty().get().filter(it::equals).isEmpty())
                 .forEach(it -> add(it, ""));
-        for (var before : model.earlierProperty().get()) {
-            add(before.trace(), ", shown until " + TIME.format(before.shownUntil()));
+        for (var earlier : model.earlierProperty().get()) {
+            add(earlier.trace(), ", shown until " + TIME.format(earlier.shownUntil()));
         }
         if (!getItems().isEmpty()) {
             getItems().add(new SeparatorMenuItem());
         }
         getItems().add(compareWithFile.menuItem());
-        if (model.comparison().shownProperty().get().isPresent()) {
+        if (model.comparison().comparedTraceProperty().get().isPresent()) {
             var closeItem = new MenuItem("Close the comparison");
             closeItem.setOnAction(_ -> model.comparison().clear());
             getItems().add(closeItem);
@@ -67,7 +67,7 @@ final class CompareMenu extends MenuButton {
         getItems().add(item);
     }
 
-    /// Such as `paxos violates Agreement, 18 steps`.
+    /// Returns a trace's label, such as `paxos violates Agreement, 18 steps`.
     static String name(DisplayedTrace trace) {
         return "%s %s, %d steps"
                 .formatted(trace.subject().name(), trace.title(), trace.trace().length() - 1);

@@ -54,7 +54,7 @@ final class ComparisonView extends VBox {
         header.getStyleClass().add("pane-head");
         getChildren().addAll(header, diagram);
         comparison
-                .shownProperty()
+                .comparedTraceProperty()
                 .subscribe(value -> name.setText(value.map(CompareMenu::name).orElse("")));
         comparison
                 .divergenceProperty()

@@ -24,20 +24,20 @@ final class ComparisonViewModel extends AbstractTraceSelection {
 
     private final BackgroundJob<Void> job;
     private final IntConsumer select;
-    private final ReadOnlyObjectWrapper<Optional<DisplayedTrace>> shown =
+    private final ReadOnlyObjectWrapper<Optional<DisplayedTrace>> comparedTrace =
             new ReadOnlyObjectWrapper<>(Optional.empty());
 
-    /// @param select told which step the user selects here
+    /// @param select receives the step that the user selects in the second trace
     ComparisonViewModel(Threads threads, IntConsumer select) {
         job = new BackgroundJob<>(threads);
         this.select = select;
     }
 
-    ReadOnlyObjectProperty<Optional<DisplayedTrace>> shownProperty() {
-        return shown.getReadOnlyProperty();
+    ReadOnlyObjectProperty<Optional<DisplayedTrace>> comparedTraceProperty() {
+        return comparedTrace.getReadOnlyProperty();
     }
 
-    /// Shows an execution beside another, and finds where they differ.
+    /// Shows a second trace, and finds its first difference from the primary one.
     void show(DisplayedTrace other, DisplayedTrace primary) {
         clear();
         var trace = other.trace();
@@ -45,16 +45,16 @@ final class ComparisonViewModel extends AbstractTraceSelection {
         failing.set(other.endsInFailure());
         steps.set(StepRow.of(trace, instance, Optional.of(other.ending())));
         sequence.set(Sequencer.of(trace, instance).looping(other.loop()));
-        shown.set(Optional.of(other));
+        comparedTrace.set(Optional.of(other));
         job.start(
                 () -> Divergence.of(primary, other),
                 index -> divergence.set(index.orElse(Integer.MAX_VALUE)));
     }
 
-    /// Shows nothing.
+    /// Closes the comparison.
     void clear() {
         job.discard();
-        shown.set(Optional.empty());
+        comparedTrace.set(Optional.empty());
         divergence.set(-1);
         folded.set(List.of());
         steps.set(List.of());
@@ -64,15 +64,16 @@ final class ComparisonViewModel extends AbstractTraceSelection {
         network.set(List.of());
     }
 
-    /// Shows these repeated steps as one.
+    /// Collapses these runs of repeated steps.
     void fold(List<RepeatedSteps> repeated) {
         folded.set(repeated);
         selectClamped(selected.get());
     }
 
-    /// Stands on this step, or on the last one when there is none such.
+    /// Selects this step, or the last one if the trace is shorter.
     void selectClamped(int step) {
-        shown.get()
+        comparedTrace
+                .get()
                 .ifPresent(it -> {
                     int index = Math.clamp(step, 0, last());
                     selected.set(index);

@@ -27,12 +27,12 @@ public final class PathViewModel extends AbstractTraceSelection {
             List<StateCard> cards,
             List<PacketLine> network) {
 
-        /// Takes as long as the path is: for the background.
+        /// Formats a trace. Takes time linear in its length, so call it in the background.
         public static Content of(Instance instance, Trace trace, int selectedIndex) {
             return of(instance, trace, selectedIndex, Sequencer.of(trace, instance));
         }
 
-        /// The same for some steps of a running system.
+        /// Formats a trace that contains only some of a running cluster's steps.
         public static Content ofPartialTrace(Instance instance, Trace trace, int selectedIndex) {
             return of(instance, trace, selectedIndex, Sequencer.ofSome(trace, instance));
         }
@@ -50,7 +50,6 @@ public final class PathViewModel extends AbstractTraceSelection {
                     PacketLine.of(previousState(trace, selectedIndex), state));
         }
 
-        /// The same, with this title for the first state.
         public Content withInitialTitle(String title) {
             var rows = new ArrayList<>(steps);
             rows.set(0, steps.getFirst().withTitle(title));
@@ -66,13 +65,13 @@ public final class PathViewModel extends AbstractTraceSelection {
         }
     }
 
-    /// @param onSelect what to do when the user selects a state of the path
+    /// @param onSelect receives the index of the state that the user selects
     public PathViewModel(IntConsumer onSelect) {
         this.onSelect = onSelect;
     }
 
     public void show(Content content, int selectedIndex) {
-        // The place last but for the diagram: what it scrolls to has to be there.
+        // Set the selection after the sequence, so that the row to scroll to exists.
         steps.set(content.steps());
         if (selected.get() >= content.steps().size()) {
             selected.set(selectedIndex);
@@ -83,7 +82,7 @@ public final class PathViewModel extends AbstractTraceSelection {
         network.set(content.network());
     }
 
-    /// Says whether a claim is false at the end of the path.
+    /// Sets whether the path's last state violates a claim.
     public void setFailing(boolean violated) {
         failing.set(violated);
     }

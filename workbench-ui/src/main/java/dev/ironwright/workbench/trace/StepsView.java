@@ -64,10 +64,10 @@ final class StepsView extends ListView<StepRow> {
         int state = model.selectedProperty().get();
         int index = Iterables.indexOf(getItems(), row -> row.index() == state);
         if (index < 0) {
-            getSelectionModel().clearSelection(); // It is not among what was looked for.
+            getSelectionModel().clearSelection(); // The search filter hides this step.
         } else {
             getSelectionModel().select(index);
-            // Twice: a cell that comes into sight gets its true height only then.
+            // Scroll twice, because a cell gets its real height only once it is visible.
             Panes.afterLayout(
                     this,
                     () -> {
@@ -77,7 +77,7 @@ final class StepsView extends ListView<StepRow> {
         }
     }
 
-    /// Scrolls no more than it takes.
+    /// Scrolls as little as possible to show the row with this index.
     private void reveal(int index) {
         if (index < getItems().size()
                 && lookup(".virtual-flow") instanceof VirtualFlow<?> flow
@@ -86,7 +86,7 @@ final class StepsView extends ListView<StepRow> {
         }
     }
 
-    /// True when there are cells in sight on both sides of this one, which is seen whole then.
+    /// Returns true if the cell lies strictly between the first and last visible cells.
     private static boolean isFullyVisible(VirtualFlow<?> flow, int index) {
         var first = flow.getFirstVisibleCell();
         var last = flow.getLastVisibleCell();

@@ -67,7 +67,6 @@ final class TraceToolbar extends VBox {
         model.stepsProperty().subscribe(_ -> updatePosition());
     }
 
-    /// Takes the focus to where one says which step one looks for.
     void focusSearch() {
         searchField.requestFocus();
         searchField.selectAll();
@@ -106,8 +105,8 @@ final class TraceToolbar extends VBox {
                     }
                 });
         choice.valueProperty()
-                .subscribe(picked ->
-                        Optional.ofNullable(picked)
+                .subscribe(selected ->
+                        Optional.ofNullable(selected)
                                 .filter(model.choicesProperty().get()::contains)
                                 .ifPresent(
                                         p -> model.displayedTraceProperty().set(Optional.of(p))));

@@ -52,10 +52,10 @@ public final class TraceView extends StackPane {
     private final List<Node> comparisonPanes;
     private boolean dividersPositioned;
 
-    /// @param compareWithFile compares with a stored trace
-    /// @param diagrams what can be shown instead of the sequence diagram
-    /// @param atomicStepsTab a tab with its atomic steps
-    /// @param commands what can be done from the selected state on: buttons, and a menu
+    /// @param compareWithFile compares with a trace file
+    /// @param diagrams the alternatives to the sequence diagram
+    /// @param commands the commands on the selected state, shown as buttons and in a context
+    /// menu
     public TraceView(
             TraceViewModel model,
             ObservableValue<Palette> palette,
@@ -95,11 +95,14 @@ public final class TraceView extends StackPane {
                     Panes.show(mainSplit, value.isPresent());
                     positionDividersOnce();
                 });
-        model.comparison().shownProperty().subscribe(value -> setComparing(value.isPresent()));
+        model.comparison()
+                .comparedTraceProperty()
+                .subscribe(value -> setComparing(value.isPresent()));
         addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     }
 
-    /// Two diagrams above, two states below; or one execution with its code.
+    /// Switches between the comparison layout, with two diagrams above two state panes, and
+    /// the normal layout, with one trace above its code.
     private void setComparing(boolean comparing) {
         if (comparing == bottomSplit.getItems().contains(tabs)) {
             return;
@@ -118,18 +121,19 @@ public final class TraceView extends StackPane {
         bottomSplit.setDividerPositions(0.5);
     }
 
-    /// Goes to where one looks for a step.
+    /// Moves the focus to the step search field.
     public void find() {
         header.focusSearch();
     }
 
-    /// Takes the focus, so that the arrow keys walk at once.
+    /// Moves the focus to the step list, so that the arrow keys navigate the trace.
     public void focus() {
         steps.requestFocus();
         positionDividersOnce();
     }
 
-    /// What is shown first has no size before it is laid out, and shares it out in its own way then.
+    /// Sets the divider positions when the first trace becomes visible. Waits for two layout
+    /// passes, because a split pane overwrites the positions in its first one.
     private void positionDividersOnce() {
         if (!dividersPositioned
                 && isVisible()
@@ -158,7 +162,8 @@ public final class TraceView extends StackPane {
         for (var command : commands) {
             menu.getItems().add(command.menuItem());
         }
-        // As a property of the list, the menu would take its keys along when the list is hidden.
+        // With setContextMenu, the menu's shortcuts would stop working when the list is
+        // hidden.
         for (var source : List.of(diagram, steps)) {
             source.setOnContextMenuRequested(
                     event -> menu.show(source, event.getScreenX(), event.getScreenY()));
@@ -215,7 +220,7 @@ public final class TraceView extends StackPane {
         return tabs;
     }
 
-    /// The state of the execution beside this one.
+    /// Creates the State and Network tabs for the second trace of a comparison.
     private TabPane comparisonTabs() {
         var comparison = model.comparison();
         var tabs =

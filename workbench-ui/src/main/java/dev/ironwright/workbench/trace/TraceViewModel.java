@@ -94,12 +94,12 @@ public final class TraceViewModel extends AbstractTraceSelection {
         comparison.onlyChangesProperty().set(false);
     }
 
-    /// What steps are looked for; see [#matchingStepsProperty].
+    /// The text of the step search; see [#matchingStepsProperty].
     StringProperty queryProperty() {
         return query;
     }
 
-    /// The steps in which the wanted words occur; all of them when nothing or a number is wanted.
+    /// The steps that match the query, or all rows if the query is blank or a number.
     ReadOnlyObjectProperty<List<StepRow>> matchingStepsProperty() {
         return matchingSteps.getReadOnlyProperty();
     }
@@ -109,19 +109,19 @@ public final class TraceViewModel extends AbstractTraceSelection {
         matchingSteps.set(isTextQuery ? search.matching(text) : folding.visibleRows(steps.get()));
     }
 
-    /// The repeated steps that the list shows as one at this step.
+    /// Returns the collapsed run that contains this step, if any.
     Optional<RepeatedSteps> foldedAt(int step) {
         return matchingSteps.get().size() < steps.get().size()
                 ? folding.foldedAt(step)
                 : Optional.empty();
     }
 
-    /// The repeated steps around this one that are shown one by one.
+    /// Returns the expanded run that contains this step, if any.
     Optional<RepeatedSteps> unfoldedAt(int step) {
         return folding.unfoldedAt(step);
     }
 
-    /// Shows repeated steps one by one, or as one again.
+    /// Expands or collapses a run of repeated steps.
     void toggle(RepeatedSteps repetition) {
         if (!folding.unfold(repetition)) {
             folding.fold(repetition);
@@ -132,7 +132,7 @@ public final class TraceViewModel extends AbstractTraceSelection {
         refold();
     }
 
-    /// What both do before they differ is shown as one in both diagrams.
+    /// Collapses the same runs in the compared trace, up to the step where the traces diverge.
     private void foldComparison() {
         comparison.fold(
                 folding.folded().stream().filter(it -> it.last() < divergence.get()).toList());
@@ -145,7 +145,7 @@ public final class TraceViewModel extends AbstractTraceSelection {
         refresh();
     }
 
-    /// Goes to the step with the wanted number, or to the next one that was found, round the end.
+    /// Selects the step whose number is the query, or else the next match, wrapping around.
     void goToNextMatch() {
         var number = Ints.tryParse(query.get().strip());
         if (number != null) {
@@ -169,9 +169,10 @@ public final class TraceViewModel extends AbstractTraceSelection {
     }
 
     /// Goes to the next or previous step that changes the value of the chosen watch expression.
-    void goToWatchChange(boolean next) {
+    void goToWatchChange(boolean forward) {
         watches.selected()
-                .map(it -> next ? it.changeAfter(selected.get()) : it.changeBefore(selected.get()))
+                .map(it ->
+                        forward ? it.changeAfter(selected.get()) : it.changeBefore(selected.get()))
                 .ifPresent(step -> step.ifPresent(this::select));
     }
 
@@ -196,7 +197,7 @@ public final class TraceViewModel extends AbstractTraceSelection {
         return code;
     }
 
-    /// Offers the traces of a run and shows the first of them, standing on its last state.
+    /// Lists the traces of a search, and shows the first with its last state selected.
     public void showTraces(List<DisplayedTrace> traces) {
         displayedTrace.get().ifPresent(this::addToHistory);
         choices.set(List.copyOf(traces));
@@ -210,7 +211,7 @@ public final class TraceViewModel extends AbstractTraceSelection {
     /// A previously displayed trace, retained for comparison.
     record EarlierTrace(DisplayedTrace trace, LocalTime shownUntil) {}
 
-    /// Those that were shown before, the last one first.
+    /// The previously displayed traces, newest first.
     ReadOnlyObjectProperty<List<EarlierTrace>> earlierProperty() {
         return earlier.getReadOnlyProperty();
     }
@@ -225,7 +226,7 @@ public final class TraceViewModel extends AbstractTraceSelection {
         return comparison;
     }
 
-    /// Shows another execution beside this one; both are walked together.
+    /// Shows a second trace, whose selection follows this one's.
     public void compareWith(DisplayedTrace other) {
         displayedTrace
                 .get()
@@ -235,14 +236,14 @@ public final class TraceViewModel extends AbstractTraceSelection {
                 });
     }
 
-    /// Of two executions the longer one goes on alone.
+    /// Selects a step in both compared traces. The shorter trace stops at its last step.
     private void selectBoth(int state) {
         int last = steps.get().size() - 1;
         select(Math.min(state, last));
         comparison.selectClamped(state);
     }
 
-    /// True while this execution has ended and the one beside it goes on.
+    /// Returns true if the compared trace's selected step is past the end of this trace.
     private boolean isComparisonAhead() {
         return selected.get() == steps.get().size() - 1
                 && comparison.selectedProperty().get() > selected.get();
@@ -265,9 +266,9 @@ public final class TraceViewModel extends AbstractTraceSelection {
     }
 
     public void next() {
-        int next = selected.get() + 1;
-        if (next < steps.get().size()) {
-            select(folding.foldedAt(next).map(RepeatedSteps::last).orElse(next));
+        int nextStep = selected.get() + 1;
+        if (nextStep < steps.get().size()) {
+            select(folding.foldedAt(nextStep).map(RepeatedSteps::last).orElse(nextStep));
         } else {
             comparison.selectClamped(comparison.selectedProperty().get() + 1);
         }
@@ -281,7 +282,8 @@ public final class TraceViewModel extends AbstractTraceSelection {
         }
     }
 
-    /// The first of the steps that are shown as this one.
+    /// Returns the first step of the collapsed run that contains this step, or else the step
+    /// itself.
     private int firstOfFold(int step) {
         return folding.foldedAt(step).map(RepeatedSteps::first).orElse(step);
     }
@@ -356,11 +358,11 @@ public final class TraceViewModel extends AbstractTraceSelection {
         var trace = displayed.trace();
         var states = trace.states();
         var before = previousState(states);
-        var shown = new ArrayList<>(StateCard.of(before, states.get(index)));
+        var stateCards = new ArrayList<>(StateCard.of(before, states.get(index)));
         displayed
                 .specificationRun()
-                .ifPresent(it -> shown.addAll(0, new SpecificationLane(it).cards(index)));
-        cards.set(shown);
+                .ifPresent(it -> stateCards.addAll(0, new SpecificationLane(it).cards(index)));
+        cards.set(stateCards);
         network.set(PacketLine.of(before, states.get(index)));
         chains.select(index);
         whyNot.select(displayed.subject().instance(), states.get(index));

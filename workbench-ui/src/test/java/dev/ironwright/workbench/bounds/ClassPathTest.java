@@ -47,7 +47,7 @@ class ClassPathTest {
         var spec = Files.writeString(folder.resolve("Idle.java"), MODEL).toString();
         var loaded = Services.real(List.of(jar)).opener().open(spec);
         var form = new FormViewModel(new SimpleStringProperty(spec));
-        form.fill(loaded);
+        form.showModel(loaded);
         assertEquals(4, form.instance(loaded).hosts().size());
         assertTrue(form.command().get().contains("--class-path"), form.command().get());
 

@@ -53,10 +53,10 @@ class OptionsViewModelTest {
 
     @Test
     void reductionOptionsAppearInBothPlanAndCommandLine() {
-        var searching = options.searching();
-        searching.symmetryProperty().set(Plan.Symmetry.ON);
-        searching.partialOrderProperty().set(Plan.PartialOrder.OFF);
-        searching.memoryProperty().set("4 G");
+        var strategy = options.strategy();
+        strategy.symmetryProperty().set(Plan.Symmetry.ON);
+        strategy.partialOrderProperty().set(Plan.PartialOrder.OFF);
+        strategy.memoryProperty().set("4 G");
         assertEquals(
                 Plan.DEFAULT
                         .withSymmetry(Plan.Symmetry.ON)
@@ -64,14 +64,14 @@ class OptionsViewModelTest {
                         .withStorage(Plan.DEFAULT.storage().withMemory(4L << 30)),
                 options.plan());
         assertEquals("./ironwright check lock --symmetry on --por off --memory 4g", command());
-        searching.exactProperty().set(true);
+        strategy.exactProperty().set(true);
         assertEquals("", options.problem().get());
         assertEquals(Plan.Symmetry.ON, options.plan().symmetry());
-        searching.symmetryProperty().set(Plan.Symmetry.AUTO);
+        strategy.symmetryProperty().set(Plan.Symmetry.AUTO);
         assertEquals(Plan.Symmetry.OFF, options.plan().symmetry());
-        searching.orderProperty().set(Order.DEPTH_FIRST);
+        strategy.orderProperty().set(Order.DEPTH_FIRST);
         assertEquals("exact: requires breadth-first search", options.problem().get());
-        searching.orderProperty().set(Order.BREADTH_FIRST);
+        strategy.orderProperty().set(Order.BREADTH_FIRST);
         assertEquals("./ironwright check lock --por off --memory 4g --exact", command());
         options.reset();
         assertEquals(Plan.DEFAULT, options.plan());
@@ -103,13 +103,13 @@ class OptionsViewModelTest {
                 .toString();
     }
 
-    /// What the form shows is what it runs: a time without a unit is one of seconds for both.
+    /// A duration without a unit means seconds, both in the form and in its command line.
     @Test
     void commandLineAcceptsEveryDurationThatTheFormAccepts() {
         for (var time : List.of("60", "500 ms", "5m")) {
             options.maxTimeProperty().set(time);
-            var shown = SearchOptions.of(options.flags().get());
-            assertEquals(options.plan().maxTime(), shown.plan().maxTime(), time);
+            var parsed = SearchOptions.of(options.flags().get());
+            assertEquals(options.plan().maxTime(), parsed.plan().maxTime(), time);
         }
         options.maxTimeProperty().set("60");
         assertEquals("./ironwright check lock --max-time 60s", command());

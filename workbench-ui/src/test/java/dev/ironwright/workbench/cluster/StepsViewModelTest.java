@@ -16,11 +16,11 @@ class StepsViewModelTest {
     void hiddenActionsAreResetOnlyWhenAnotherModelRuns() {
         var steps = new StepsViewModel(ManualExecutors.immediate());
         var relay = Relays.subject();
-        steps.begin(relay);
+        steps.reset(relay);
         steps.hidden().add("Hand");
-        steps.begin(relay);
+        steps.reset(relay);
         assertEquals(Set.of("Hand"), steps.hidden());
-        steps.begin(new Subject("Other.java", relay.model(), relay.instance(), relay.plan(), ""));
+        steps.reset(new Subject("Other.java", relay.model(), relay.instance(), relay.plan(), ""));
         assertEquals(Set.of(), steps.hidden());
     }
 }

@@ -69,7 +69,8 @@ class SavedTreeTest {
         explore.begin(new Subject(spec, loaded, instance, Plan.DEFAULT, ""));
         settle();
         var random = new SplittableRandom(Seeds.of(seed));
-        for (int i = 0; i < moves; i++) {
+        // Some seeds need more moves to branch and to leave the bounds.
+        for (int i = 0; i < moves || i < 20 * moves && !hasBranchedAndLeftBounds(); i++) {
             makeRandomMove(random);
             settle();
         }
@@ -100,12 +101,18 @@ class SavedTreeTest {
         assertEquals(describe(tree.current()), describe(reopened.current()));
     }
 
+    private boolean hasBranchedAndLeftBounds() {
+        var tree = explore.tree().orElseThrow();
+        return tree.count() > tree.path().size()
+                && tree.nodes().stream().anyMatch(ExplorationNode::outOfBounds);
+    }
+
     private void makeRandomMove(SplittableRandom random) {
         var node = explore.tree().orElseThrow().current();
-        var situation = explore.situation().orElseThrow();
+        var availableSteps = explore.availableSteps().orElseThrow();
         var host = node.state().hosts().get(random.nextInt(node.state().hosts().size())).id();
         var triggered =
-                situation.offers().stream()
+                availableSteps.offers().stream()
                         .filter(it -> it.trigger() != Trigger.AUTOMATIC)
                         .toList();
         switch (random.nextInt(16)) {
@@ -114,16 +121,16 @@ class SavedTreeTest {
                     explore.hosts()
                             .intervene(it ->
                                     it.stopped().isEmpty()
-                                            ? it.togglingStopped(host)
+                                            ? it.withStopToggled(host)
                                             : Interventions.NONE);
             case 2 ->
                     explore.hosts()
                             .intervene(it ->
                                     it.isolated().isEmpty()
-                                            ? it.togglingIsolated(host)
+                                            ? it.withIsolationToggled(host)
                                             : Interventions.NONE);
             case 3 ->
-                    situation.inFlight().stream()
+                    availableSteps.inFlight().stream()
                             .findFirst()
                             .ifPresent(it -> explore.hosts().drop(it.packet()));
             case 4 -> explore.scenario().setNote("first line\n#@ here\n\nlast line");

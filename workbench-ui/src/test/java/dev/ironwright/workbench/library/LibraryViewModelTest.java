@@ -29,8 +29,8 @@ class LibraryViewModelTest {
     void configurationVariantIsNotListedAsABug() {
         var variants = library.items().get().getFirst().children().getLast().children();
         assertEquals(
-                List.of(Item.Kind.BUG, Item.Kind.CONFIGURATION),
-                variants.stream().map(Item::kind).toList());
+                List.of(LibraryItem.Kind.BUG, LibraryItem.Kind.CONFIGURATION),
+                variants.stream().map(LibraryItem::kind).toList());
     }
 
     @Test
@@ -88,7 +88,7 @@ class LibraryViewModelTest {
         return library.items().get().stream().flatMap(LibraryViewModelTest::names).toList();
     }
 
-    private static Stream<String> names(Item item) {
+    private static Stream<String> names(LibraryItem item) {
         return Stream.concat(
                 Stream.of(item.spec().isEmpty() ? item.title() : item.spec()),
                 item.children().stream().flatMap(LibraryViewModelTest::names));

@@ -75,7 +75,7 @@ class BannerTest {
 
     @Test
     void modelErrorBannerShowsLocationAndLikelyCause() {
-        var mistake =
+        var error =
                 new Mistake(
                         Mistake.Kind.STEP_THREW,
                         new Mistake.Site(
@@ -86,7 +86,7 @@ class BannerTest {
                                 Optional.of("runner0")),
                         "a step throws nothing: thrown=ArithmeticException",
                         "Guard the division.");
-        var summary = bannerFor(new Verdict.Failed(mistake, Optional.empty()));
+        var summary = bannerFor(new Verdict.Failed(error, Optional.empty()));
         assertEquals(
                 "relay · Error: a step throws nothing: thrown=ArithmeticException.",
                 summary.headline());

@@ -18,8 +18,8 @@ class StatisticTilesTest {
 
     @ParameterizedTest(name = "an axis for {0} ends at {1}")
     @CsvSource({"0, 4", "3, 4", "11, 12", "446281, 600000", "99, 100", "850, 1000"})
-    void chartAxisEndsAtARoundNumber(double most, double end) {
-        assertEquals(end, AxisScale.roundedMaximum(most));
+    void chartAxisEndsAtARoundNumber(double maximum, double end) {
+        assertEquals(end, AxisScale.roundedMaximum(maximum));
     }
 
     @Test

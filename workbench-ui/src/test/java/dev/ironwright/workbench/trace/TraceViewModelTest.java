@@ -43,9 +43,9 @@ class TraceViewModelTest {
                                 Optional.empty(),
                                 "has no token"));
             };
-    private final Services.CodeGenerator coder =
+    private final Services.CodeGenerator generator =
             _ -> new Implementation(List.of(GENERATED), Map.of("Hand", new Span(GENERATED, 1, 1)));
-    private final TraceViewModel trace = new TraceViewModel(whyNot, coder, executors.threads());
+    private final TraceViewModel trace = new TraceViewModel(whyNot, generator, executors.threads());
 
     @Test
     void counterexampleOpensWithItsLastStepSelected() {
@@ -91,8 +91,8 @@ class TraceViewModelTest {
         executors.runFxTasks();
         var model = assertInstanceOf(CodeSpot.Found.class, trace.code().modelProperty().get());
         assertEquals("Hand", model.name());
-        var shown = model.span().file().lines().get(model.span().firstLine() - 1);
-        assertEquals("/// A runner passes the token on.", shown.strip());
+        var firstLine = model.span().file().lines().get(model.span().firstLine() - 1);
+        assertEquals("/// A runner passes the token on.", firstLine.strip());
         assertInstanceOf(CodeSpot.Found.class, trace.code().generatedProperty().get());
         trace.select(2);
         assertTrue(

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /// Checks that every control is reachable by keyboard and has an accessible name.
 class AccessibilityWindowTest {
 
-    /// Enter, Up and Down do the same.
+    /// The style classes of buttons whose actions are also bound to Enter, Up or Down.
     private static final Set<String> KEYBOARD_EQUIVALENTS = Set.of("step-fold", "button-icon");
 
     @Test
@@ -84,7 +84,7 @@ class AccessibilityWindowTest {
                 || node.getStyleClass().stream().anyMatch(KEYBOARD_EQUIVALENTS::contains);
     }
 
-    /// A menu in the menu bar opens with Alt and its underlined letter.
+    /// Returns true for a menu that opens with Alt and its underlined letter.
     private static boolean hasMnemonic(Node node) {
         return node instanceof MenuButton menu
                 && menu.isMnemonicParsing()

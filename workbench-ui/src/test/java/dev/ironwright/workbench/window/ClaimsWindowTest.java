@@ -274,7 +274,7 @@ class ClaimsWindowTest {
         return Fx.call(() -> window.model().claims().rowsProperty().get());
     }
 
-    /// What stands in the pane; asked on whichever thread.
+    /// Returns the text of the selected claim's explanation. May be called on any thread.
     private static String explanationText(OpenWindow window) {
         var lines = window.model().claims().explanationProperty().get();
         return lines.stream().map(ReportLine::text).toList().toString();

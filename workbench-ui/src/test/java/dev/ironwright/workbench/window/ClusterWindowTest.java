@@ -61,7 +61,7 @@ class ClusterWindowTest {
         }
     }
 
-    /// Logs that others wrote are followed likewise. In the last line, a host does not take the lock.
+    /// In the last line of these stored logs, a host fails to take the lock.
     @Test
     void conformanceMismatchInStepLogsOpensAsATrace() throws URISyntaxException {
         var logs = Path.of(ClusterWindowTest.class.getResource("wrong-steps").toURI());
@@ -87,7 +87,8 @@ class ClusterWindowTest {
         return rows.stream().anyMatch(row -> row.detail().contains("MessageReply"));
     }
 
-    /// The diagram stands still at a step that one clicks, and one goes on by hand from there.
+    /// Clicks a step to freeze the diagram, hides its action, and explores from the selected
+    /// step.
     private static void exploreFromSelectedStep(OpenWindow window) {
         var steps = window.model().cluster().steps();
         window.click("#cluster-sequence");

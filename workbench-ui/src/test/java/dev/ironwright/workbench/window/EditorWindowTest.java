@@ -39,7 +39,7 @@ class EditorWindowTest {
             assertReplaceAll(window);
             assertErrorMarkersFollowEdits(window);
             window.press(KeyCode.CONTROL, KeyCode.S);
-            window.press(KeyCode.F5); // It is being compiled.
+            window.press(KeyCode.F5); // The model is still compiling.
             window.await(window.model().run().stateProperty(), RunState.Finished.class::isInstance);
         }
     }
@@ -164,7 +164,8 @@ class EditorWindowTest {
         return found.toString();
     }
 
-    /// Puts the caret behind the first of these and what follows it.
+    /// Moves the caret behind the first occurrence of `after`. If `following` is not empty,
+    /// moves on to just behind the first character of its next occurrence.
     private static void moveCaret(OpenWindow window, String after, String following) {
         Fx.run(() -> {
             var area = (CodeArea) window.node(EDITOR);
@@ -188,7 +189,7 @@ class EditorWindowTest {
         Fx.run(() -> ((CodeArea) window.node(EDITOR)).replaceSelection(text));
     }
 
-    /// Types as a keyboard does, sign by sign.
+    /// Types text into the editor, one key event for each character.
     private static void type(OpenWindow window, String text) {
         window.typeInto(EDITOR, text);
     }

@@ -118,9 +118,9 @@ class ExploreWindowTest {
             assertTrue(later.stream().noneMatch(Choice.Step.class::isInstance));
             Fx.run(() -> window.tab(1));
             window.screenshot("74-random-steps");
-            int shown = Fx.call(() -> choices.visiblePackets().get().size());
+            int visibleCount = Fx.call(() -> choices.visiblePackets().get().size());
             window.click("#idle-packets");
-            window.until("all packets", () -> choices.visiblePackets().get().size() > shown);
+            window.until("all packets", () -> choices.visiblePackets().get().size() > visibleCount);
 
             window.click("#ways");
             window.until(
@@ -255,7 +255,7 @@ class ExploreWindowTest {
         }
     }
 
-    /// What the selector finds in a menu that is open.
+    /// Returns the first node in an open context menu that matches the selector.
     private static Optional<Node> findInOpenMenu(String selector) {
         return Window.getWindows().stream()
                 .filter(ContextMenu.class::isInstance)
@@ -324,7 +324,7 @@ class ExploreWindowTest {
         return tree(window).current();
     }
 
-    /// Waits until everything is shown of where one stands.
+    /// Waits until the current state's actions, diagram and claim results are displayed.
     static void settle(OpenWindow window) {
         var explore = window.model().explore();
         window.await(explore.choices().statusProperty(), LoadStatus.ALL::equals);
@@ -332,11 +332,11 @@ class ExploreWindowTest {
                 "the path",
                 () -> {
                     var tree = explore.tree().orElseThrow();
-                    int shown =
+                    int visibleCount =
                             explore.presentingProperty().get()
                                     ? tree.current().depth() + 1
                                     : tree.path().size();
-                    return explore.path().stepsProperty().get().size() == shown
+                    return explore.path().stepsProperty().get().size() == visibleCount
                             && !explore.playback().runningProperty().get()
                             && explore.choices().statusProperty().get() == LoadStatus.ALL
                             && explore.path().selectedProperty().get() == tree.current().depth()

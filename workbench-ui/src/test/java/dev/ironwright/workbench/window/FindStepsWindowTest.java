@@ -39,7 +39,7 @@ class FindStepsWindowTest {
             assertEquals(19, lines(window));
             assertEquals(2, step(window));
 
-            Fx.run(window.model().trace()::first); // whose first field is in sight
+            Fx.run(window.model().trace()::first); // Its first field is visible without scrolling.
             window.click(".field-free");
             window.until("a value at each step", () -> window.all(".step-pinned").size() > 1);
             window.screenshot("80-pinned-field");

@@ -50,9 +50,9 @@ final class Fx {
         });
     }
 
-    /// Waits until the value is as wanted, and gives it.
+    /// Waits until the value satisfies the condition, and returns it.
     ///
-    /// @param diagnostics what there is instead, for the message when it never comes; asked on the fx thread
+    /// @param diagnostics supplies details for the timeout message, on the JavaFX thread
     static <T> T await(
             ObservableValue<T> value,
             Predicate<? super T> condition,
@@ -72,10 +72,10 @@ final class Fx {
         }
     }
 
-    /// Waits until this is true when the window is drawn.
+    /// Waits until the condition is true in some frame.
     ///
-    /// @param description it waits for, for the message when it never comes
-    /// @param diagnostics what there is instead; asked on the fx thread
+    /// @param description names the condition in the timeout message
+    /// @param diagnostics supplies details for the timeout message, on the JavaFX thread
     static void until(String description, BooleanSupplier condition, Supplier<String> diagnostics) {
         var done = new CompletableFuture<Boolean>();
         var timer =
@@ -121,7 +121,8 @@ final class Fx {
         return get(future, () -> "the window did not answer");
     }
 
-    /// The limit is long, so that a slow machine fails no test; only a failing one ever waits for it.
+    /// Waits for a future, and fails the test on a timeout. The timeout is long, so that tests
+    /// pass on slow machines.
     private static <T> T get(CompletableFuture<T> future, Supplier<String> timeoutMessage) {
         try {
             return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);

@@ -23,11 +23,11 @@ class GettingStartedWindowTest {
 
     @Test
     void tutorialModelIsViolatedAndItsFixHolds() throws IOException {
-        // A temporary folder would have another name in each picture.
+        // A temporary folder's random name would appear in the screenshots.
         var folder = Files.createDirectories(Path.of("target", "getting-started"));
         var file = folder.resolve("Ticket.java");
         Files.writeString(file, codeBlock("java"));
-        // The fix is written as a variant has it: old lines and new ones.
+        // The page shows the fix as a diff, which is the format of a variant.
         Files.writeString(
                 folder.resolve("Ticket.fixed.variant"),
                 "The tickets have numbers.\nexpect: holds\n\n" + codeBlock("diff"));
@@ -60,7 +60,7 @@ class GettingStartedWindowTest {
         return ((RunState.Finished) state).report().verdict().label();
     }
 
-    /// The first block of the page in this language.
+    /// Returns the page's first code block in this language.
     static String codeBlock(String language) throws IOException {
         var text = Files.readString(PAGE);
         var start = "```" + language + "\n";

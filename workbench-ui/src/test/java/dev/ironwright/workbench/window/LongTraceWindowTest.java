@@ -80,7 +80,7 @@ class LongTraceWindowTest {
             assertEquals(21, step(window));
             assertEquals("1", Fx.call(() -> value(window)));
             window.press(KeyCode.CONTROL, KeyCode.UP);
-            assertEquals(21, step(window)); // There is no change before.
+            assertEquals(21, step(window)); // There is no earlier change.
             window.press(KeyCode.CONTROL, KeyCode.DOWN);
             assertEquals(42, step(window));
 

@@ -60,7 +60,7 @@ class MachineWindowTest {
         return window.all(".machine-box");
     }
 
-    /// The titles of the states in which a host is after the selected step.
+    /// Returns the titles of the states that contain a host after the selected step.
     private static List<String> occupiedStates(OpenWindow window) {
         return boxes(window).stream()
                 .filter(box -> box.getPseudoClassStates().contains(CURRENT))
@@ -68,7 +68,7 @@ class MachineWindowTest {
                 .toList();
     }
 
-    /// No text is cut, so none needs more room than the layout kept free of everything else.
+    /// Asserts that no label is truncated, so each fits the space that the layout reserved.
     private static void assertLabelsFit(OpenWindow window) {
         var labels =
                 Fx.call(() -> {

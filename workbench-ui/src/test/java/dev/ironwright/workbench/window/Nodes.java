@@ -11,7 +11,6 @@ final class Nodes {
 
     private Nodes() {}
 
-    /// Where it is on the screen.
     static Bounds screenBounds(Node node) {
         return node.localToScreen(node.getLayoutBounds());
     }
@@ -33,7 +32,6 @@ final class Nodes {
                         .anyMatch(label -> ((Labeled) label).getText().contains(text));
     }
 
-    /// What a key sends to the node that has the focus.
     static KeyEvent keyTypedEvent(String character) {
         return new KeyEvent(
                 KeyEvent.KEY_TYPED, character, "", KeyCode.UNDEFINED, false, false, false, false);

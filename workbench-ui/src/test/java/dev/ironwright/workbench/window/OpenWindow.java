@@ -72,18 +72,18 @@ final class OpenWindow implements AutoCloseable {
     private Stage show(double width, double height) {
         Fonts.load();
         var workbench = new Workbench(model, choosers, appearance);
-        var shown = new Stage();
+        var newStage = new Stage();
         var scene = new Scene(workbench.root());
         workbench.install(scene);
-        workbench.confirmOnClose(shown, () -> {});
-        shown.setScene(scene);
-        shown.setX(0);
-        shown.setY(0);
-        shown.setWidth(width);
-        shown.setHeight(height);
-        shown.show();
-        shown.requestFocus();
-        return shown;
+        workbench.confirmOnClose(newStage, () -> {});
+        newStage.setScene(scene);
+        newStage.setX(0);
+        newStage.setY(0);
+        newStage.setWidth(width);
+        newStage.setHeight(height);
+        newStage.show();
+        newStage.requestFocus();
+        return newStage;
     }
 
     WorkbenchViewModel model() {
@@ -98,17 +98,17 @@ final class OpenWindow implements AutoCloseable {
         return notices;
     }
 
-    /// Waits until the value is as wanted, and gives it.
+    /// Waits until the value satisfies the condition, and returns it.
     <T> T await(ObservableValue<T> value, Predicate<? super T> condition) {
         return Fx.await(value, condition, this::diagnostics);
     }
 
-    /// Waits until this is so.
+    /// Waits until the condition is true.
     void until(String description, BooleanSupplier condition) {
         Fx.until(description, condition, this::diagnostics);
     }
 
-    /// How things stand, for the message of a test that waited in vain.
+    /// Describes the window's state, for the message of a timeout.
     private String diagnostics() {
         var source = model.source();
         return "focus=%s on %s, page=%s, source=%s dirty=%s starting with \"%s\", run=%s, notices=%s"
@@ -128,7 +128,7 @@ final class OpenWindow implements AutoCloseable {
         return model.source()
                 .fileProperty()
                 .get()
-                .map(open -> open.textProperty().get())
+                .map(file -> file.textProperty().get())
                 .orElse("");
     }
 
@@ -146,8 +146,7 @@ final class OpenWindow implements AutoCloseable {
                         .forEach(field -> field.textProperty().set(value)));
     }
 
-    /// Asks for the menu of what the selector finds, as the right button of the mouse does, and
-    /// waits until it is shown.
+    /// Right-clicks the first matching node, and waits until the given menu is shown.
     void contextMenu(String selector, String menu) {
         awaitStableBounds(selector);
         Fx.run(() -> {
@@ -165,7 +164,7 @@ final class OpenWindow implements AutoCloseable {
                                         each -> ("#" + ((ContextMenu) each).getId()).equals(menu)));
     }
 
-    /// Keeps a picture of the same content in a larger window than the screen here could hold.
+    /// Saves a screenshot at another size, which may exceed the screen.
     void screenshot(String name, double width, double height) {
         Pictures.write(Fx.call(() -> Pictures.enlarged(stage, width, height)), name);
     }
@@ -192,7 +191,7 @@ final class OpenWindow implements AutoCloseable {
                 .forEach(this::press);
     }
 
-    /// Types any signs into what the selector finds.
+    /// Types arbitrary characters into the first matching node.
     void typeInto(String selector, String text) {
         Fx.run(() ->
                 text.chars()
@@ -202,7 +201,7 @@ final class OpenWindow implements AutoCloseable {
         Fx.awaitPulses(2);
     }
 
-    /// Clicks the middle of the first node that the selector finds, once it has come to rest there.
+    /// Clicks the centre of the first matching node, once its position is stable.
     void click(String selector) {
         awaitStableBounds(selector);
         Fx.run(() -> {
@@ -231,27 +230,27 @@ final class OpenWindow implements AutoCloseable {
         Fx.awaitPulses(2);
     }
 
-    /// The place of the manual that was opened last.
+    /// Returns the section of the manual that was opened last.
     String manual() {
         return choosers.manual;
     }
 
-    /// Whoever asks for a folder from now on is given this one.
+    /// Makes the fake folder dialog return this folder.
     void chooseFolder(Path folder) {
         Fx.run(() -> choosers.folder = Optional.of(folder));
     }
 
-    /// Whoever asks for a scenario from now on is given this file.
+    /// Makes the fake scenario dialog return this file.
     void chooseScenario(Path file) {
         Fx.run(() -> choosers.scenario = Optional.of(file));
     }
 
-    /// Whoever asks where to save a copy is given these, one after the other.
+    /// Makes the fake file dialogs return these files, in order.
     void chooseFiles(Path... files) {
         Fx.run(() -> choosers.files.addAll(List.of(files)));
     }
 
-    /// Does what a click on the cross of the window does.
+    /// Requests closing the window, and asserts that it `stays` or `closes`.
     void close(String expectedOutcome) {
         Fx.run(() ->
                 Event.fireEvent(stage, new WindowEvent(stage, WindowEvent.WINDOW_CLOSE_REQUEST)));
@@ -282,7 +281,7 @@ final class OpenWindow implements AutoCloseable {
         Fx.run(() -> cell.get().setId(null));
     }
 
-    /// Clicks the first of these that can be clicked.
+    /// Clicks the first enabled node that matches the selector.
     void clickEnabled(String selector) {
         until("an enabled " + selector, () -> enabled(selector).isPresent());
         Fx.run(() -> enabled(selector).ifPresent(node -> node.setId("enabled-node")));
@@ -301,7 +300,7 @@ final class OpenWindow implements AutoCloseable {
                 .orElse(null);
     }
 
-    /// Clicks, and waits until what was clicked has the focus: keys pressed before go elsewhere.
+    /// Clicks a node, and waits until it has the focus, so that it receives the next keys.
     void clickInto(String selector) {
         click(selector);
         awaitFocus(selector);
@@ -322,8 +321,7 @@ final class OpenWindow implements AutoCloseable {
         return focusOwner != null;
     }
 
-    /// Waits until the node is there, has its size, and is where it was when the window was drawn
-    /// before: what has just been shown has neither.
+    /// Waits until the node exists and has the same nonempty bounds in two consecutive frames.
     private void awaitStableBounds(String selector) {
         var before = new AtomicReference<>(EMPTY);
         until(
@@ -347,7 +345,7 @@ final class OpenWindow implements AutoCloseable {
                 .findFirst();
     }
 
-    /// Every node that is seen and that the selector finds.
+    /// Returns all visible nodes that match the selector.
     List<Node> all(String selector) {
         return stage.getScene().getRoot().lookupAll(selector).stream()
                 .filter(Nodes::isShown)
@@ -359,7 +357,7 @@ final class OpenWindow implements AutoCloseable {
         ((TabPane) node(".state-tabs")).getSelectionModel().select(index);
     }
 
-    /// What the first label says that the selector finds.
+    /// Returns the text of the first label that matches the selector.
     String text(String selector) {
         return Fx.call(() -> ((Labeled) node(selector)).getText());
     }
@@ -368,19 +366,19 @@ final class OpenWindow implements AutoCloseable {
         return find(selector).orElseThrow(() -> new AssertionError("no such node: " + selector));
     }
 
-    /// The first that is on a page that is shown; several pages have parts of the same kind.
+    /// Returns the first visible node that matches the selector. Hidden pages may match too.
     private Optional<Node> find(String selector) {
         return all(selector).stream().findFirst();
     }
 
-    /// Keeps a picture of the window for a person to look at.
+    /// Saves a screenshot of the window.
     void screenshot(String name) {
         Fx.awaitPulses(4);
         var image = Fx.call(() -> stage.getScene().snapshot(null));
         Pictures.write(image, name);
     }
 
-    /// JavaFX's headless platform keeps every window, which is to keep nothing else.
+    /// Also detaches the scene, because the headless platform retains every window.
     @Override
     public void close() {
         Fx.run(() -> {

@@ -25,7 +25,8 @@ final class Pictures {
 
     private Pictures() {}
 
-    /// Between two scenes the content has no theme, whose colours it looks for.
+    /// Takes a snapshot in a temporary scene, suppressing the CSS warnings that the move
+    /// causes.
     static Image enlarged(Stage stage, double width, double height) {
         return StyleWarnings.silently(() -> {
             var root = stage.getScene().getRoot();
@@ -53,7 +54,7 @@ final class Pictures {
         }
     }
 
-    /// A PNG file without transparency. That of `ImageIO` takes eight times as long, and there are many.
+    /// Encodes pixels as an opaque PNG image. `ImageIO` takes eight times as long.
     private static byte[] png(int width, int height, int[] pixels) throws IOException {
         var lines = ByteBuffer.allocate(height * (3 * width + 1));
         for (int index = 0; index < pixels.length; index++) {

@@ -66,7 +66,7 @@ class SequenceWindowTest {
         }
     }
 
-    /// The layout estimates text widths, which must suffice for the window's font.
+    /// Asserts that the layout's estimated label widths suffice for the window's real font.
     private static void assertTextFits(SequenceLayout layout) {
         for (var label : layout.bands().stream().flatMap(SequenceLayout.Band::labels).toList()) {
             for (var run : label.runs()) {

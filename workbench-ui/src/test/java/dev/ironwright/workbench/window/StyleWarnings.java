@@ -13,22 +13,22 @@ import java.util.logging.Logger;
 /// Collects JavaFX CSS warnings and fails the test if there are any.
 final class StyleWarnings extends Handler {
 
-    /// Kept here, since loggers that nobody refers to are forgotten with their handlers.
+    /// A strong reference, because an unreferenced logger is collected with its handlers.
     private static final Logger CSS = Logger.getLogger("javafx.css");
 
     private final List<String> messages = new CopyOnWriteArrayList<>();
 
     static {
-        // They are told by the test that fails, and not on the console.
+        // The failing test reports the warnings, so do not print them.
         CSS.setUseParentHandlers(false);
     }
 
-    /// Listens from now on.
+    /// Starts collecting warnings.
     StyleWarnings() {
         CSS.addHandler(this);
     }
 
-    /// Does something without any warning, on the fx thread.
+    /// Runs a task with CSS warnings disabled. Call it on the JavaFX thread.
     static <T> T silently(Supplier<T> work) {
         CSS.setLevel(Level.OFF);
         try {
@@ -45,9 +45,9 @@ final class StyleWarnings extends Handler {
         }
     }
 
-    /// Whether a colour of the theme was looked up in vain. JavaFX does that for nodes that are in no window
-    /// for a moment, which hangs on time, and says it in two ways: of a colour, and of one in a list of
-    /// colours, where a name stands instead. That all names are defined has a test of its own.
+    /// Returns true for a warning about an unresolved theme colour. JavaFX logs these,
+    /// depending on timing, for nodes that are briefly outside a window. `ThemeColoursTest`
+    /// checks that all colours are defined.
     private static boolean isLookup(String message) {
         return message.contains("while resolving lookups")
                 || message.contains("java.lang.String cannot be cast to class javafx.scene.paint.");
@@ -56,7 +56,7 @@ final class StyleWarnings extends Handler {
     @Override
     public void flush() {}
 
-    /// Ends with an error if there was a warning.
+    /// Stops collecting, and fails the test if there was a warning.
     @Override
     public void close() {
         CSS.removeHandler(this);

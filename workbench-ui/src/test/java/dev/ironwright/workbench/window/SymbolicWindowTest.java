@@ -19,7 +19,7 @@ class SymbolicWindowTest {
     void symbolicSearchShowsStateCountAndDecisionDiagramSize() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("paxos-proof");
-            var options = window.model().form().options().searching();
+            var options = window.model().form().options().strategy();
             Fx.run(() -> options.orderProperty().set(Order.SYMBOLIC));
             window.press(KeyCode.F5);
             var finished =
@@ -47,7 +47,7 @@ class SymbolicWindowTest {
     void variantSelectsSymbolicSearchOnlyWhileItIsOpen() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var form = window.model().form();
-            var order = form.options().searching().orderProperty();
+            var order = form.options().strategy().orderProperty();
 
             window.open("iron-rsl:full-view-change");
             window.await(order, Order.SYMBOLIC::equals);

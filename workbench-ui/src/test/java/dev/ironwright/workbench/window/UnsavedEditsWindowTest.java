@@ -180,7 +180,7 @@ class UnsavedEditsWindowTest {
             edit(window, "mine");
             window.until("the kept text", () -> containsBackupWith(backups, "mine"));
         }
-        // The same process would not take its own text for lost.
+        // Rename the backup, because a running process's own backup is not offered.
         try (var files = Files.list(backups)) {
             Files.move(files.findFirst().orElseThrow(), backups.resolve("1-1.unsaved"));
         }

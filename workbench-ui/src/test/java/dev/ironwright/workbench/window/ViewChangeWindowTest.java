@@ -97,11 +97,11 @@ class ViewChangeWindowTest {
     }
 
     static void assertShows(OpenWindow window, String host, String... texts) {
-        var shown =
+        var labels =
                 Fx.call(() ->
                         window.all("#host-%s .label".formatted(host)).stream()
                                 .map(it -> ((Labeled) it).getText())
                                 .toList());
-        assertTrue(shown.containsAll(List.of(texts)), () -> host + " shows " + shown);
+        assertTrue(labels.containsAll(List.of(texts)), () -> host + " shows " + labels);
     }
 }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.fixtures.Relays;
-import dev.ironwright.workbench.library.Item;
+import dev.ironwright.workbench.library.LibraryItem;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.source.ModelState;
 import dev.ironwright.workbench.theme.Theme;
@@ -60,12 +60,9 @@ class WindowTest {
             assertEquals(Page.TRACE, window.model().pageProperty().get());
             var last = window.model().trace().stepsProperty().get().size() - 1;
             assertEquals(last, window.model().trace().selectedProperty().get());
-            window.await(
-                    window.model().trace().code().modelProperty(),
-                    CodeSpot.Found.class::isInstance);
-            window.await(
-                    window.model().trace().code().generatedProperty(),
-                    CodeSpot.Found.class::isInstance);
+            var code = window.model().trace().code();
+            window.await(code.modelProperty(), CodeSpot.Found.class::isInstance);
+            window.await(code.generatedProperty(), CodeSpot.Found.class::isInstance);
             window.screenshot("3-violated");
             awaitGeneratedCode(window);
             window.screenshot("window", 1440, 900);
@@ -248,12 +245,12 @@ class WindowTest {
         }
     }
 
-    /// What is selected in the library.
+    /// Returns the name of the model that is selected in the library, or an empty string.
     private static String selected(OpenWindow window) {
         return Fx.call(() -> {
             var selection = ((TreeView<?>) window.node(".library-tree")).getSelectionModel();
             return selection.getSelectedItem() != null
-                            && selection.getSelectedItem().getValue() instanceof Item item
+                            && selection.getSelectedItem().getValue() instanceof LibraryItem item
                     ? item.spec()
                     : "";
         });

@@ -63,7 +63,8 @@ class ZoomWindowTest {
         }
     }
 
-    /// As the mouse sends it; the robot of a window without a screen turns the wheel without the keys.
+    /// Creates a Ctrl+wheel event, because the headless robot cannot scroll with modifier
+    /// keys.
     private static ScrollEvent wheelUpWithControl() {
         return new ScrollEvent(
                 ScrollEvent.SCROLL,
@@ -89,7 +90,7 @@ class ZoomWindowTest {
                 null);
     }
 
-    /// How large the entries of the open menu are written.
+    /// Returns the font size of the open menu's items.
     private static double menuFont() {
         return Fx.call(() ->
                 menus().flatMap(menu -> menu.getScene().getRoot().lookupAll(".label").stream())

@@ -47,7 +47,7 @@ public sealed interface Choice {
     record DisabledAction(String host, String title, String packets, String reason)
             implements Choice {}
 
-    /// True when it has this word, which is in small letters.
+    /// Returns true if the row's text contains this lower-case word.
     default boolean matches(String word) {
         return text().toLowerCase(Locale.ROOT).contains(word);
     }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// Renders one row of the Explore page's action list.
 final class ChoiceCell extends ListCell<Choice> {
 
-    /// The name of an action up to this length is never cut.
+    /// An action name shorter than this is never truncated.
     private static final int MAX_UNTRUNCATED_LENGTH = 28;
 
     /// The padding of a cell and the width of the scroll bar.
@@ -35,7 +35,7 @@ final class ChoiceCell extends ListCell<Choice> {
 
     ChoiceCell(ChoicesViewModel model) {
         setPrefWidth(0);
-        // While the answer for another state is awaited, nothing here can be done.
+        // Dim the outdated rows while the next state's actions load.
         model.statusProperty()
                 .subscribe(status ->
                         setOpacity(status == ChoicesViewModel.LoadStatus.WAITING ? 0.85 : 1));

@@ -7,8 +7,8 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.Calls;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.workbench.explore.steps.AvailableSteps;
 import dev.ironwright.workbench.explore.steps.Offer;
-import dev.ironwright.workbench.explore.steps.Situation;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.trace.model.Field;
 import dev.ironwright.workbench.trace.model.StateCard;
@@ -40,15 +40,15 @@ final class Choices {
     }
 
     /// Returns the enabled steps and disabled actions of a state, without headings.
-    static List<Choice> of(ExplorationNode node, Situation situation, List<Disabled> disabled) {
-        var choices = new Choices(situation.instance(), node);
-        var lines = new ArrayList<Choice>(choices.steps(situation.offers()));
+    static List<Choice> of(
+            ExplorationNode node, AvailableSteps availableSteps, List<Disabled> disabled) {
+        var choices = new Choices(availableSteps.instance(), node);
+        var lines = new ArrayList<Choice>(choices.steps(availableSteps.offers()));
         lines.addAll(choices.disabledRows(disabled));
         return lines;
     }
 
-    /// The lines that have all of the words, each host's below a head: first all that can happen, then what
-    /// cannot.
+    /// Returns the rows that match the filter, grouped by host, with enabled steps first.
     static List<Choice> filterAndGroup(
             GlobalState state, List<Choice> lines, String filter, boolean includeDisabled) {
         var words = filter.toLowerCase(java.util.Locale.ROOT).strip().split("\\s+");
@@ -161,7 +161,7 @@ final class Choices {
                 host, offer, title, detail, describeEffect(offer.transition()), false, mark);
     }
 
-    /// What the step changes, but for the network, as far as it fits on a line or two.
+    /// Returns a truncated summary of the fields that a step changes, excluding the network.
     private String describeEffect(Trace.Transition transition) {
         if (transition.after().equals(state)) {
             return "changes nothing";
@@ -188,7 +188,8 @@ final class Choices {
         };
     }
 
-    /// Returns one line for all packets and arguments for which an action is disabled for one reason.
+    /// Returns the rows of disabled actions, merging those with the same host, action type and
+    /// reason.
     private List<Choice.DisabledAction> disabledRows(List<Disabled> disabled) {
         var groups =
                 disabled.stream()

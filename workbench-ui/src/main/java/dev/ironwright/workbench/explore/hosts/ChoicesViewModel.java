@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.explore.hosts;
 
+import dev.ironwright.workbench.explore.steps.AvailableSteps;
 import dev.ironwright.workbench.explore.steps.Position;
-import dev.ironwright.workbench.explore.steps.Situation;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationSession;
 import dev.ironwright.workbench.services.BackgroundJob;
@@ -44,10 +44,10 @@ public final class ChoicesViewModel {
             new ReadOnlyObjectWrapper<>(LoadStatus.NOTHING);
     private final ObjectBinding<List<Choice>> lines =
             Bindings.createObjectBinding(this::filteredRows, stepList, filter, showDisabled);
-    private final ObjectBinding<List<InFlight>> packets =
+    private final ObjectBinding<List<PacketRow>> packets =
             Bindings.createObjectBinding(
                     () -> stepList.get().map(StepList::packets).orElse(List.of()), stepList);
-    private final ObjectBinding<List<InFlight>> visiblePackets;
+    private final ObjectBinding<List<PacketRow>> visiblePackets;
     private final BooleanProperty showUndeliverable = new SimpleBooleanProperty();
     private final SplittableRandom random = new SplittableRandom();
     private final ReadOnlyObjectWrapper<Optional<HostScene>> scene =
@@ -86,14 +86,15 @@ public final class ChoicesViewModel {
                                     node.outOfBounds(),
                                     confined,
                                     interventions);
-                    var situation = new Situation(session.model(), position);
-                    return new Loaded(StepList.of(node, situation, false), HostScene.of(situation));
+                    var availableSteps = new AvailableSteps(session.model(), position);
+                    return new Loaded(
+                            StepList.of(node, availableSteps, false), HostScene.of(availableSteps));
                 },
                 loaded -> {
                     stepList.set(Optional.of(loaded.steps));
                     scene.set(Optional.of(loaded.scene));
                     job.add(
-                            () -> StepList.of(node, loaded.steps.situation(), true),
+                            () -> StepList.of(node, loaded.steps.availableSteps(), true),
                             this::showAllActions,
                             onFailure);
                     status.set(LoadStatus.ENABLED);
@@ -117,42 +118,41 @@ public final class ChoicesViewModel {
     }
 
     /// Returns the steps of the current state, once they are loaded.
-    public Optional<Situation> situation() {
+    public Optional<AvailableSteps> availableSteps() {
         return stepList.get()
                 .filter(_ -> status.get() != LoadStatus.WAITING)
-                .map(StepList::situation);
+                .map(StepList::availableSteps);
     }
 
-    /// True to show packets with which nothing can be done here, too.
+    /// True if undeliverable packets are listed too.
     public BooleanProperty showUndeliverableProperty() {
         return showUndeliverable;
     }
 
-    public ObjectBinding<List<InFlight>> visiblePackets() {
+    public ObjectBinding<List<PacketRow>> visiblePackets() {
         return visiblePackets;
     }
 
-    /// How many packets there are with which nothing can be done here.
     public long countUndeliverable() {
-        return packets.get().stream().filter(InFlight::isUndeliverable).count();
+        return packets.get().stream().filter(PacketRow::isUndeliverable).count();
     }
 
-    /// Words that every shown line has.
+    /// The words that a row must contain to be listed.
     public StringProperty filterProperty() {
         return filter;
     }
 
-    /// True to show what cannot happen, too.
+    /// True if disabled actions are listed too.
     public BooleanProperty showDisabledProperty() {
         return showDisabled;
     }
 
-    /// The lines that the filter lets through, each host's below a head.
+    /// The rows that match the filter, grouped by host.
     public ObjectBinding<List<Choice>> lines() {
         return lines;
     }
 
-    public ObjectBinding<List<InFlight>> packets() {
+    public ObjectBinding<List<PacketRow>> packets() {
         return packets;
     }
 
@@ -160,19 +160,19 @@ public final class ChoicesViewModel {
         return status.getReadOnlyProperty();
     }
 
-    /// How many lines can be taken, of those that the filter lets through.
+    /// Returns the number of enabled steps that match the filter.
     public long countEnabled() {
         return lines.get().stream().filter(Choice.Step.class::isInstance).count();
     }
 
-    /// Takes the step of a line, when it is one.
+    /// Takes a row's step. Does nothing for headers and disabled actions.
     public void take(Choice choice) {
         if (choice instanceof Choice.Step step) {
             onStep.accept(step);
         }
     }
 
-    /// Takes any of the steps that the filter lets through; one that changes nothing only when all do.
+    /// Takes a random step that matches the filter, preferring steps that change the state.
     public void takeRandomStep() {
         var steps =
                 lines.get().stream()
@@ -192,7 +192,7 @@ public final class ChoicesViewModel {
                 .isEmpty();
     }
 
-    /// True when what is shown can be done on this visit.
+    /// Returns true if the listed actions are those of this node.
     public boolean isLoadedFor(ExplorationNode node) {
         return stepList.get().filter(it -> it.node() == node).isPresent()
                 && status.get() != LoadStatus.WAITING;

@@ -114,21 +114,21 @@ final class HostCard extends VBox {
                             Buttons.icon(
                                     isolated ? Feather.WIFI : Feather.WIFI_OFF,
                                     (isolated ? "Reconnect " : "Isolate ") + host,
-                                    () -> model.intervene(it -> it.togglingIsolated(host)));
+                                    () -> model.intervene(it -> it.withIsolationToggled(host)));
                     isolate.getStyleClass().add("host-isolate");
                     boolean stopped = interventions.stopped().contains(host);
                     var stop =
                             Buttons.icon(
                                     stopped ? Feather.PLAY : Feather.POWER,
                                     (stopped ? "Resume " : "Stop ") + host,
-                                    () -> model.intervene(it -> it.togglingStopped(host)));
+                                    () -> model.intervene(it -> it.withStopToggled(host)));
                     stop.getStyleClass().add("host-stop");
                     header.getChildren().addAll(isolate, stop);
                 });
         return header;
     }
 
-    /// Offers the timeout, and the enabled actions that do not happen automatically.
+    /// Creates the buttons for the host's timeout and its manually triggered actions.
     private FlowPane buttons(HostScene.Card card) {
         var steps = model.allowsSteps() ? menus.steps(card) : List.<Choice.Step>of();
         var buttons = new FlowPane(4, 3);
@@ -162,8 +162,9 @@ final class HostCard extends VBox {
                 : step.title().replaceFirst("(?s)\\(.*", "");
     }
 
-    /// A step can be offered both within and beyond the checked bounds, if those limit its
-    /// destinations. The one that sends more is taken.
+    /// Takes the step of an action's button, or shows a menu if there are several. If the same
+    /// step is offered within and beyond the checked bounds, takes the one that sends more
+    /// packets.
     private void choose(List<Choice.Step> steps, Button button) {
         var first = steps.getFirst();
         var last = steps.getLast();

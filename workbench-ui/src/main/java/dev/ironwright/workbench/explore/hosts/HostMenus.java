@@ -4,8 +4,8 @@ import com.google.common.base.Ascii;
 
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.Trigger;
+import dev.ironwright.workbench.explore.steps.AvailableSteps;
 import dev.ironwright.workbench.explore.steps.Interventions;
-import dev.ironwright.workbench.explore.steps.Situation;
 
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Menu;
@@ -39,13 +39,13 @@ record HostMenus(HostControls model) {
                     controls.add(
                             item(
                                     interventions.stopped().contains(host) ? "Resume" : "Stop",
-                                    () -> model.intervene(it -> it.togglingStopped(host))));
+                                    () -> model.intervene(it -> it.withStopToggled(host))));
                     controls.add(
                             item(
                                     interventions.isolated().contains(host)
                                             ? "Reconnect"
                                             : "Isolate",
-                                    () -> model.intervene(it -> it.togglingIsolated(host))));
+                                    () -> model.intervene(it -> it.withIsolationToggled(host))));
                     if (steps(card).stream()
                             .anyMatch(it -> it.offer().trigger() == Trigger.TIMEOUT)) {
                         controls.add(item("Fire timeout", () -> model.fireTimeout(host)));
@@ -57,7 +57,7 @@ record HostMenus(HostControls model) {
                                         "Restore dropped packets",
                                         () ->
                                                 model.intervene(it ->
-                                                        it.restoring(packet ->
+                                                        it.withRestored(packet ->
                                                                 packet.destination()
                                                                         .equals(host)))));
                     }
@@ -77,7 +77,7 @@ record HostMenus(HostControls model) {
     }
 
     /// Returns one submenu for each packet.
-    ContextMenu ofPackets(List<Situation.PendingPacket> packetsInFlight) {
+    ContextMenu ofPackets(List<AvailableSteps.PendingPacket> packetsInFlight) {
         var packets = new ArrayList<MenuItem>();
         for (var inFlight : packetsInFlight) {
             var submenu = new Menu(truncate(describe(inFlight)));
@@ -90,17 +90,17 @@ record HostMenus(HostControls model) {
         return menu;
     }
 
-    ContextMenu ofPacket(Situation.PendingPacket inFlight) {
+    ContextMenu ofPacket(AvailableSteps.PendingPacket inFlight) {
         return menu(List.of(List.of(disabledItem(describe(inFlight))), packetItems(inFlight)));
     }
 
-    static String describe(Situation.PendingPacket inFlight) {
+    static String describe(AvailableSteps.PendingPacket inFlight) {
         var packet = inFlight.packet();
         return "%s → %s: %s"
                 .formatted(packet.source(), packet.destination(), ValueText.call(packet.message()));
     }
 
-    private List<MenuItem> packetItems(Situation.PendingPacket inFlight) {
+    private List<MenuItem> packetItems(AvailableSteps.PendingPacket inFlight) {
         var items =
                 new ArrayList<>(
                         items(
@@ -117,7 +117,7 @@ record HostMenus(HostControls model) {
                             .filter(it ->
                                     it.packet().equals(inFlight.packet())
                                             && !it.blockReason().isEmpty())
-                            .map(InFlight::blockReason)
+                            .map(PacketRow::blockReason)
                             .findFirst();
             items.add(
                     disabledItem("Cannot be delivered: " + reason.orElse(inFlight.blockReason())));

@@ -8,7 +8,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Shape;
 import dev.ironwright.protocols.model.Records;
-import dev.ironwright.workbench.explore.steps.Situation;
+import dev.ironwright.workbench.explore.steps.AvailableSteps;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +21,9 @@ import java.util.Optional;
 /// @param cards the hosts in order, followed by the shared variables and other pictured values
 /// @param labels a short picture of each packet in flight
 record HostScene(
-        List<Card> cards, List<Situation.PendingPacket> inFlight, Map<Packet<?>, Shape> labels) {
+        List<Card> cards,
+        List<AvailableSteps.PendingPacket> inFlight,
+        Map<Packet<?>, Shape> labels) {
     static final String SHARED = "shared";
 
     /// The number of fields in the picture of a state that the model does not draw.
@@ -36,11 +38,12 @@ record HostScene(
     record Card(String name, Optional<HostId> host, int role, Shape picture, boolean crashed) {}
 
     /// Runs the model's pictures, so call it in the background.
-    static HostScene of(Situation situation) {
-        var instance = situation.instance();
-        var state = situation.position().state();
-        var inFlight = situation.inFlight();
-        var packets = inFlight.stream().<Packet<?>>map(Situation.PendingPacket::packet).toList();
+    static HostScene of(AvailableSteps availableSteps) {
+        var instance = availableSteps.instance();
+        var state = availableSteps.position().state();
+        var inFlight = availableSteps.inFlight();
+        var packets =
+                inFlight.stream().<Packet<?>>map(AvailableSteps.PendingPacket::packet).toList();
         var pictures = StatePictures.withPackets(instance, state, packets);
         var roles = instance.hosts().stream().map(HostId::role).distinct().toList();
         var cards = new ArrayList<Card>();

@@ -86,13 +86,13 @@ public final class HostsView extends ScrollPane {
             grid.add(new PacketStack(model, arriving, scene.labels()), i, 2);
         }
         var routes = new LinkedHashMap<PacketArrows.Route, Boolean>();
-        for (var flight : scene.inFlight()) {
-            var packet = flight.packet();
+        for (var pending : scene.inFlight()) {
+            var packet = pending.packet();
             routes.merge(
                     new PacketArrows.Route(
                             hosts.indexOf(Optional.of(packet.source())),
                             hosts.indexOf(Optional.of(packet.destination()))),
-                    !flight.deliveries().isEmpty(),
+                    !pending.deliveries().isEmpty(),
                     Boolean::logicalOr);
         }
         if (!hosts.isEmpty()) {

@@ -6,7 +6,7 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Shape;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.explore.steps.Situation;
+import dev.ironwright.workbench.explore.steps.AvailableSteps;
 import dev.ironwright.workbench.theme.Icons;
 
 import javafx.css.PseudoClass;
@@ -30,24 +30,24 @@ final class PacketStack extends VBox {
 
     PacketStack(
             HostControls model,
-            List<Situation.PendingPacket> flights,
+            List<AvailableSteps.PendingPacket> pendingPackets,
             Map<Packet<?>, Shape> labels) {
         super(2);
         setMinWidth(0);
         var menus = new HostMenus(model);
         var ordered =
-                flights.stream()
+                pendingPackets.stream()
                         .sorted(Comparator.comparing(it -> it.deliveries().isEmpty()))
                         .toList();
         int visibleCount = ordered.size() > MAX_SHOWN ? MAX_SHOWN - 1 : ordered.size();
-        for (var flight : ordered.subList(0, visibleCount)) {
+        for (var pending : ordered.subList(0, visibleCount)) {
             getChildren()
                     .add(
                             chip(
                                     model,
-                                    flight,
+                                    pending,
                                     ShapeNodes.text(
-                                            Objects.requireNonNull(labels.get(flight.packet())))));
+                                            Objects.requireNonNull(labels.get(pending.packet())))));
         }
         if (visibleCount < ordered.size()) {
             var more = new Button("%d more…".formatted(ordered.size() - visibleCount));
@@ -59,12 +59,13 @@ final class PacketStack extends VBox {
         }
     }
 
-    private static HBox chip(HostControls model, Situation.PendingPacket flight, String label) {
+    private static HBox chip(
+            HostControls model, AvailableSteps.PendingPacket pending, String label) {
         var menus = new HostMenus(model);
-        boolean undeliverable = flight.deliveries().isEmpty();
+        boolean undeliverable = pending.deliveries().isEmpty();
         var deliver =
                 new Button(
-                        label + " · " + flight.packet().source(),
+                        label + " · " + pending.packet().source(),
                         Icons.of(undeliverable ? Feather.CLOCK : Feather.MAIL));
         deliver.setMnemonicParsing(false);
         deliver.setMinWidth(0);
@@ -73,29 +74,29 @@ final class PacketStack extends VBox {
                 .addAll(Styles.FLAT, undeliverable ? "packet-waiting" : "packet-deliver");
         Buttons.setHelp(
                 deliver,
-                HostMenus.describe(flight)
+                HostMenus.describe(pending)
                         + "\n"
-                        + (undeliverable ? flight.blockReason() : "Click to deliver."));
+                        + (undeliverable ? pending.blockReason() : "Click to deliver."));
         deliver.setOnAction(_ -> {
-            if (flight.deliveries().size() == 1) {
-                model.take(flight.deliveries().getFirst().transition());
+            if (pending.deliveries().size() == 1) {
+                model.take(pending.deliveries().getFirst().transition());
             } else {
-                menus.ofPacket(flight).show(deliver, Side.BOTTOM, 0, 0);
+                menus.ofPacket(pending).show(deliver, Side.BOTTOM, 0, 0);
             }
         });
         HBox.setHgrow(deliver, Priority.ALWAYS);
         var drop =
                 Buttons.icon(
                         Feather.X,
-                        "Drop " + HostMenus.describe(flight),
-                        () -> model.drop(flight.packet()));
+                        "Drop " + HostMenus.describe(pending),
+                        () -> model.drop(pending.packet()));
         drop.getStyleClass().add("packet-drop");
         Panes.show(drop, model.allowsSteps());
         var chip = new HBox(deliver, drop);
         chip.setAlignment(Pos.CENTER_LEFT);
         chip.getStyleClass().add("packet-chip");
         chip.pseudoClassStateChanged(PseudoClass.getPseudoClass("waiting"), undeliverable);
-        chip.setOnContextMenuRequested(_ -> menus.ofPacket(flight).show(chip, Side.BOTTOM, 0, 0));
+        chip.setOnContextMenuRequested(_ -> menus.ofPacket(pending).show(chip, Side.BOTTOM, 0, 0));
         return chip;
     }
 }

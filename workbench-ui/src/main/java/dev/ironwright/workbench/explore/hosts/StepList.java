@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.explore.hosts;
 
 import dev.ironwright.explorer.Disabled;
-import dev.ironwright.workbench.explore.steps.Situation;
+import dev.ironwright.workbench.explore.steps.AvailableSteps;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 
 import java.util.List;
@@ -11,9 +11,9 @@ import java.util.List;
 /// @param complete whether the disabled actions are included
 record StepList(
         ExplorationNode node,
-        Situation situation,
+        AvailableSteps availableSteps,
         List<Choice> choices,
-        List<InFlight> packets,
+        List<PacketRow> packets,
         boolean complete) {
 
     StepList {
@@ -22,13 +22,13 @@ record StepList(
     }
 
     /// Formats large states, so call it in the background.
-    static StepList of(ExplorationNode node, Situation situation, boolean complete) {
-        var disabled = complete ? situation.disabled() : List.<Disabled>of();
+    static StepList of(ExplorationNode node, AvailableSteps availableSteps, boolean complete) {
+        var disabled = complete ? availableSteps.disabled() : List.<Disabled>of();
         return new StepList(
                 node,
-                situation,
-                Choices.of(node, situation, disabled),
-                InFlight.of(node, situation, disabled),
+                availableSteps,
+                Choices.of(node, availableSteps, disabled),
+                PacketRow.of(node, availableSteps, disabled),
                 complete);
     }
 }

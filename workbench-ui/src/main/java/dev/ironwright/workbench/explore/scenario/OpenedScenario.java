@@ -25,18 +25,18 @@ public record OpenedScenario(
         initial = List.copyOf(initial);
     }
 
-    /// The same with other lines, replayed anew.
+    /// Replays a changed scenario against the same model.
     OpenedScenario withScenario(Scenario changed) {
         return new OpenedScenario(
                 changed, subject, model, initial, model.exploration(false).replay(changed));
     }
 
-    /// How many steps are shown; -1 when not even the start is.
+    /// Returns the number of visible steps, or -1 if even the initial state is hidden.
     int visibleSteps() {
         return replayed.trace().map(trace -> trace.transitions().size()).orElse(-1);
     }
 
-    /// The lines behind the steps that are shown.
+    /// Returns the scenario's lines from the first hidden step on.
     List<Line> hiddenLines() {
         var hiddenLines = new ArrayList<Line>();
         int steps = 0;
@@ -49,7 +49,7 @@ public record OpenedScenario(
         return hiddenLines;
     }
 
-    /// Puts notes, assertions and questions to the states that are shown.
+    /// Attaches the scenario's notes, assertions and questions to the visible states.
     void annotate(List<ExplorationNode> path) {
         record PositionedLine(int position, Line line) {}
         Stream.of(

@@ -82,7 +82,7 @@ public final class QuestionPane extends VBox {
                         feedback);
         form.getStyleClass().add("question-form");
         getChildren().setAll(header, scroll, form);
-        // Another answer takes the place of a wrong one.
+        // Select a wrong answer, so that typing replaces it.
         model.feedbackProperty().subscribe(_ -> answer.selectAll());
         model.openedProperty().subscribe(_ -> show());
     }

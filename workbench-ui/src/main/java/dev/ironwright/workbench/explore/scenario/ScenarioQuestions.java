@@ -33,7 +33,7 @@ public final class ScenarioQuestions {
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyStringWrapper feedback = new ReadOnlyStringWrapper("");
 
-    /// @param onCorrectAnswer shows what a right answer opens
+    /// @param onCorrectAnswer shows the states that a correct answer unlocks
     public ScenarioQuestions(Threads threads, Consumer<OpenedScenario> onCorrectAnswer) {
         this.threads = threads;
         this.onCorrectAnswer = onCorrectAnswer;
@@ -43,25 +43,25 @@ public final class ScenarioQuestions {
         return opened.getReadOnlyProperty();
     }
 
-    /// What came of the last answer; empty before there is one.
+    /// The feedback on the last answer, or an empty string.
     public ReadOnlyStringProperty feedbackProperty() {
         return feedback.getReadOnlyProperty();
     }
 
-    /// The question that is to be answered; empty when there is none.
+    /// Returns the open question, if any.
     public Optional<ReplayResult.Question> question() {
         return opened.get().flatMap(it -> it.replayed().next());
     }
 
-    /// Asks the questions of a scenario.
+    /// Starts asking the questions of a scenario.
     ///
-    /// @param tree where its states are visited; empty while not even the start is shown
+    /// @param tree the scenario's tree, or empty while its initial state is hidden
     public void start(OpenedScenario scenario, Optional<ExplorationTree> tree) {
         tree.ifPresent(it -> scenariosByTree.put(it, scenario));
         opened.set(Optional.of(scenario));
     }
 
-    /// Goes on with the questions of what was explored before.
+    /// Resumes the questions of an exploration that the user returns to.
     public void enter(ExplorationTree tree) {
         feedback.set("");
         opened.set(Optional.ofNullable(scenariosByTree.get(tree)));
@@ -72,29 +72,30 @@ public final class ScenarioQuestions {
         opened.set(Optional.empty());
     }
 
-    /// The scenario of an exploration as far as it is not shown yet.
+    /// Returns the lines of an exploration's scenario that open questions still hide.
     public List<Line> hiddenLines(ExplorationTree tree) {
         return Optional.ofNullable(scenariosByTree.get(tree))
                 .map(OpenedScenario::hiddenLines)
                 .orElse(List.of());
     }
 
-    /// Answers the question.
+    /// Answers the open question.
     ///
-    /// @param value as a scenario writes it
+    /// @param value the answer, in scenario syntax
     public void answer(String value) {
-        var before = opened.get();
+        var current = opened.get();
         var question = question();
         if (question.isEmpty() || value.isBlank()) {
             return;
         }
         try {
-            var changed = withAnswer(before.orElseThrow().scenario(), question.get().line(), value);
+            var changed =
+                    withAnswer(current.orElseThrow().scenario(), question.get().line(), value);
             threads.submit(
-                    () -> before.get().withScenario(changed),
-                    after -> {
-                        if (opened.get().equals(before)) {
-                            gradeAnswer(after, value);
+                    () -> current.get().withScenario(changed),
+                    replayed -> {
+                        if (opened.get().equals(current)) {
+                            gradeAnswer(replayed, value);
                         }
                     },
                     thrown -> feedback.set(String.valueOf(thrown.getMessage())));
@@ -105,15 +106,15 @@ public final class ScenarioQuestions {
 
     /// Fills in the correct answer, for a presenter.
     public void revealAnswer() {
-        var before = opened.get();
+        var current = opened.get();
         question()
                 .ifPresent(question ->
                         threads.submit(
                                 () ->
-                                        new Replay(before.orElseThrow().subject().instance())
-                                                .solution(before.get().scenario(), question),
+                                        new Replay(current.orElseThrow().subject().instance())
+                                                .solution(current.get().scenario(), question),
                                 solution -> {
-                                    if (opened.get().equals(before)) {
+                                    if (opened.get().equals(current)) {
                                         solution.ifPresentOrElse(
                                                 this::answer,
                                                 () ->
@@ -141,13 +142,13 @@ public final class ScenarioQuestions {
                         .toList());
     }
 
-    private void gradeAnswer(OpenedScenario after, String value) {
-        var next = after.replayed().next();
+    private void gradeAnswer(OpenedScenario replayed, String value) {
+        var next = replayed.replayed().next();
         if (next.filter(it -> it.answer() == Answer.WRONG).isPresent()) {
             feedback.set(value.strip() + " is incorrect.");
             return;
         }
-        onCorrectAnswer.accept(after);
+        onCorrectAnswer.accept(replayed);
         feedback.set(CORRECT);
     }
 }

@@ -90,7 +90,8 @@ public final class TreeReader {
                 .map(it -> Integer.valueOf(it.substring("branch ".length())));
     }
 
-    /// Returns the scenario for a branch: the steps to its shared states, followed by its own lines.
+    /// Returns the scenario of a saved branch: the steps that it shares with the previous
+    /// path, followed by its own lines.
     private static Scenario branchScenario(Scenario previous, int shared, List<Line> following) {
         var text = new StringBuilder(previous.withLines(List.of()).text()).append('\n');
         int states = 1;
@@ -115,7 +116,8 @@ public final class TreeReader {
         return Scenario.parse(previous.name() + " (saved branch)", text.toString());
     }
 
-    /// Adds a replayed path with its remarks and directives, and returns its nodes.
+    /// Adds a replayed path to the tree, applies its notes and directives, and returns its
+    /// nodes.
     private List<ExplorationNode> addPath(OpenedScenario path, List<Line> lines) {
         if (path.replayed().trace().isEmpty()) {
             return List.of();

@@ -95,7 +95,7 @@ public final class TreeWriter {
         return new Line.Blank(0, DIRECTIVE + text);
     }
 
-    /// Runs model code.
+    /// Builds the scenario. Runs model code.
     ///
     /// @param hidden the lines after the current path that an open question hides
     public Scenario scenario(String title, String description, String model, List<Line> hidden) {
@@ -115,7 +115,7 @@ public final class TreeWriter {
         return header.withLines(lines);
     }
 
-    /// Returns the lines for the states of a path, except its first ones.
+    /// Returns the scenario lines for a path, omitting its first `skipped` states.
     private List<Line> lines(List<ExplorationNode> path, int skipped) {
         var subject = session.subject();
         var lines = new ArrayList<Line>();
@@ -138,7 +138,8 @@ public final class TreeWriter {
         return lines;
     }
 
-    /// Returns a line for each step that leads to a state of the path, from this index on.
+    /// Returns a scenario line for the step into each node of the path, starting at index
+    /// `from`.
     private List<Line> steps(List<ExplorationNode> path, int from) {
         var lines = new ArrayList<Line>();
         for (boolean outOfBounds : List.of(false, true)) {
@@ -155,7 +156,8 @@ public final class TreeWriter {
         return lines;
     }
 
-    /// Returns an assertion for each claim that is first violated here, without which a replay fails.
+    /// Returns a `violates` assertion for each claim that is first violated at this node.
+    /// Replaying the scenario would fail without these assertions.
     private List<Line> violations(ExplorationNode node, Set<String> assertedClaims) {
         for (var line : annotations(node)) {
             if (line instanceof Line.Check(var _, Assertion.Violates(var claim))) {

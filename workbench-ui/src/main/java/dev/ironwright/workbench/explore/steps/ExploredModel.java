@@ -71,7 +71,8 @@ public final class ExploredModel {
         return offers;
     }
 
-    /// A step that a constraint prunes can fail, which must not end an exploration within the bounds.
+    /// Returns the successors under lifted bounds, or none if computing them fails. An error
+    /// outside the checked bounds must not end an exploration within them.
     private List<Trace.Transition> liftedSuccessors(GlobalState state) {
         try {
             return beyondBounds.get().successors(state);
@@ -80,7 +81,8 @@ public final class ExploredModel {
         }
     }
 
-    /// Identifies a step in both instances. With raised bounds, the same step can have another result.
+    /// Returns a key that matches a step between the checked and lifted instances. It omits
+    /// the resulting state if the bounds differ, because that state may then differ too.
     private List<Object> stepKey(Trace.Transition transition) {
         var calls = Calls.of(checked);
         var after = transition.after();

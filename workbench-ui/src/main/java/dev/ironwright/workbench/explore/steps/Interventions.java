@@ -26,23 +26,23 @@ public record Interventions(Set<HostId> stopped, Set<HostId> isolated, Set<Packe
     }
 
     /// Stops a running host, or resumes a stopped one.
-    public Interventions togglingStopped(HostId host) {
+    public Interventions withStopToggled(HostId host) {
         return new Interventions(
                 Sets.symmetricDifference(stopped, Set.of(host)), isolated, dropped);
     }
 
     /// Isolates a connected host, or reconnects an isolated one.
-    public Interventions togglingIsolated(HostId host) {
+    public Interventions withIsolationToggled(HostId host) {
         return new Interventions(
                 stopped, Sets.symmetricDifference(isolated, Set.of(host)), dropped);
     }
 
-    public Interventions dropping(Packet<?> packet) {
+    public Interventions withDropped(Packet<?> packet) {
         return new Interventions(stopped, isolated, Sets.union(dropped, Set.<Packet<?>>of(packet)));
     }
 
     /// Restores the dropped packets that match.
-    public Interventions restoring(Predicate<Packet<?>> filter) {
+    public Interventions withRestored(Predicate<Packet<?>> filter) {
         return new Interventions(
                 stopped, isolated, Sets.filter(dropped, packet -> !filter.test(packet)));
     }
@@ -53,8 +53,8 @@ public record Interventions(Set<HostId> stopped, Set<HostId> isolated, Set<Packe
         if (!(step instanceof Step.Taken taken) || equals(NONE)) {
             return this;
         }
-        return (stopped.contains(taken.host()) ? togglingStopped(taken.host()) : this)
-                .restoring(packet ->
+        return (stopped.contains(taken.host()) ? withStopToggled(taken.host()) : this)
+                .withRestored(packet ->
                         taken.sent().contains(packet)
                                 || taken.received().filter(packet::equals).isPresent());
     }

@@ -29,21 +29,21 @@ public interface Scheduler {
     record CheckedStep(Offer offer, ClaimResults claimResults) {}
 
     /// Returns the next step, or empty to end the run.
-    Optional<Offer> next(Situation situation);
+    Optional<Offer> next(AvailableSteps availableSteps);
 
     /// Takes steps until there is no next one, a claim is violated or the run is stopped.
-    default List<CheckedStep> run(Situation start, Control control) {
+    default List<CheckedStep> run(AvailableSteps start, Control control) {
         var steps = new ArrayList<CheckedStep>();
-        var situation = start;
-        for (var next = next(situation); next.isPresent(); next = next(situation)) {
-            steps.add(new CheckedStep(next.get(), situation.evaluateClaimsAfter(next.get())));
+        var availableSteps = start;
+        for (var next = next(availableSteps); next.isPresent(); next = next(availableSteps)) {
+            steps.add(new CheckedStep(next.get(), availableSteps.evaluateClaimsAfter(next.get())));
             if (!steps.getLast().claimResults().violations().isEmpty()
                     || steps.size() == MAX_STEPS
                     || control.stopped()) {
                 break;
             }
             try {
-                situation = situation.after(next.get());
+                availableSteps = availableSteps.after(next.get());
             } catch (MistakeException _) {
                 break; // The error is reported when the user arrives in this state.
             }
@@ -55,11 +55,12 @@ public interface Scheduler {
     /// never returns to an earlier state.
     static Scheduler untilQuiet() {
         var seen = new HashSet<Object>();
-        return situation -> {
-            seen.add(Offer.observable(situation.position().state()));
+        return availableSteps -> {
+            seen.add(Offer.observable(availableSteps.position().state()));
             return Stream.concat(
-                            situation.effectiveOffers().filter(it -> it.received().isEmpty()),
-                            situation.inFlight().stream().flatMap(it -> it.deliveries().stream()))
+                            availableSteps.effectiveOffers().filter(it -> it.received().isEmpty()),
+                            availableSteps.inFlight().stream()
+                                    .flatMap(it -> it.deliveries().stream()))
                     .filter(it -> it.trigger() == Trigger.AUTOMATIC)
                     .filter(it -> !seen.contains(Offer.observable(it.transition().after())))
                     .findFirst();
@@ -67,13 +68,13 @@ public interface Scheduler {
     }
 
     /// Like [#untilQuiet], but takes random steps if the model has no automatic action.
-    static Scheduler playing(RandomGenerator random) {
-        return situation -> {
-            if (situation.instance().model().actions().stream()
+    static Scheduler forPlayback(RandomGenerator random) {
+        return availableSteps -> {
+            if (availableSteps.instance().model().actions().stream()
                     .anyMatch(it -> Offer.trigger(it.record()) == Trigger.AUTOMATIC)) {
-                return untilQuiet().next(situation);
+                return untilQuiet().next(availableSteps);
             }
-            var candidates = situation.effectiveOffers().toList();
+            var candidates = availableSteps.effectiveOffers().toList();
             return candidates.isEmpty()
                     ? Optional.empty()
                     : Optional.of(candidates.get(random.nextInt(candidates.size())));
@@ -81,16 +82,16 @@ public interface Scheduler {
     }
 
     /// Delivers the packets that are in flight at the start, but not those sent in response.
-    static Scheduler deliveringAll(Situation start) {
+    static Scheduler deliverAll(AvailableSteps start) {
         var packets = new ArrayList<Packet<?>>();
-        for (var flight : start.inFlight()) {
+        for (var pending : start.inFlight()) {
             start.position().state().network().stream()
-                    .filter(flight.packet()::equals)
+                    .filter(pending.packet()::equals)
                     .forEach(packets::add);
         }
-        return situation -> {
+        return availableSteps -> {
             var next =
-                    situation.inFlight().stream()
+                    availableSteps.inFlight().stream()
                             .filter(it ->
                                     packets.contains(it.packet()) && !it.deliveries().isEmpty())
                             .findFirst();
@@ -101,24 +102,24 @@ public interface Scheduler {
 
     /// Lets time pass at a host until it reacts: it sends a packet, or can take a new step. Some
     /// protocols suspect a leader only at the second timeout.
-    static Scheduler timingOut(HostId host, Situation start) {
-        Function<Situation, List<Offer>> steps =
-                situation ->
-                        situation
+    static Scheduler fireTimeouts(HostId host, AvailableSteps start) {
+        Function<AvailableSteps, List<Offer>> steps =
+                availableSteps ->
+                        availableSteps
                                 .effectiveOffers()
                                 .filter(it -> it.host().equals(Optional.of(host)))
                                 .toList();
-        ToLongFunction<Situation> countOtherSteps =
-                situation ->
-                        steps.apply(situation).stream()
+        ToLongFunction<AvailableSteps> countOtherSteps =
+                availableSteps ->
+                        steps.apply(availableSteps).stream()
                                 .filter(it -> it.trigger() != Trigger.TIMEOUT)
                                 .count();
         var fired = new ArrayList<Offer>();
-        return situation -> {
+        return availableSteps -> {
             if (!fired.isEmpty()
                     && (fired.size() == MAX_TIMEOUTS
                             || !fired.getLast().sent().isEmpty()
-                            || countOtherSteps.applyAsLong(situation)
+                            || countOtherSteps.applyAsLong(availableSteps)
                                     > countOtherSteps.applyAsLong(start))) {
                 return Optional.empty();
             }
@@ -126,8 +127,9 @@ public interface Scheduler {
             // packets.
             var next =
                     Stream.concat(
-                                    steps.apply(situation).stream(),
-                                    situation.offers().stream().filter(it -> !it.sent().isEmpty()))
+                                    steps.apply(availableSteps).stream(),
+                                    availableSteps.offers().stream()
+                                            .filter(it -> !it.sent().isEmpty()))
                             .filter(it ->
                                     it.trigger() == Trigger.TIMEOUT
                                             && it.host().equals(Optional.of(host)))

@@ -82,12 +82,12 @@ public final class ExplorationNode {
                 .orElse(Interventions.NONE);
     }
 
-    /// What was visited from here, the first visited first.
+    /// Returns the children, in the order of their first visit.
     public List<ExplorationNode> children() {
         return Collections.unmodifiableList(children);
     }
 
-    /// Notes to this state, and what a scenario asserts of it.
+    /// Returns the notes, assertions and quiz questions attached to this state.
     public List<Line> annotations() {
         return Collections.unmodifiableList(annotations);
     }
@@ -99,7 +99,7 @@ public final class ExplorationNode {
                 .toList();
     }
 
-    /// What was visited from here in an older version of the model and is no longer possible, and why.
+    /// Describes each branch from this state that could not be replayed, with the reason.
     public List<String> droppedBranches() {
         return Collections.unmodifiableList(droppedBranches);
     }
@@ -118,7 +118,7 @@ public final class ExplorationNode {
         return claimResults.filter(it -> !it.violations().isEmpty()).isPresent();
     }
 
-    /// All that claims look at: this state and the step that led to it.
+    /// Returns a trace of only the step into this state, which suffices to evaluate claims.
     Trace lastStep() {
         return new Trace(parent.orElse(this).state, transition.stream().toList());
     }
@@ -157,9 +157,7 @@ public final class ExplorationNode {
         });
     }
 
-    /// Takes away what was visited from here by one step.
-    ///
-    /// @return its place among the others
+    /// Removes a child with its subtree, and returns its former index.
     int removeChild(ExplorationNode child) {
         int index = children.indexOf(child);
         children.remove(child);
@@ -188,7 +186,7 @@ public final class ExplorationNode {
         }
     }
 
-    /// This visit and everything that led to it, the initial state first.
+    /// Returns the nodes from the initial state to this one.
     public List<ExplorationNode> pathFromRoot() {
         var path = new ArrayList<ExplorationNode>();
         for (var node = Optional.of(this); node.isPresent(); node = node.get().parent) {

@@ -22,7 +22,7 @@ public final class ExplorationTree {
         roots.add(current);
     }
 
-    /// The initial states from which something was visited, the first visited first.
+    /// Returns the visited initial states, in the order of their first visit.
     public List<ExplorationNode> roots() {
         return Collections.unmodifiableList(roots);
     }
@@ -45,7 +45,7 @@ public final class ExplorationTree {
         return nodes().size();
     }
 
-    /// Every visit, each after the one that led to it.
+    /// Returns all nodes in breadth-first order.
     public List<ExplorationNode> nodes() {
         var nodes = new ArrayList<>(roots);
         for (int i = 0; i < nodes.size(); i++) {
@@ -80,13 +80,13 @@ public final class ExplorationTree {
     }
 
     /// A removed subtree and its former position, retained for undo.
-    public record Removed(
+    public record Removal(
             ExplorationTree tree,
             ExplorationNode parent,
             ExplorationNode branch,
             int index,
             boolean wasRecent)
-            implements Explorations.Edit {
+            implements ExplorationHistory.Edit {
         @Override
         public void undo() {
             parent.restoreChild(index, branch, wasRecent);
@@ -98,17 +98,17 @@ public final class ExplorationTree {
         }
     }
 
-    /// Removes a visit and all that was visited from it. Who stands there goes back to before it.
+    /// Removes a subtree. If it contains the current node, moves to the subtree's parent.
     ///
-    /// @return empty for an initial state, which stays
-    public Optional<Removed> remove(ExplorationNode branch) {
+    /// @return empty for a root, which cannot be removed
+    public Optional<Removal> remove(ExplorationNode branch) {
         return branch.parent()
                 .map(parent -> {
                     if (current.pathFromRoot().contains(branch)) {
                         moveTo(parent);
                     }
                     boolean wasRecent = parent.recentChild().filter(it -> it == branch).isPresent();
-                    return new Removed(this, parent, branch, parent.removeChild(branch), wasRecent);
+                    return new Removal(this, parent, branch, parent.removeChild(branch), wasRecent);
                 });
     }
 

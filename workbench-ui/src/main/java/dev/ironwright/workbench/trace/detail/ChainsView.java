@@ -38,7 +38,7 @@ public final class ChainsView extends StackPane {
         getChildren()
                 .setAll(
                         switch (status) {
-                            case Status.Nothing(boolean noTrace) ->
+                            case Status.Empty(boolean noTrace) ->
                                     new EmptyPane(
                                             Feather.LINK, "No proof chain", emptyHint(noTrace));
                             case Status.Waiting _ -> new Label("Evaluating proof chains…");
@@ -90,7 +90,9 @@ public final class ChainsView extends StackPane {
         return box;
     }
 
-    /// @param currentDetails what to say of the link that the state is in
+    /// Adds a row for each link of a proof chain, marked as passed, current or remaining.
+    ///
+    /// @param currentDetails the node to show below the current link
     private static void addLinks(
             VBox box, List<String> links, int currentLink, Node currentDetails) {
         for (int i = 0; i < links.size(); i++) {

@@ -30,7 +30,7 @@ public final class ChainsViewModel {
     public sealed interface Status {
 
         /// No trace is displayed, or its model has no proof chains within the current bounds.
-        record Nothing(boolean noTrace) implements Status {}
+        record Empty(boolean noTrace) implements Status {}
 
         record Waiting() implements Status {}
 
@@ -43,7 +43,7 @@ public final class ChainsViewModel {
 
     private final BackgroundJob<Void> job;
     private final ReadOnlyObjectWrapper<Status> status =
-            new ReadOnlyObjectWrapper<>(new Status.Nothing(true));
+            new ReadOnlyObjectWrapper<>(new Status.Empty(true));
     private Optional<Request> request = Optional.empty();
     private boolean started;
     private List<ChainHistory> histories = List.of();
@@ -68,7 +68,7 @@ public final class ChainsViewModel {
         reset();
         selected = state;
         if (instance.model().claims().stream().noneMatch(claim -> claim.is(Chain.class))) {
-            status.set(new Status.Nothing(false));
+            status.set(new Status.Empty(false));
             return;
         }
         request = Optional.of(new Request(instance, List.copyOf(states)));
@@ -85,7 +85,7 @@ public final class ChainsViewModel {
 
     public void clear() {
         reset();
-        status.set(new Status.Nothing(true));
+        status.set(new Status.Empty(true));
     }
 
     private void reset() {
@@ -103,8 +103,8 @@ public final class ChainsViewModel {
         var query = request.get();
         job.start(
                 () -> new ChainProgress(query.instance()).along(query.states()),
-                found -> {
-                    histories = found;
+                result -> {
+                    histories = result;
                     publishResult();
                 },
                 thrown -> status.set(new Status.Failed(String.valueOf(thrown.getMessage()))));

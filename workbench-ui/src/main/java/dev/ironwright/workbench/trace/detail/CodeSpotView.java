@@ -27,20 +27,20 @@ public final class CodeSpotView extends VBox {
     private final Label file = new Label();
     private final StackPane body = new StackPane();
 
-    /// Made when there is code for the first time: that takes a while, and the window opens without.
+    /// Created on first use, because creating an editor would slow down startup.
     private @Nullable CodeBox code;
 
-    /// Stands over the code where there is none to show. The code stays in the window all the while: lines of
-    /// a pane that is put back are styled before the colours of the theme can be looked up.
+    /// Covers the editor when there is no code. The editor stays in the scene, because its
+    /// lines would otherwise be styled before the theme's colours can be resolved.
     private final StackPane placeholder = new StackPane();
 
     private final PauseTransition debounce;
 
     private final String title;
-    private @Nullable CodeSpot shown;
+    private @Nullable CodeSpot currentSpot;
 
-    /// @param delay how long it waits for the next step, in milliseconds. Code takes longer to show than
-    ///     all the rest of a step: whoever walks fast need not wait for it, nor for two panes at once.
+    /// @param delay the debounce time in milliseconds. Code is slow to render, so fast
+    /// navigation should not wait for it, nor for two panes at once.
     public CodeSpotView(String title, ObservableValue<CodeSpot> spot, int delay) {
         this.title = title;
         debounce = new PauseTransition(Duration.millis(delay));
@@ -57,10 +57,10 @@ public final class CodeSpotView extends VBox {
     }
 
     private void show(CodeSpot spot) {
-        if (spot.equals(shown)) {
+        if (spot.equals(currentSpot)) {
             return;
         }
-        shown = spot;
+        currentSpot = spot;
         placeholder.setVisible(spot instanceof CodeSpot.Unavailable);
         switch (spot) {
             case CodeSpot.Found(var name, var span) -> {
@@ -85,7 +85,7 @@ public final class CodeSpotView extends VBox {
         }
         code.setVisible(true);
         code.show(span.file().text());
-        // In this order: what is in sight is known until lines change.
+        // Scroll first, because marking lines invalidates the visible range.
         code.reveal(span.firstLine(), span.lastLine());
         code.markLines(
                 List.of(new CodeBox.Lines(span.firstLine(), span.lastLine(), "current-line")));

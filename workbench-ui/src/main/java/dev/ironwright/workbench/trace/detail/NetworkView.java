@@ -49,16 +49,16 @@ public final class NetworkView extends ListView<PacketLine> {
         }
 
         private static Node line(PacketLine packet) {
-            var sign = new Label(changeMarker(packet.kind()));
-            sign.getStyleClass().add("packet-sign");
-            sign.setMinWidth(14);
+            var marker = new Label(changeMarker(packet.kind()));
+            marker.getStyleClass().add("packet-sign");
+            marker.setMinWidth(14);
             var route = new Label(packet.source() + " → " + packet.destination());
             route.getStyleClass().add("packet-route");
             var message = new Label(packet.message());
             message.getStyleClass().add("packet-message");
             var texts = new VBox(message, route);
             texts.setMinWidth(0);
-            var line = new HBox(6, sign, texts);
+            var line = new HBox(6, marker, texts);
             line.setAlignment(Pos.TOP_LEFT);
             line.getStyleClass()
                     .addAll("packet", "field-" + packet.kind().name().toLowerCase(Locale.ROOT));

@@ -32,10 +32,10 @@ public final class StateView extends VBox {
     /// A value up to this length is shown whole.
     private static final int MAX_VALUE_LENGTH = 240;
 
-    /// How much is shown of a longer one.
+    /// The number of characters shown of a longer value.
     private static final int TRUNCATED_LENGTH = 160;
 
-    /// How many lines are shown at either end of many that have not changed.
+    /// The number of lines shown at each end of a long run of unchanged elements.
     private static final int EDGE_LINES = 5;
 
     private final TraceSelection model;
@@ -43,18 +43,18 @@ public final class StateView extends VBox {
     private final Optional<WatchList> watches;
     private final VBox cards = new VBox();
 
-    /// One for all fields: each is a window of its own.
+    /// Shared by all fields, because each tooltip is a separate window.
     private final Tooltip watchTooltip =
             Buttons.tooltip("Click to watch or stop watching this field");
 
     private final ScrollPane scroll = new ScrollPane(cards);
 
-    /// Of all hosts.
+    /// Creates a view of all hosts.
     public StateView(TraceSelection model) {
         this(model, new SimpleStringProperty(""));
     }
 
-    /// Of all hosts; a click on the name of a field shows it at every step.
+    /// Creates a view of all hosts, in which clicking a field adds it to the watch list.
     public StateView(TraceSelection model, WatchList watches) {
         this(model, new SimpleStringProperty(""), Optional.of(watches));
         watches.watchesProperty().subscribe(_ -> show());
@@ -112,7 +112,7 @@ public final class StateView extends VBox {
         }
     }
 
-    /// Scrolls to the first card that changed, when it is out of sight.
+    /// Scrolls to the first changed card, unless it is already visible.
     private void revealChangedCard() {
         cards.getChildren().stream()
                 .filter(card -> card.getStyleClass().contains("card-changed"))
@@ -121,9 +121,10 @@ public final class StateView extends VBox {
                     double viewportHeight = scroll.getViewportBounds().getHeight();
                     double hiddenAmount = cards.getHeight() - viewportHeight;
                     double top = card.getBoundsInParent().getMinY() - 10;
-                    double shown = scroll.getVvalue() * Math.max(0, hiddenAmount);
+                    double scrollOffset = scroll.getVvalue() * Math.max(0, hiddenAmount);
                     double bottom = card.getBoundsInParent().getMaxY() + 10;
-                    if (hiddenAmount > 0 && (top < shown || bottom > shown + viewportHeight)) {
+                    if (hiddenAmount > 0
+                            && (top < scrollOffset || bottom > scrollOffset + viewportHeight)) {
                         scroll.setVvalue(Math.clamp(top / hiddenAmount, 0, 1));
                     }
                 });
@@ -170,7 +171,7 @@ public final class StateView extends VBox {
         return lines;
     }
 
-    /// True of unchanged elements that follow each other in one value.
+    /// Returns true if both fields are unchanged nested elements at the same depth.
     private static boolean areUnchangedSiblings(Field first, Field next) {
         return first.depth() > 0
                 && next.depth() == first.depth()
@@ -178,7 +179,8 @@ public final class StateView extends VBox {
                 && next.kind() == Field.Kind.SAME;
     }
 
-    /// Of many elements the first and the last; a click shows the others.
+    /// Adds a line for each field. The middle of a long run is replaced by a link that expands
+    /// it.
     private void addLines(StateCard card, List<Field> fields, VBox into) {
         int hiddenAmount = fields.size() - 2 * EDGE_LINES;
         if (hiddenAmount < EDGE_LINES) {
@@ -209,20 +211,20 @@ public final class StateView extends VBox {
         return new Insets(1, 6, 1, 6 + 14.0 * field.depth());
     }
 
-    /// The name, what it was, and what it is, on as many lines as it takes.
+    /// Creates the wrapping line that shows a field's name, old value and new value.
     private TextFlow line(StateCard card, Field field) {
         var flow = new TextFlow();
         var kind = "field-" + field.kind().name().toLowerCase(Locale.ROOT);
         flow.getStyleClass().addAll("field", kind);
         flow.setPadding(indented(field));
-        var sign =
+        var marker =
                 switch (field.kind()) {
                     case ADDED -> "+ ";
                     case REMOVED -> "− ";
                     case SAME, CHANGED -> "";
                 };
-        if (!sign.isEmpty()) {
-            flow.getChildren().add(text(sign, "field-sign"));
+        if (!marker.isEmpty()) {
+            flow.getChildren().add(text(marker, "field-sign"));
         }
         if (!field.name().isEmpty()) {
             flow.getChildren().add(text(field.name() + "  ", "field-name"));
@@ -241,18 +243,18 @@ public final class StateView extends VBox {
         return flow;
     }
 
-    /// A click on a field of the state itself shows it at every step.
+    /// Makes a click on the line add the field to the watch list, or remove it.
     private void makeWatchable(TextFlow line, WatchList watches, String field) {
         line.getStyleClass().add(watches.has(field) ? "field-pinned" : "field-free");
         line.setOnMouseClicked(event -> {
-            if (event.isStillSincePress()) { // else text was selected
+            if (event.isStillSincePress()) { // A drag selects text instead.
                 watches.toggle(field);
             }
         });
         Tooltip.install(line.getChildren().getFirst(), watchTooltip);
     }
 
-    /// A long value is cut, and unfolded by a click.
+    /// Appends a value to the line. A long value is truncated, with a link that expands it.
     private static void addValue(TextFlow flow, String value) {
         if (value.length() <= MAX_VALUE_LENGTH) {
             flow.getChildren().add(text(value, "field-value"));

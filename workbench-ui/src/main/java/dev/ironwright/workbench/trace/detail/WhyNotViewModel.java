@@ -31,7 +31,8 @@ public final class WhyNotViewModel {
                     calls.text(disabled.action()),
                     disabled.host().map(Object::toString).orElse("shared"),
                     disabled.packet()
-                            .map(in -> ValueText.call(in.message()) + " from " + in.source())
+                            .map(packet ->
+                                    ValueText.call(packet.message()) + " from " + packet.source())
                             .orElse(""),
                     disabled.reason());
         }
@@ -62,7 +63,7 @@ public final class WhyNotViewModel {
             new ReadOnlyObjectWrapper<>(new Status.Idle());
     private final StringProperty filter = new SimpleStringProperty("");
     private final ObjectBinding<List<Row>> rows =
-            Bindings.createObjectBinding(this::filtered, status, filter);
+            Bindings.createObjectBinding(this::filteredRows, status, filter);
     private Optional<Request> request = Optional.empty();
     private boolean started;
     private boolean visible;
@@ -76,7 +77,7 @@ public final class WhyNotViewModel {
         return status.getReadOnlyProperty();
     }
 
-    /// Words that every shown row has, in any column.
+    /// The words that a row must contain, in any column.
     public StringProperty filterProperty() {
         return filter;
     }
@@ -124,11 +125,13 @@ public final class WhyNotViewModel {
                 .toList();
     }
 
-    private List<Row> filtered() {
-        if (!(status.get() instanceof Status.Result(var all))) {
+    private List<Row> filteredRows() {
+        if (!(status.get() instanceof Status.Result(var allRows))) {
             return List.of();
         }
         var words = filter.get().toLowerCase(Locale.ROOT).strip().split("\\s+");
-        return all.stream().filter(row -> List.of(words).stream().allMatch(row::matches)).toList();
+        return allRows.stream()
+                .filter(row -> List.of(words).stream().allMatch(row::matches))
+                .toList();
     }
 }

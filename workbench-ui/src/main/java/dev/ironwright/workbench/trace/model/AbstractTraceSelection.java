@@ -88,8 +88,7 @@ public abstract class AbstractTraceSelection implements TraceSelection {
         return failing.getReadOnlyProperty();
     }
 
-    /// The state with which the selected one is compared: that before its step, or before all the steps
-    /// that are shown as one with it.
+    /// Returns the state before the selected step, or before its run if that is collapsed.
     public final Optional<GlobalState> previousState(List<GlobalState> states) {
         int index = selected.get();
         int first =

@@ -33,7 +33,7 @@ public record DisplayedTrace(
         Optional<AbstractRun> specificationRun,
         OptionalInt loop) {
 
-    /// A trace that stands alone.
+    /// Creates a finite trace without a specification's execution.
     public DisplayedTrace(
             Subject subject, Trace trace, Ending ending, String title, String detail) {
         this(subject, trace, ending, title, detail, Optional.empty(), OptionalInt.empty());
@@ -58,13 +58,12 @@ public record DisplayedTrace(
             this.verdict = verdict;
         }
 
-        /// What a stored trace says of it.
+        /// Returns the verdict's name in trace files.
         public String verdict() {
             return verdict;
         }
 
-        /// What the verdict of a stored trace says; that something is reached, when it says nothing
-        /// known.
+        /// Returns the ending for a trace file's verdict, or [#REACHED] if it is unknown.
         public static Ending of(String verdict) {
             return Arrays.stream(values())
                     .filter(each -> each.verdict.equals(verdict))
@@ -73,7 +72,8 @@ public record DisplayedTrace(
         }
     }
 
-    /// True when the last state is where something is wrong. In a loop, no state is: all of it is.
+    /// Returns true if the last state itself is the failure, which is not so for a liveness
+    /// cycle.
     public boolean endsInFailure() {
         int last = trace.length() - 1;
         return switch (ending) {
@@ -83,9 +83,8 @@ public record DisplayedTrace(
         };
     }
 
-    /// Everything that a check has to show: how far it comes towards goals that it does not
-    /// reach, then
-    /// what its report has.
+    /// Returns all traces of a check: the closest approaches to unreached goals, then the
+    /// report's.
     public static List<DisplayedTrace> of(Subject subject, LivenessReport result) {
         var traces = new ArrayList<DisplayedTrace>();
         result.obstacles()
@@ -95,7 +94,7 @@ public record DisplayedTrace(
         return traces;
     }
 
-    /// Everything that a report has to show, the counterexample first.
+    /// Returns a report's counterexample, if any, followed by the traces to its goals.
     public static List<DisplayedTrace> of(Subject subject, Report report) {
         var traces = new ArrayList<DisplayedTrace>();
         of(subject, report.verdict()).ifPresent(traces::add);

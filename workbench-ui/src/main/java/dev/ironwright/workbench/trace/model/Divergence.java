@@ -20,8 +20,8 @@ public final class Divergence {
 
     private Divergence() {}
 
-    /// The first step, from 0, that one does and the other does not, or that leads to another state; empty
-    /// when one goes on as far as the other ends.
+    /// Returns the index of the first step or state that differs, or empty if the traces are
+    /// equal.
     public static OptionalInt of(DisplayedTrace left, DisplayedTrace right) {
         var steps = StepRow.of(left.trace(), left.subject().instance(), Optional.empty());
         var others = StepRow.of(right.trace(), right.subject().instance(), Optional.empty());
@@ -57,7 +57,8 @@ public final class Divergence {
         return values;
     }
 
-    /// Most steps leave most of the state as it was, and it was the same then.
+    /// Returns true if one host's state, or the shared state, differs between the traces.
+    /// Skips the comparison if neither value has changed since the previous step.
     private boolean differ(String owner, Object left, Object right) {
         var before = previousLeft.put(owner, left);
         var beforeOther = previousRight.put(owner, right);

@@ -25,7 +25,7 @@ public record Field(int depth, String name, String value, Optional<String> befor
         REMOVED
     }
 
-    /// A value whose text is no longer than this is shown whole rather than taken apart.
+    /// A changed value is shown on one line up to this length, and is otherwise expanded.
     private static final int MAX_INLINE_CHANGED = 36;
 
     /// An unchanged value is shown whole up to this length.

@@ -13,7 +13,8 @@ import java.util.Optional;
 /// @param kind ADDED if the selected step sent it, REMOVED if it consumed it, otherwise SAME
 public record PacketLine(String source, String destination, String message, Field.Kind kind) {
 
-    /// The packets of a state: what the step sent, then what it took, then all others.
+    /// Returns a state's packets: those that the step sent, those it consumed, then the
+    /// others.
     public static List<PacketLine> of(Optional<GlobalState> before, GlobalState after) {
         var added = new ArrayList<Packet<?>>(after.network());
         var removed = new ArrayList<Packet<?>>(before.orElse(after).network());

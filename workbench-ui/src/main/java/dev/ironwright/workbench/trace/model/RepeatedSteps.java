@@ -19,16 +19,17 @@ public record RepeatedSteps(int first, int last, List<String> actions) {
         actions = List.copyOf(actions);
     }
 
-    /// The repetitions of a trace, in order. The last step is what a trace is about, and belongs to none.
+    /// Returns the runs of repeated steps, in order. The trace's last step is never part of
+    /// one.
     public static List<RepeatedSteps> findAll(List<StepRow> rows) {
         var names = rows.stream().map(row -> row.title().replaceFirst("\\(.*", "")).toList();
-        var found = new ArrayList<RepeatedSteps>();
+        var runs = new ArrayList<RepeatedSteps>();
         int start = 1;
         while (start < names.size() - MIN_STEPS) {
             int period = bestPeriod(names, start);
             int length = repeatedLength(names, start, period);
             if (length >= MIN_STEPS && length / period >= MIN_REPETITIONS) {
-                found.add(
+                runs.add(
                         new RepeatedSteps(
                                 start, start + length - 1, names.subList(start, start + period)));
                 start += length;
@@ -36,10 +37,10 @@ public record RepeatedSteps(int first, int last, List<String> actions) {
                 start++;
             }
         }
-        return found;
+        return runs;
     }
 
-    /// The length of the round that is repeated longest from here on.
+    /// Returns the period whose repetitions cover the most steps, starting at index `from`.
     private static int bestPeriod(List<String> names, int from) {
         int best = 1;
         for (int period = 2; period <= MAX_PERIOD; period++) {
@@ -50,7 +51,8 @@ public record RepeatedSteps(int first, int last, List<String> actions) {
         return best;
     }
 
-    /// How many steps whole rounds of this length take from here on.
+    /// Returns the number of steps that complete repetitions of this period cover, starting at
+    /// `from`.
     private static int repeatedLength(List<String> names, int from, int period) {
         int to = from + period;
         while (to < names.size() - 1 && names.get(to).equals(names.get(to - period))) {
@@ -63,7 +65,7 @@ public record RepeatedSteps(int first, int last, List<String> actions) {
         return first <= step && step <= last;
     }
 
-    /// Such as `20 × Beat`, or `13 × (Beat, Hear, Hear)`.
+    /// Returns a title such as `20 × Beat` or `13 × (Beat, Hear, Hear)`.
     public String title() {
         var names = String.join(", ", actions);
         return (last - first + 1) / actions.size()
@@ -71,7 +73,7 @@ public record RepeatedSteps(int first, int last, List<String> actions) {
                 + (actions.size() == 1 ? names : "(" + names + ")");
     }
 
-    /// Whose steps these are.
+    /// Returns the hosts that take these steps, separated by commas.
     public String hosts(List<StepRow> rows) {
         return rows.subList(first, last + 1).stream()
                 .map(StepRow::host)

@@ -25,7 +25,7 @@ public final class SpecificationLane {
         this.run = run;
     }
 
-    /// The diagram with the specification in a lane of its own.
+    /// Returns the diagram with an additional lane for the specification.
     public Sequence addTo(Sequence diagram) {
         var lanes = new ArrayList<>(diagram.lanes());
         int roles = lanes.stream().mapToInt(Lane::role).max().orElse(-1) + 1;
@@ -41,8 +41,8 @@ public final class SpecificationLane {
         return new Sequence(lanes, diagram.rows(), diagram.arrows(), rows, diagram.loop());
     }
 
-    /// What a state of the trace stands for, beside what the one before stood for; after the last
-    /// step, what would have been allowed instead.
+    /// Returns the card of the abstract state at this index. The last state also gets cards
+    /// for the closest steps that the specification allows.
     public List<StateCard> cards(int index) {
         if (index >= run.states().size()) {
             return List.of();
@@ -50,7 +50,7 @@ public final class SpecificationLane {
         var before =
                 index == 0 ? Optional.<Object>empty() : Optional.of(run.states().get(index - 1));
         var cards = new ArrayList<StateCard>();
-        cards.add(StateCard.variables("specification", before, run.states().get(index)));
+        cards.add(StateCard.ofVariables("specification", before, run.states().get(index)));
         if (index == run.states().size() - 1) {
             run.nearest().forEach(instantiator -> cards.add(allowedCard(instantiator)));
         }

@@ -16,12 +16,12 @@ public record StateCard(String name, int role, List<Field> fields) {
     static final String SHARED = "shared variables";
     static final String GHOST = "ghost variables";
 
-    /// False of a specification that is shown beside the system.
+    /// Returns false for the cards of a specification.
     public boolean belongsToModel() {
         return role >= 0 || name.equals(SHARED) || name.equals(GHOST);
     }
 
-    /// What a watched expression calls it.
+    /// Returns the card's name in watch expressions.
     public String variableName() {
         return switch (name) {
             case SHARED -> WatchedExpression.SHARED;
@@ -37,7 +37,7 @@ public record StateCard(String name, int role, List<Field> fields) {
     /// The cards of a state; without a state before, nothing has changed.
     public static List<StateCard> of(Optional<GlobalState> before, GlobalState after) {
         var cards = new ArrayList<StateCard>();
-        var roles = after.hosts().stream().map(at -> at.id().role()).distinct().toList();
+        var roles = after.hosts().stream().map(host -> host.id().role()).distinct().toList();
         for (var host : after.hosts()) {
             var old = before.flatMap(state -> stateOf(host.id(), state));
             cards.add(
@@ -48,18 +48,21 @@ public record StateCard(String name, int role, List<Field> fields) {
         }
         after.shared()
                 .ifPresent(value ->
-                        cards.add(variables(SHARED, before.flatMap(GlobalState::shared), value)));
+                        cards.add(ofVariables(SHARED, before.flatMap(GlobalState::shared), value)));
         after.ghost()
                 .ifPresent(value ->
-                        cards.add(variables(GHOST, before.flatMap(GlobalState::ghost), value)));
+                        cards.add(ofVariables(GHOST, before.flatMap(GlobalState::ghost), value)));
         return cards;
     }
 
-    static StateCard variables(String name, Optional<Object> before, Object value) {
+    static StateCard ofVariables(String name, Optional<Object> before, Object value) {
         return new StateCard(name, -1, Field.compare(before, value));
     }
 
     private static Optional<Object> stateOf(HostId id, GlobalState state) {
-        return state.hosts().stream().filter(at -> at.id().equals(id)).findFirst().map(At::state);
+        return state.hosts().stream()
+                .filter(host -> host.id().equals(id))
+                .findFirst()
+                .map(At::state);
     }
 }

@@ -23,17 +23,17 @@ public final class StepFolding {
         update();
     }
 
-    /// What is shown as one.
+    /// Returns the collapsed runs.
     public List<RepeatedSteps> folded() {
         return folded;
     }
 
-    /// Those among which this step is shown.
+    /// Returns the collapsed run that contains this step, if any.
     public Optional<RepeatedSteps> foldedAt(int step) {
         return find(folded, step);
     }
 
-    /// Those around this step that are shown one by one.
+    /// Returns the expanded run that contains this step, if any.
     public Optional<RepeatedSteps> unfoldedAt(int step) {
         return find(repetitions, step).filter(unfolded::contains);
     }
@@ -42,7 +42,7 @@ public final class StepFolding {
         return candidates.stream().filter(it -> it.contains(step)).findFirst();
     }
 
-    /// Shows them one by one; says false when they were shown so before.
+    /// Expands a run, and returns false if it was already expanded.
     public boolean unfold(RepeatedSteps repetition) {
         boolean changed = unfolded.add(repetition);
         update();
@@ -58,7 +58,7 @@ public final class StepFolding {
         folded = repetitions.stream().filter(it -> !unfolded.contains(it)).toList();
     }
 
-    /// The steps without those that are shown by the last of their repetition.
+    /// Returns the rows to display. A collapsed run is represented by its last step.
     public List<StepRow> visibleRows(List<StepRow> steps) {
         return folded.isEmpty()
                 ? steps

@@ -43,9 +43,9 @@ public record StepRow(
         this(index, title, host, role, detail, ending, false);
     }
 
-    /// The lines of a trace.
+    /// Returns the rows of a trace.
     ///
-    /// @param ending what its last state is, when it is anything in particular
+    /// @param ending the outcome to show on the last row, if any
     public static List<StepRow> of(
             Trace trace, Instance instance, Optional<DisplayedTrace.Ending> ending) {
         var calls = Calls.of(instance);
@@ -59,15 +59,14 @@ public record StepRow(
         return rows;
     }
 
-    /// What the first state of a trace is that ends like this.
+    /// Returns the title of the first state of a trace with this ending.
     public static String initialTitle(Optional<DisplayedTrace.Ending> ending) {
         return ending.filter(it -> it == DisplayedTrace.Ending.NOT_INDUCTIVE).isPresent()
                 ? "Arbitrary state"
                 : "Initial state";
     }
 
-    /// The same lines, where the last one leads back to this one: what comes again is marked, and
-    /// words say so where the loop begins and ends.
+    /// Marks the rows in the cycle of a lasso, with notes at the cycle's start and end.
     public static List<StepRow> withCycle(List<StepRow> rows, int cycleStart) {
         int last = rows.size() - 1;
         if (cycleStart == last) {
@@ -130,32 +129,32 @@ public record StepRow(
         };
     }
 
-    /// Nothing to tell apart when there are no hosts.
+    /// Returns the host label for shared actions, which is empty if the model has no hosts.
     private static String sharedName(Trace trace) {
         return trace.initial().hosts().isEmpty() ? "" : "shared";
     }
 
     private static List<String> roles(Trace trace) {
-        return trace.initial().hosts().stream().map(at -> at.id().role()).distinct().toList();
+        return trace.initial().hosts().stream().map(host -> host.id().role()).distinct().toList();
     }
 
-    /// What a step received and sent, a line for each.
+    /// Returns one line for each message that a step received or sent.
     public static String detail(Optional<Packet<?>> received, List<Packet<?>> sent) {
         var parts = new ArrayList<String>();
-        received.ifPresent(
-                in -> parts.add("← " + in.source() + "  " + ValueText.call(in.message())));
+        received.ifPresent(packet ->
+                parts.add("← " + packet.source() + "  " + ValueText.call(packet.message())));
         sent.stream()
                 .collect(
                         Collectors.groupingBy(
-                                out -> ValueText.call(out.message()),
+                                packet -> ValueText.call(packet.message()),
                                 LinkedHashMap::new,
                                 Collectors.mapping(Packet::destination, Collectors.toList())))
-                .forEach((message, to) -> parts.add("→ " + names(to) + "  " + message));
+                .forEach((message, to) -> parts.add("→ " + formatHosts(to) + "  " + message));
         return String.join("\n", parts);
     }
 
-    /// Several hosts, each role once: `acceptor0,1,2 learner0`.
-    private static String names(List<HostId> hosts) {
+    /// Formats hosts grouped by role, such as `acceptor0,1,2 learner0`.
+    private static String formatHosts(List<HostId> hosts) {
         return hosts.stream()
                 .collect(
                         Collectors.groupingBy(
@@ -170,7 +169,6 @@ public record StepRow(
                 .collect(Collectors.joining(" "));
     }
 
-    /// A packet that the network loses.
     public static String describeLost(Packet<?> packet) {
         return "✕ %s from %s to %s"
                 .formatted(ValueText.call(packet.message()), packet.source(), packet.destination());

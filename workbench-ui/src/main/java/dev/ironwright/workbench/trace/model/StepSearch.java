@@ -14,7 +14,7 @@ public final class StepSearch {
     private final List<StepRow> rows;
     private final List<GlobalState> states;
 
-    /// What can be found of each step, when something was looked for.
+    /// The searchable text of each step, computed on the first search.
     private List<String> texts = List.of();
 
     public StepSearch(List<StepRow> rows, List<GlobalState> states) {

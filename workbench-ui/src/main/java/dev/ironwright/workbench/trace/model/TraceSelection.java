@@ -24,11 +24,11 @@ public interface TraceSelection {
     /// The names of the hosts that the diagram omits. They stay hidden when the trace changes.
     ObservableSet<String> hiddenHosts();
 
-    /// The repeated steps that are shown as one.
+    /// The collapsed runs of repeated steps.
     ReadOnlyObjectProperty<List<RepeatedSteps>> foldedProperty();
 
-    /// The first step that is not as in the execution beside this one; -1 while it is unknown and when
-    /// there is none beside, and more than there are steps when they do not differ.
+    /// The first step that differs from the compared trace. It is -1 if unknown or if there is
+    /// no comparison, and exceeds the number of steps if the traces are equal.
     ReadOnlyIntegerProperty divergenceProperty();
 
     /// The state of every host, and the variables, at the selected step.
@@ -37,12 +37,12 @@ public interface TraceSelection {
     /// The network at the selected step.
     ReadOnlyObjectProperty<List<PacketLine>> networkProperty();
 
-    /// True to show of each state only what the step changed.
+    /// True if the state pane shows only the values that the step changed.
     BooleanProperty onlyChangesProperty();
 
-    /// True when the last state is an error rather than a goal or nothing in particular.
+    /// True if the last state is a failure.
     ReadOnlyBooleanProperty failingProperty();
 
-    /// Stands on this state; nothing happens when there is none such.
+    /// Selects the state with this index. Does nothing if the index is out of range.
     void select(int state);
 }

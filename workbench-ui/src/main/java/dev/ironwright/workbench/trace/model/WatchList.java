@@ -31,7 +31,7 @@ public final class WatchList {
         return watches.getReadOnlyProperty();
     }
 
-    /// The expression whose changes one walks to.
+    /// The expression that the next-change and previous-change commands follow.
     public ReadOnlyObjectProperty<Optional<String>> selectedProperty() {
         return selected.getReadOnlyProperty();
     }
@@ -40,7 +40,7 @@ public final class WatchList {
         return find(expression).isPresent();
     }
 
-    /// The chosen one with its values.
+    /// Returns the selected expression with its values.
     public Optional<WatchedExpression> selected() {
         return selected.get().flatMap(this::find);
     }
@@ -53,7 +53,7 @@ public final class WatchList {
         selected.set(Optional.of(expression));
     }
 
-    /// Shows it at every step.
+    /// Adds an expression unless it is present, and selects it.
     public void add(String expression) {
         var stripped = expression.strip();
         if (!stripped.isEmpty()) {
@@ -83,7 +83,7 @@ public final class WatchList {
         selected.set(Optional.empty());
     }
 
-    /// Shows it at every step, or no longer.
+    /// Adds an expression, or removes it if it is present.
     public void toggle(String expression) {
         if (has(expression)) {
             remove(expression);
@@ -92,7 +92,7 @@ public final class WatchList {
         }
     }
 
-    /// Evaluates all of them in these states.
+    /// Evaluates all expressions in these states, in the background.
     public void evaluateAll(Loaded loaded, List<GlobalState> traceStates) {
         model = Optional.of(loaded);
         states = traceStates;
@@ -110,7 +110,7 @@ public final class WatchList {
                                 result -> storeResult(result, traceStates)));
     }
 
-    /// Unless it was removed, or another trace is shown.
+    /// Stores an expression's values, unless it has been removed or the trace has changed.
     @SuppressWarnings("ReferenceEquality")
     private void storeResult(WatchedExpression result, List<GlobalState> traceStates) {
         if (traceStates == states && has(result.expression())) {

@@ -34,7 +34,7 @@ public record WatchedExpression(String expression, List<String> values, String p
         values = List.copyOf(values);
     }
 
-    /// One that was not evaluated yet.
+    /// Returns an expression that has not been evaluated.
     static WatchedExpression of(String expression) {
         return new WatchedExpression(expression, List.of(), "");
     }
@@ -60,7 +60,7 @@ public record WatchedExpression(String expression, List<String> values, String p
         return !values.get(step).equals(values.get(step - 1));
     }
 
-    /// Evaluates an expression in all of these states. For the background: it may be compiled.
+    /// Evaluates an expression in each state. May compile it, so call this in the background.
     static WatchedExpression evaluate(String expression, Loaded model, List<GlobalState> states) {
         try {
             var code = fieldAccessor(expression, states.getFirst());
@@ -80,7 +80,7 @@ public record WatchedExpression(String expression, List<String> values, String p
             try {
                 current = value.apply(state);
             } catch (RuntimeException | StackOverflowError | AssertionError thrown) {
-                current = thrown.getClass(); // Two exceptions of a kind are no change.
+                current = thrown.getClass(); // Exceptions of one class count as equal values.
                 texts.add("✕ " + thrown.getClass().getSimpleName() + message(thrown));
                 last = current;
                 continue;
@@ -99,7 +99,8 @@ public record WatchedExpression(String expression, List<String> values, String p
         return thrown.getMessage() == null ? "" : ": " + thrown.getMessage();
     }
 
-    /// What only names a component of a state needs no compiler.
+    /// Returns a reflective accessor if the expression has the form `variable.field`, which
+    /// avoids compiling it.
     private static Optional<Function<GlobalState, @Nullable Object>> fieldAccessor(
             String expression, GlobalState first) {
         var names = expression.split("\\.", -1);
@@ -132,7 +133,8 @@ public record WatchedExpression(String expression, List<String> values, String p
                 : Optional.ofNullable(value.getClass().getCanonicalName()).orElse("Object");
     }
 
-    /// What an expression may name.
+    /// Returns the variables that an expression can use: each host, `shared`, `ghost` and
+    /// `network`.
     private static Map<String, Object> variables(GlobalState state) {
         var variables = new LinkedHashMap<String, Object>();
         state.hosts().forEach(host -> variables.put(host.id().toString(), host.state()));

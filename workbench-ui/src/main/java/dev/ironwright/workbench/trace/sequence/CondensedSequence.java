@@ -43,7 +43,7 @@ public final class CondensedSequence {
         private final List<RepeatedSteps> folded;
         private final int[] lanes;
         private final int[] rows;
-        private final List<Row> shown = new ArrayList<>();
+        private final List<Row> visibleRows = new ArrayList<>();
         private final ImmutableIntArray.Builder steps = ImmutableIntArray.builder();
 
         Selection(Sequence full, Set<String> hidden, List<RepeatedSteps> folded) {
@@ -58,13 +58,14 @@ public final class CondensedSequence {
             numberRows();
         }
 
-        /// A row for each repetition, and one for each other step, unless all of their hosts are hidden.
+        /// Assigns one row to each collapsed run and to each other step, skipping those whose
+        /// hosts are all hidden.
         private void numberRows() {
             var next = folded.iterator();
             var repetition = next.hasNext() ? next.next() : null;
             for (var row : full.rows()) {
                 int step = row.index();
-                rows[step] = shown.size();
+                rows[step] = visibleRows.size();
                 if (repetition != null && repetition.contains(step)) {
                     if (step == repetition.last()) {
                         add(repetition);
@@ -74,14 +75,15 @@ public final class CondensedSequence {
                     add(step, row.lane(), row.title());
                 }
             }
-            rows[full.rows().size()] = shown.size();
+            rows[full.rows().size()] = visibleRows.size();
         }
 
         private boolean isHidden(int lane) {
             return lane >= 0 && lanes[lane] < 0;
         }
 
-        /// Steps of one host stand in its lane.
+        /// Adds the row of a collapsed run, in its host's lane if only one host takes its
+        /// steps.
         private void add(RepeatedSteps repetition) {
             var hosts =
                     full.rows().subList(repetition.first(), repetition.last() + 1).stream()
@@ -97,7 +99,7 @@ public final class CondensedSequence {
         }
 
         private void add(int step, int lane, String title) {
-            shown.add(new Row(shown.size(), lane < 0 ? -1 : lanes[lane], title));
+            visibleRows.add(new Row(visibleRows.size(), lane < 0 ? -1 : lanes[lane], title));
             steps.add(step);
         }
 
@@ -112,7 +114,7 @@ public final class CondensedSequence {
                             ? OptionalInt.of(rows[full.loop().getAsInt()])
                             : OptionalInt.empty();
             return new VisibleSequence(
-                    new Sequence(visibleLanes, shown, arrows(), specificationRows(), loop),
+                    new Sequence(visibleLanes, visibleRows, arrows(), specificationRows(), loop),
                     steps.build(),
                     false);
         }
@@ -132,7 +134,8 @@ public final class CondensedSequence {
                     .toList();
         }
 
-        /// What is sent and received in one repetition is part of it, and so is what it leaves behind.
+        /// Returns true if a packet is sent in a collapsed run, and either ends in the same
+        /// run or is still in flight at the end of the trace.
         private boolean isInsideFold(Arrow arrow) {
             return folded.stream()
                     .anyMatch(it ->

@@ -32,11 +32,11 @@ final class HostsMenu extends MenuButton {
         setTooltip(Buttons.tooltip(""));
         accessibleTextProperty().bind(getTooltip().textProperty());
         var lanes = sequence.map(Sequence::lanes);
-        lanes.subscribe(this::fill);
-        hidden.addListener((SetChangeListener<String>) _ -> fill(lanes.getValue()));
+        lanes.subscribe(this::rebuildItems);
+        hidden.addListener((SetChangeListener<String>) _ -> rebuildItems(lanes.getValue()));
     }
 
-    private void fill(List<Lane> lanes) {
+    private void rebuildItems(List<Lane> lanes) {
         var missing = lanes.stream().map(Lane::name).filter(hidden::contains).toList();
         setGraphic(Icons.of(missing.isEmpty() ? Feather.EYE : Feather.EYE_OFF));
         getTooltip()
@@ -46,10 +46,10 @@ final class HostsMenu extends MenuButton {
                                         ? ""
                                         : "; hidden: " + String.join(", ", missing)));
         getItems().setAll(lanes.stream().map(lane -> item(lane.name())).toList());
-        var all = new MenuItem("Show all");
-        all.setDisable(missing.isEmpty());
-        all.setOnAction(_ -> hidden.clear());
-        getItems().addAll(new SeparatorMenuItem(), all);
+        var showAll = new MenuItem("Show all");
+        showAll.setDisable(missing.isEmpty());
+        showAll.setOnAction(_ -> hidden.clear());
+        getItems().addAll(new SeparatorMenuItem(), showAll);
     }
 
     private CheckMenuItem item(String host) {

@@ -80,7 +80,7 @@ public final class SequenceView extends Region {
         setViewport(viewport.fitted());
     }
 
-    /// Buttons that choose its hosts and its size, for the head above it.
+    /// Creates the buttons that hide hosts and change the zoom.
     public HBox buttons() {
         var buttons =
                 new HBox(
@@ -117,7 +117,7 @@ public final class SequenceView extends Region {
     }
 
     private Viewport scrolledToSelection(Viewport from) {
-        return from.revealing(from.layout().content().near(model.selectedProperty().get()));
+        return from.scrolledToRow(from.layout().content().near(model.selectedProperty().get()));
     }
 
     private void onMousePressed(MouseEvent event) {
@@ -199,7 +199,8 @@ public final class SequenceView extends Region {
             var content = contentChanged ? CondensedSequence.of(model) : content();
             contentChanged = false;
             selectionChanged = false;
-            setViewport(scrolledToSelection(viewport.showing(content, getWidth(), getHeight())));
+            setViewport(
+                    scrolledToSelection(viewport.withContent(content, getWidth(), getHeight())));
         }
         canvas.setLogicalSize(getWidth(), getHeight());
         double header = SequenceLayout.HEADER * viewport.zoom();

@@ -44,7 +44,7 @@ record Viewport(
         return Math.max(0, layout.height() - area().getHeight());
     }
 
-    Viewport showing(VisibleSequence content, double newWidth, double newHeight) {
+    Viewport withContent(VisibleSequence content, double newWidth, double newHeight) {
         return content.equals(layout.content()) && newWidth == width
                 ? new Viewport(layout, width, newHeight, zoom, x, y).scrolled(x, y)
                 : laidOut(content, newWidth, newHeight, zoom);
@@ -88,7 +88,7 @@ record Viewport(
     }
 
     /// Scrolls as little as possible to show a row, giving priority to its title.
-    Viewport revealing(int row) {
+    Viewport scrolledToRow(int row) {
         if (row < 0 || row >= layout.bands().size()) {
             return this;
         }

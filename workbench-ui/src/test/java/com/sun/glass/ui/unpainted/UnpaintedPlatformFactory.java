@@ -46,7 +46,7 @@ public final class UnpaintedPlatformFactory extends HeadlessPlatformFactory {
 
         @Override
         protected void _uploadPixels(long view, Pixels pixels) {
-            // There is nothing to show them on.
+            // There is no screen to paint.
         }
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 class CondensedSequenceTest {
 
-    /// A start, four rounds of a beat that is heard, and an end.
+    /// A start, five rounds of a heartbeat and its receipt, and two final steps.
     private static final List<String> TITLES =
             Stream.of(
                             List.of("Initial state", "Start"),

@@ -37,7 +37,7 @@ class ViewportTest {
                                                 i,
                                                 Fate.RECEIVED))
                                 .toList());
-        return Viewport.empty().showing(VisibleSequence.of(sequence), 600, 400);
+        return Viewport.empty().withContent(VisibleSequence.of(sequence), 600, 400);
     }
 
     private static Rectangle2D box(Viewport viewport, int row) {
@@ -47,7 +47,7 @@ class ViewportTest {
     @Test
     void clickMapsToTheCorrectRowAtAnyZoom() {
         for (double zoom : new double[] {0.5, 1, 2}) {
-            var viewport = viewport(3, 100).zoomed(zoom).revealing(50);
+            var viewport = viewport(3, 100).zoomed(zoom).scrolledToRow(50);
             double y = (box(viewport, 50).getCenterY() - viewport.y() + HEADER) * zoom;
             assertEquals(50, viewport.rowAt(y));
             assertEquals(-1, viewport.rowAt(HEADER * zoom - 1));
@@ -67,11 +67,11 @@ class ViewportTest {
 
     @Test
     void selectedStepIsScrolledIntoView() {
-        var scrolled = viewport(40, 10_000).revealing(9030);
+        var scrolled = viewport(40, 10_000).scrolledToRow(9030);
         assertTrue(scrolled.area().contains(box(scrolled, 9030)));
-        assertEquals(scrolled, scrolled.revealing(9030));
-        assertEquals(0, scrolled.revealing(0).y());
-        assertEquals(0, scrolled.revealing(0).x());
+        assertEquals(scrolled, scrolled.scrolledToRow(9030));
+        assertEquals(0, scrolled.scrolledToRow(0).y());
+        assertEquals(0, scrolled.scrolledToRow(0).x());
     }
 
     @Test

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The steps that the user can take at a position, and those that are withheld.
-public final class Situation {
+public final class AvailableSteps {
     private final ExploredModel model;
     private final Position position;
     private final List<Offer> offers = new ArrayList<>();
@@ -35,12 +35,12 @@ public final class Situation {
     /// @param blockReason why there is no delivery, or an empty string
     public record PendingPacket(Packet<?> packet, List<Offer> deliveries, String blockReason) {}
 
-    public Situation(ExploredModel model, Position position) {
+    public AvailableSteps(ExploredModel model, Position position) {
         this.model = model;
         this.position = position;
-        var all = model.successors(position.state(), position.outOfBounds());
+        var successors = model.successors(position.state(), position.outOfBounds());
         var unblockedEffects = Suppliers.memoize(this::effectsWithoutBlockedPackets);
-        for (var offer : all) {
+        for (var offer : successors) {
             blockReason(offer, unblockedEffects)
                     .ifPresentOrElse(
                             reason -> withheld.put(offer, reason), () -> offers.add(offer));
@@ -57,7 +57,7 @@ public final class Situation {
         }
         var stopped =
                 position.interventions().stopped().stream()
-                        .filter(host -> involves(offer, host))
+                        .filter(host -> involvesHost(offer, host))
                         .findFirst();
         if (stopped.isPresent()) {
             return Optional.of(stopped.get() + " is stopped");
@@ -76,7 +76,7 @@ public final class Situation {
                 offer.received().isPresent() || !unblockedEffects.get().contains(effect(offer)));
     }
 
-    private boolean involves(Offer offer, HostId host) {
+    private boolean involvesHost(Offer offer, HostId host) {
         int index = instance().indexOf(host);
         return offer.host().filter(host::equals).isPresent()
                 || !position.state()
@@ -100,7 +100,7 @@ public final class Situation {
                         state.ghost(),
                         state.environment());
         return model.successors(filteredState, position.outOfBounds()).stream()
-                .map(Situation::effect)
+                .map(AvailableSteps::effect)
                 .collect(Collectors.toSet());
     }
 
@@ -128,12 +128,12 @@ public final class Situation {
 
     /// Returns the actions that the user withholds, followed by those that the model disables.
     public List<Disabled> disabled() {
-        var all = new ArrayList<Disabled>();
-        withheld.forEach(
-                (offer, reason) -> ExploredModel.asDisabled(offer, reason).ifPresent(all::add));
+        var disabled = new ArrayList<Disabled>();
+        withheld.forEach((offer, reason) ->
+                ExploredModel.asDisabled(offer, reason).ifPresent(disabled::add));
         var enabled = Stream.concat(offers.stream(), withheld.keySet().stream()).toList();
-        all.addAll(model.disabled(position.state(), position.outOfBounds(), enabled));
-        return all;
+        disabled.addAll(model.disabled(position.state(), position.outOfBounds(), enabled));
+        return disabled;
     }
 
     /// Returns the packets in flight, oldest first. A duplicating network retains every packet, so
@@ -142,7 +142,7 @@ public final class Situation {
         var effectiveOffers = effectiveOffers().toList();
         var blocked =
                 withheld.keySet().stream().filter(it -> it.changes(position.state())).toList();
-        var flights = new ArrayList<PendingPacket>();
+        var pendingPackets = new ArrayList<PendingPacket>();
         for (var packet : position.unreceived()) {
             var blockReason = position.interventions().blockReason(packet);
             var deliveries =
@@ -164,11 +164,11 @@ public final class Situation {
                         blockReason
                                 .or(() -> withheldReason)
                                 .orElse(packet.destination() + " does not act on it now");
-                flights.add(
+                pendingPackets.add(
                         new PendingPacket(packet, deliveries, deliveries.isEmpty() ? reason : ""));
             }
         }
-        return flights;
+        return pendingPackets;
     }
 
     /// Returns the model's own step that drops a packet, if there is one.
@@ -180,8 +180,8 @@ public final class Situation {
                 .findFirst();
     }
 
-    Situation after(Offer offer) {
-        return new Situation(model, position.after(offer, instance()));
+    AvailableSteps after(Offer offer) {
+        return new AvailableSteps(model, position.after(offer, instance()));
     }
 
     /// Evaluates the claims after a step.

@@ -25,22 +25,23 @@ import java.util.stream.Collectors;
 
 /// Replays an exploration tree against an edited model, recording why any step is no longer
 /// enabled. Values are compared structurally because each model version has its own classes.
-public final class VisitReplay {
+public final class TreeReplay {
 
     private final Instance oldInstance;
     private final Instance newInstance;
     private final ExploredModel model;
     private final Map<ExplorationNode, ExplorationNode> newNodeByOld = new HashMap<>();
 
-    public VisitReplay(Instance old, ExploredModel model) {
+    public TreeReplay(Instance old, ExploredModel model) {
         this.oldInstance = old;
         this.model = model;
         newInstance = model.instance(false);
     }
 
-    /// The same visits, standing on the same one or, where it is no longer reached, on the last before it.
+    /// Returns the replayed tree, positioned at the old current node or its closest surviving
+    /// ancestor.
     ///
-    /// @param initial the initial states of the new version; at least one
+    /// @param initial the initial states of the edited model; not empty
     public ExplorationTree replay(ExplorationTree oldTree, List<GlobalState> initial) {
         var tree = new ExplorationTree(closestState(oldTree.roots().getFirst().state(), initial));
         for (var root : oldTree.roots()) {
@@ -80,7 +81,8 @@ public final class VisitReplay {
         }
     }
 
-    /// What a step sends may have changed.
+    /// Returns true if two steps have the same host, action, arguments and received packet.
+    /// Sent packets are ignored, because the edit may have changed them.
     private static boolean isSameStep(Event old, Event replayed) {
         return old instanceof Event.Taken(var host, var action, var values, var received, var _)
                         && replayed
@@ -153,8 +155,7 @@ public final class VisitReplay {
                 || disabled.packet().map(Trees::of).equals(received);
     }
 
-    /// How much was visited from a visit on, with itself.
     private static long subtreeSize(ExplorationNode from) {
-        return 1 + from.children().stream().mapToLong(VisitReplay::subtreeSize).sum();
+        return 1 + from.children().stream().mapToLong(TreeReplay::subtreeSize).sum();
     }
 }

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Displays the tree of visited states, indenting only at branches. A click jumps to a state.
-final class VisitsView extends VBox {
+final class ExplorationTreeView extends VBox {
 
     private final ExploreViewModel model;
     private final TreeView<ExplorationNode> tree = new TreeView<>(new TreeItem<>());
@@ -36,13 +36,13 @@ final class VisitsView extends VBox {
     private final Set<ExplorationNode> path = Collections.newSetFromMap(new IdentityHashMap<>());
     private int shownNodeCount;
 
-    VisitsView(ExploreViewModel model) {
+    ExplorationTreeView(ExploreViewModel model) {
         this.model = model;
         getStyleClass().add("visits");
         tree.setShowRoot(false);
         tree.getStyleClass().addAll("visit-tree");
         tree.setAccessibleText("Visited");
-        tree.setCellFactory(_ -> new VisitCell(model, path));
+        tree.setCellFactory(_ -> new ExplorationNodeCell(model, path));
         tree.setOnMouseClicked(event -> {
             if (event.getButton() == MouseButton.PRIMARY && !event.isShortcutDown()) {
                 goToSelected();
@@ -142,7 +142,8 @@ final class VisitsView extends VBox {
         exploration.map(ExplorationTree::current).map(items::get).ifPresent(this::reveal);
     }
 
-    /// Shows what became known; what is in sight stays there.
+    /// Redraws the cells after claim results or notes change, keeping the current state
+    /// visible.
     private void refreshCells() {
         tree.refresh();
         model.tree().map(ExplorationTree::current).map(items::get).ifPresent(this::reveal);
@@ -161,7 +162,8 @@ final class VisitsView extends VBox {
         items.forEach((node, item) -> item.setExpanded(!collapsed.getOrDefault(node, false)));
     }
 
-    /// A visit that begins a chain, with the chain below it.
+    /// Creates the tree item for a node. Its descendants up to the next branch become its
+    /// direct children, so that only branches are indented.
     private TreeItem<ExplorationNode> chainItem(ExplorationNode node) {
         var item = item(node);
         var last = node;
@@ -188,7 +190,7 @@ final class VisitsView extends VBox {
             ancestor.setExpanded(true);
         }
         tree.getSelectionModel().select(item);
-        // Twice: what is shown above may take some of the room in between.
+        // Scroll twice, because the panes above may grow in between.
         Panes.afterLayout(
                 tree,
                 () -> {
@@ -197,7 +199,7 @@ final class VisitsView extends VBox {
                 });
     }
 
-    /// Scrolls no more than it takes.
+    /// Scrolls as little as possible to show an item.
     private void scrollTo(TreeItem<ExplorationNode> item) {
         int row = tree.getRow(item);
         if (row >= 0 && tree.lookup(".virtual-flow") instanceof VirtualFlow<?> flow) {

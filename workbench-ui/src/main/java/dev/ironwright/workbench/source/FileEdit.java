@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.source;
 
 import dev.ironwright.workbench.files.FileText;
-import dev.ironwright.workbench.services.WholeFile;
+import dev.ironwright.workbench.services.SafeFileWriter;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,12 +13,12 @@ import java.util.Optional;
 /// A pending file write that applies only if no other program has changed the file.
 ///
 /// @param before the expected contents on disk, or empty if the file should not exist
-record Edit(OpenFile file, Optional<FileText> before, FileText after) {
+record FileEdit(OpenFile file, Optional<FileText> before, FileText after) {
 
-    /// Writes all of them, or none when another program has changed a file since.
+    /// Writes all edits, or none if another program has changed one of the files.
     ///
-    /// @return what is there instead of what may be replaced; empty when everything was written
-    static Map<OpenFile, FileSnapshot> write(List<Edit> edits) throws IOException {
+    /// @return the disk contents of the conflicting files; empty if all edits were written
+    static Map<OpenFile, FileSnapshot> write(List<FileEdit> edits) throws IOException {
         var conflicts = new LinkedHashMap<OpenFile, FileSnapshot>();
         var contents = new LinkedHashMap<Path, byte[]>();
         for (var edit : edits) {
@@ -31,7 +31,7 @@ record Edit(OpenFile file, Optional<FileText> before, FileText after) {
         }
         if (conflicts.isEmpty()) {
             for (var each : contents.entrySet()) {
-                WholeFile.write(each.getKey(), each.getValue());
+                SafeFileWriter.write(each.getKey(), each.getValue());
             }
         }
         return conflicts;

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Renders a visited state in the exploration tree, with icons for violations, goals and notes.
-final class VisitCell extends TreeCell<ExplorationNode> {
+final class ExplorationNodeCell extends TreeCell<ExplorationNode> {
 
     private static final PseudoClass ON_PATH = PseudoClass.getPseudoClass("on-path");
     private static final PseudoClass CURRENT = PseudoClass.getPseudoClass("here");
@@ -34,7 +34,7 @@ final class VisitCell extends TreeCell<ExplorationNode> {
     private final ExploreViewModel model;
     private final Set<ExplorationNode> path;
 
-    VisitCell(ExploreViewModel model, Set<ExplorationNode> path) {
+    ExplorationNodeCell(ExploreViewModel model, Set<ExplorationNode> path) {
         this.model = model;
         this.path = path;
         setPrefWidth(0);
@@ -52,15 +52,15 @@ final class VisitCell extends TreeCell<ExplorationNode> {
     protected void updateItem(@Nullable ExplorationNode node, boolean empty) {
         super.updateItem(node, empty);
         setText(null);
-        var shown = empty ? null : node;
-        setGraphic(shown == null ? null : withDroppedBranches(line(shown), shown));
-        setTooltip(shown == null ? null : Buttons.tooltip(tooltipText(shown)));
-        pseudoClassStateChanged(ON_PATH, shown != null && path.contains(shown));
+        var item = empty ? null : node;
+        setGraphic(item == null ? null : withDroppedBranches(line(item), item));
+        setTooltip(item == null ? null : Buttons.tooltip(tooltipText(item)));
+        pseudoClassStateChanged(ON_PATH, item != null && path.contains(item));
         pseudoClassStateChanged(
-                CURRENT, model.tree().filter(tree -> tree.current() == shown).isPresent());
+                CURRENT, model.tree().filter(tree -> tree.current() == item).isPresent());
     }
 
-    /// What was lost stands below the visit after which it was.
+    /// Adds a line below the row for each branch of this node that can no longer be replayed.
     private static Node withDroppedBranches(HBox line, ExplorationNode node) {
         if (node.droppedBranches().isEmpty()) {
             return line;
@@ -147,7 +147,7 @@ final class VisitCell extends TreeCell<ExplorationNode> {
                 .filter(it -> it.step() instanceof Step.Taken)
                 .map(it ->
                         node.state().hosts().stream()
-                                .map(at -> at.id().role())
+                                .map(host -> host.id().role())
                                 .distinct()
                                 .toList()
                                 .indexOf(((Step.Taken) it.step()).host().role()))

@@ -17,7 +17,7 @@ import java.util.Optional;
 /// @param lag how far checking lags behind the servers
 /// @param discardedPackets whether old packets have been discarded
 /// @param failure the mismatch or violation that ended the check, if any
-public record FollowedSteps(
+public record ConformanceProgress(
         Instance instance,
         RecentSteps recent,
         long steps,

@@ -9,11 +9,12 @@ import java.util.Objects;
 
 /// Replaces files through a temporary copy, so that a full disk or a crash leaves the original
 /// intact. New files, and files in read-only folders, are written directly.
-public final class WholeFile {
+public final class SafeFileWriter {
 
-    private WholeFile() {}
+    private SafeFileWriter() {}
 
-    /// Writes the file, and the folders above it when they are missing. A link stays a link.
+    /// Writes a file, creating missing parent folders. Symbolic links are followed, not
+    /// replaced.
     public static void write(Path file, byte[] bytes) throws IOException {
         if (!Files.exists(file)) {
             Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /// Holds the window's interactive explorations and their shared undo history of steps, jumps,
 /// removals and switches between explorations.
-public final class Explorations {
+public final class ExplorationHistory {
 
     /// An exploration and a position in its tree.
     public record Location(ExplorationSession session, ExplorationNode node) {
@@ -53,7 +53,7 @@ public final class Explorations {
     private Optional<Location> current = Optional.empty();
     private Optional<Location> previousExploration = Optional.empty();
 
-    /// Notes where one stands. Stepping back undoes a step.
+    /// Records a move in the undo history. Stepping back counts as undoing the last step.
     public void recordMove(Location location) {
         var before = current.filter(it -> !it.hasSameNode(location));
         current = Optional.of(location);
@@ -77,7 +77,7 @@ public final class Explorations {
         });
     }
 
-    /// True when the last change was a step, and one has stepped back before it.
+    /// Returns true if the most recent change is a step, and this move reverses it.
     private static boolean revertsLastStep(Deque<Change> changes, Location from, Location to) {
         return changes.stream()
                 .limit(1)
@@ -112,7 +112,7 @@ public final class Explorations {
         current = Optional.of(location);
     }
 
-    /// Where one stood before the last change; empty when there is none to undo.
+    /// Undoes the last change, if any, and returns the location before it.
     public Optional<Location> undo() {
         var last = Optional.ofNullable(undoStack.poll());
         last.ifPresent(change -> {
@@ -123,7 +123,7 @@ public final class Explorations {
         return last.map(Change::from);
     }
 
-    /// Where one stood before the last change was undone; empty when none was.
+    /// Redoes the last undone change, if any, and returns the location after it.
     public Optional<Location> redo() {
         var last = Optional.ofNullable(redoStack.poll());
         last.ifPresent(change -> {
@@ -142,17 +142,17 @@ public final class Explorations {
         return !redoStack.isEmpty();
     }
 
-    /// Where one stands, or stood before something was begun that failed.
+    /// Returns the last recorded location, even if a later exploration failed to start.
     public Optional<Location> current() {
         return current;
     }
 
-    /// Where one stood in another exploration just before; empty once one has gone on.
+    /// Returns the location in the previous exploration, if the last move switched from it.
     public Optional<Location> previousExploration() {
         return previousExploration;
     }
 
-    /// Every exploration in which something was visited, the newest first, each with where one stood.
+    /// Returns the current location of each retained exploration, newest first.
     public List<Location> locations() {
         return sessions.reversed().stream()
                 .map(each -> new Location(each, each.tree().current()))

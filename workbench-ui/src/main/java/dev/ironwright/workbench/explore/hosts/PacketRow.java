@@ -7,7 +7,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
-import dev.ironwright.workbench.explore.steps.Situation;
+import dev.ironwright.workbench.explore.steps.AvailableSteps;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.trace.model.Field;
 
@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 /// @param kind ADDED if the last step sent the packet, REMOVED if it consumed it, otherwise
 ///   SAME
 /// @param blockReason why the packet cannot be delivered; empty if it can, or if not yet known
-public record InFlight(
+public record PacketRow(
         Packet<?> packet,
         String message,
         int count,
@@ -39,28 +39,30 @@ public record InFlight(
             Comparator.<Packet<?>, HostId>comparing(Packet::source)
                     .thenComparing(Packet::destination);
 
-    public InFlight {
+    public PacketRow {
         deliveries = List.copyOf(deliveries);
     }
 
-    /// True when the last step had nothing to do with it and nobody can receive it here.
+    /// Returns true if no step delivers the packet, and the last step did not send or consume
+    /// it.
     boolean isUndeliverable() {
         return kind == Field.Kind.SAME && deliveries.isEmpty();
     }
 
-    /// The packets of a sight, in an order that steps do not change: by source, destination and message, or,
-    /// where the network keeps the order in which they were sent, in that order.
-    static List<InFlight> of(ExplorationNode node, Situation situation, List<Disabled> disabled) {
-        boolean inOrder = situation.instance().setup().network().ordered();
+    /// Returns a state's packets in a stable order: by source and destination, then by message
+    /// or, on an ordered network, in the order of sending.
+    static List<PacketRow> of(
+            ExplorationNode node, AvailableSteps availableSteps, List<Disabled> disabled) {
+        boolean inOrder = availableSteps.instance().setup().network().ordered();
         var currentCounts = counts(node.state());
         var previousCounts =
                 node.parent()
                         .map(ExplorationNode::state)
-                        .map(InFlight::counts)
+                        .map(PacketRow::counts)
                         .orElse(currentCounts);
         var deliveries = new HashMap<Packet<?>, List<Trace.Transition>>();
         var drops = new HashMap<Packet<?>, Trace.Transition>();
-        for (var offer : situation.offers()) {
+        for (var offer : availableSteps.offers()) {
             var transition = offer.transition();
             switch (transition.step()) {
                 case Step.Taken taken ->
@@ -74,7 +76,7 @@ public record InFlight(
             }
         }
         var reasons = reasons(disabled);
-        var rows = new ArrayList<InFlight>();
+        var rows = new ArrayList<PacketRow>();
         var packets = new ArrayList<Packet<?>>(currentCounts.keySet());
         previousCounts.keySet().stream()
                 .filter(packet -> !currentCounts.containsKey(packet))
@@ -101,14 +103,14 @@ public record InFlight(
         return rows;
     }
 
-    private static InFlight row(
+    private static PacketRow row(
             Packet<?> packet,
             int count,
             Field.Kind kind,
             List<Trace.Transition> deliveries,
             Optional<Trace.Transition> drop,
             String reason) {
-        return new InFlight(
+        return new PacketRow(
                 packet,
                 ValueText.call(packet.message()),
                 count,
@@ -133,7 +135,7 @@ public record InFlight(
                                 Collectors.mapping(
                                         Disabled::reason,
                                         Collectors.collectingAndThen(
-                                                Collectors.toList(), InFlight::joinDistinct))));
+                                                Collectors.toList(), PacketRow::joinDistinct))));
     }
 
     private static String joinDistinct(List<String> reasons) {

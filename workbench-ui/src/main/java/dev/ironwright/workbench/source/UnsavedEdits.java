@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.source;
 
 import dev.ironwright.workbench.files.FileText;
-import dev.ironwright.workbench.services.WholeFile;
+import dev.ironwright.workbench.services.SafeFileWriter;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,17 +16,17 @@ import java.util.Properties;
 /// A backup of unsaved edits, for crash recovery.
 ///
 /// @param spec the command-line name of the edited model
-public record Unsaved(String spec, List<Text> texts) {
+public record UnsavedEdits(String spec, List<Text> texts) {
 
     /// One file's unsaved text and the on-disk version on which it is based.
     public record Text(String file, FileText disk, String text) {}
 
-    public Unsaved {
+    public UnsavedEdits {
         texts = List.copyOf(texts);
     }
 
-    static Unsaved of(String spec, List<OpenFile> files) {
-        return new Unsaved(
+    static UnsavedEdits of(String spec, List<OpenFile> files) {
+        return new UnsavedEdits(
                 spec,
                 files.stream()
                         .map(it -> new Text(it.name(), it.disk(), it.textProperty().get()))
@@ -46,10 +46,10 @@ public record Unsaved(String spec, List<Text> texts) {
         }
         var bytes = new ByteArrayOutputStream();
         values.store(bytes, "Unsaved Ironwright edits, for crash recovery");
-        WholeFile.write(backup, bytes.toByteArray());
+        SafeFileWriter.write(backup, bytes.toByteArray());
     }
 
-    static Unsaved read(Path backup) throws IOException {
+    static UnsavedEdits read(Path backup) throws IOException {
         var values = new Properties();
         try (var reader = Files.newBufferedReader(backup, StandardCharsets.ISO_8859_1)) {
             values.load(reader);
@@ -67,6 +67,6 @@ public record Unsaved(String spec, List<Text> texts) {
                             disk,
                             values.getProperty(i + ".text", "")));
         }
-        return new Unsaved(values.getProperty("model", ""), texts);
+        return new UnsavedEdits(values.getProperty("model", ""), texts);
     }
 }

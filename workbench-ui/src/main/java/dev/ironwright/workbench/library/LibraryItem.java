@@ -10,7 +10,8 @@ import java.util.Locale;
 ///
 /// @param spec the model's command-line name, or empty for a heading
 /// @param detail a one-sentence description, or empty
-public record Item(Kind kind, String spec, String title, String detail, List<Item> children) {
+public record LibraryItem(
+        Kind kind, String spec, String title, String detail, List<LibraryItem> children) {
 
     /// The type of a library entry.
     public enum Kind {
@@ -22,32 +23,33 @@ public record Item(Kind kind, String spec, String title, String detail, List<Ite
         FILE
     }
 
-    public Item {
+    public LibraryItem {
         children = List.copyOf(children);
     }
 
-    static Item heading(String title, List<Item> children) {
-        return new Item(Kind.HEADING, "", title, "", children);
+    static LibraryItem heading(String title, List<LibraryItem> children) {
+        return new LibraryItem(Kind.HEADING, "", title, "", children);
     }
 
-    static Item of(LibraryEntry protocol) {
+    static LibraryItem of(LibraryEntry protocol) {
         var variants =
                 protocol.variants().stream()
                         .map(each ->
-                                new Item(
+                                new LibraryItem(
                                         each.isBug() ? Kind.BUG : Kind.CONFIGURATION,
                                         protocol.name() + ":" + each.name(),
                                         each.name(),
                                         each.description(),
                                         List.of()))
                         .toList();
-        return new Item(
+        return new LibraryItem(
                 Kind.PROTOCOL, protocol.name(), protocol.name(), protocol.summary(), variants);
     }
 
-    static Item file(String path) {
+    static LibraryItem file(String path) {
         var name = Path.of(path).getFileName();
-        return new Item(Kind.FILE, path, name == null ? path : name.toString(), path, List.of());
+        return new LibraryItem(
+                Kind.FILE, path, name == null ? path : name.toString(), path, List.of());
     }
 
     boolean matches(List<String> words) {

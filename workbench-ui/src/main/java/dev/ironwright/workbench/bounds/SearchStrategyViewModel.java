@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /// The options of the search: order, reductions, exactness, memory and checkpoints.
-public final class SearchingViewModel {
+public final class SearchStrategyViewModel {
 
     private final ObjectProperty<Order> order = new SimpleObjectProperty<>(Plan.DEFAULT.order());
     private final ObjectProperty<Order> defaultOrder =
@@ -43,7 +43,7 @@ public final class SearchingViewModel {
                     memory,
                     checkpointFolder);
 
-    /// Which states come next.
+    /// The search order, such as breadth-first or symbolic.
     public ObjectProperty<Order> orderProperty() {
         return order;
     }
@@ -58,7 +58,7 @@ public final class SearchingViewModel {
         return partialOrder;
     }
 
-    /// True when states are told apart by all that they hold.
+    /// True if whole states are compared instead of fingerprints.
     public BooleanProperty exactProperty() {
         return exact;
     }
@@ -68,22 +68,22 @@ public final class SearchingViewModel {
         return unoptimized;
     }
 
-    /// Memory to stop at, such as `4g`; empty for most of the machine's.
+    /// The memory limit, such as `4g`, or empty for the default.
     public StringProperty memoryProperty() {
         return memory;
     }
 
-    /// Where the search is kept, so that it can go on after an end of the program; empty for nowhere.
+    /// The folder for checkpoints, or empty to write none.
     public StringProperty checkpointFolderProperty() {
         return checkpointFolder;
     }
 
-    /// The options of the command line that say the same. One without a value stands for itself.
+    /// The equivalent command-line options. An option without a value maps to an empty string.
     public ObjectBinding<Map<String, String>> flags() {
         return flags;
     }
 
-    /// Sets the search that the open model selects. A different choice of the user is kept.
+    /// Sets the search order that the open model prefers, unless the user has chosen another.
     void setDefaultOrder(Order preferred) {
         if (order.get() == defaultOrder.get()) {
             order.set(preferred);

@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Displays the explanation of the selected claim's verdict.
-final class WhyView extends ScrollPane {
+final class ExplanationView extends ScrollPane {
 
     private final VBox lines = new VBox();
     private final Consumer<DisplayedTrace> openTrace;
 
-    WhyView(ClaimsPageViewModel model, Consumer<DisplayedTrace> openTrace) {
+    ExplanationView(ClaimsPageViewModel model, Consumer<DisplayedTrace> openTrace) {
         this.openTrace = openTrace;
         var name = new Label();
         name.getStyleClass().add("why-name");
