@@ -16,8 +16,8 @@ import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.invariants.fixtures.Executions;
-import dev.ironwright.invariants.scenario.MoveWriter;
-import dev.ironwright.invariants.scenario.Replay;
+import dev.ironwright.invariants.scenario.StepPatternWriter;
+import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Default;
@@ -300,12 +300,12 @@ class FaultsAndCapacityTest {
         var instance = of(Torn.class, 3);
         var stepper = new Stepper(instance);
         var all = stepper.successors(stepper.initial().getFirst());
-        var line = new MoveWriter(instance).write(all.get(2), all).toString();
+        var line = new StepPatternWriter(instance).write(all.get(2), all).toString();
         assertEquals("crash: node0 => node0.n == 1", line);
         var scenario =
                 Scenario.parse(
                         "torn.scenario",
                         "Torn\nmodel: torn\n\n" + line + "\ncheck: violates Atomic\n");
-        assertEquals(List.of(), new Replay(instance).follow(scenario).problems());
+        assertEquals(List.of(), new ScenarioReplayer(instance).follow(scenario).problems());
     }
 }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.invariants.scenario.Line;
-import dev.ironwright.invariants.scenario.Replay;
+import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.protocols.loader.Library;
@@ -43,7 +43,7 @@ class ScenariosTest {
     private static ReplayResult replayed(Scenario scenario) {
         var loaded = Loader.load(scenario.model());
         var suggested = loaded.variant().map(Variant::settings).orElse(Map.of());
-        return new Replay(scenario.instance(loaded.model(), suggested)).follow(scenario);
+        return new ScenarioReplayer(scenario.instance(loaded.model(), suggested)).follow(scenario);
     }
 
     @ParameterizedTest
@@ -79,9 +79,9 @@ class ScenariosTest {
         var loaded = Loader.load(scenario.model());
         var suggested = loaded.variant().map(Variant::settings).orElse(Map.of());
         var instance = scenario.instance(loaded.model(), suggested);
-        var trace = new Replay(instance).follow(scenario).trace().orElseThrow();
+        var trace = new ScenarioReplayer(instance).follow(scenario).trace().orElseThrow();
         var again = Scenario.of(scenario.title(), "", scenario.model(), instance, trace);
-        var back = new Replay(again.instance(loaded.model(), suggested)).follow(again);
+        var back = new ScenarioReplayer(again.instance(loaded.model(), suggested)).follow(again);
         assertEquals(trace, back.trace().orElseThrow());
     }
 
@@ -122,7 +122,7 @@ class ScenariosTest {
         var trace = walk(new Stepper(instance));
         var told = Scenario.of("A walk", "", name, instance, trace);
         var read = Scenario.parse(told.name(), told.text());
-        assertEquals(trace, new Replay(instance).follow(read).trace().orElseThrow());
+        assertEquals(trace, new ScenarioReplayer(instance).follow(read).trace().orElseThrow());
     }
 
     private static Trace walk(Stepper stepper) {

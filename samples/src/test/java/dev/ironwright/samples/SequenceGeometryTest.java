@@ -11,7 +11,7 @@ import dev.ironwright.invariants.report.diagram.SequenceLayout;
 import dev.ironwright.invariants.report.diagram.Sequencer;
 import dev.ironwright.invariants.report.diagram.VisibleSequence;
 import dev.ironwright.invariants.scenario.Line;
-import dev.ironwright.invariants.scenario.Replay;
+import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ModelPlace;
@@ -60,7 +60,7 @@ class SequenceGeometryTest {
         var loaded = Loader.load(model.orElse(scenario.model()));
         var suggested = loaded.variant().map(Variant::settings).orElse(Map.of());
         var instance = scenario.instance(loaded.model(), suggested);
-        var trace = new Replay(instance).follow(scenario).trace().orElseThrow();
+        var trace = new ScenarioReplayer(instance).follow(scenario).trace().orElseThrow();
         assertReadable(Sequencer.of(trace, instance));
     }
 

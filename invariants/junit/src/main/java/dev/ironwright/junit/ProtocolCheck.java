@@ -11,7 +11,7 @@ import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.invariants.report.Expectation;
 import dev.ironwright.invariants.report.ModelBounds;
 import dev.ironwright.invariants.report.Warnings;
-import dev.ironwright.invariants.scenario.Replay;
+import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Protocol;
@@ -86,7 +86,7 @@ public final class ProtocolCheck {
     public static void assertReplays(Protocol<?> protocol, Path file) throws IOException {
         var scenario = Scenario.parse(file.toString(), InputFile.SCENARIO.read(file));
         var model = ProtocolClass.configured(of(protocol).load(), protocol);
-        var replayed = new Replay(scenario.instance(model, Map.of())).follow(scenario);
+        var replayed = new ScenarioReplayer(scenario.instance(model, Map.of())).follow(scenario);
         if (!replayed.passed()) {
             throw new AssertionFailedError(String.join("\n", replayed.problems()));
         }

@@ -62,7 +62,7 @@ final class ClaimDecider {
     /// The bounds that remove a step from any state, including states that no claim led to.
     private Set<String> reachedBounds() {
         if (!scanned && graph.truncations().mayRemoveSteps()) {
-            var successors = new Successors(graph);
+            var successors = new SuccessorBuffer(graph);
             for (int state = 0; state < graph.size(); state++) {
                 var _ = successors.of(state);
             }
@@ -114,7 +114,7 @@ final class ClaimDecider {
     private List<String> findIdle() {
         var conditions = new FairnessConditions(fairness);
         var unchanging = new FairnessConditions(fairness);
-        var successors = new Successors(graph);
+        var successors = new SuccessorBuffer(graph);
         for (int state = 0; state < graph.size(); state++) {
             int n = successors.of(state);
             for (int s = 0; s < n; s++) {

@@ -59,7 +59,7 @@ final class ClosestState {
     ///
     /// @throws LivenessLimits.Cut if a limit is reached
     int state() {
-        var successors = new Successors(graph);
+        var successors = new SuccessorBuffer(graph);
         return IntStream.range(0, graph.size())
                 .mapToObj(number -> rank(number, successors))
                 .min(BEST)
@@ -68,7 +68,7 @@ final class ClosestState {
     }
 
     /// States come in the order of their depth, each after the one that it was found from.
-    private Rank rank(int number, Successors successors) {
+    private Rank rank(int number, SuccessorBuffer successors) {
         if (graph.parent(number) < 0) {
             distances[number] = Integer.MAX_VALUE;
         }

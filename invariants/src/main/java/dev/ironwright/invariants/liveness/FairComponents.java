@@ -15,7 +15,7 @@ final class FairComponents {
 
     private static final int OUTSIDE = 0;
 
-    private final Successors successors;
+    private final SuccessorBuffer successors;
     private final FairnessConditions conditions;
     private final GraphComponents components;
     private final FairnessCounts tally = new FairnessCounts();
@@ -25,7 +25,7 @@ final class FairComponents {
     private int lastFair = OUTSIDE;
     private final Deque<int[]> open = new ArrayDeque<>();
 
-    FairComponents(Successors successors, FairnessConditions conditions, int size) {
+    FairComponents(SuccessorBuffer successors, FairnessConditions conditions, int size) {
         this.successors = successors;
         this.conditions = conditions;
         groups = new int[size];

@@ -13,14 +13,14 @@ import java.util.Map;
 /// condition, until all are met. Not thread-safe.
 final class FairCycleBuilder {
 
-    private final Successors successors;
+    private final SuccessorBuffer successors;
     private final FairnessConditions conditions;
     private final int[] fair;
     private final BitSet visiting;
 
     /// @param fair the fair component of each state
     FairCycleBuilder(
-            Successors successors, FairnessConditions conditions, int[] fair, BitSet visiting) {
+            SuccessorBuffer successors, FairnessConditions conditions, int[] fair, BitSet visiting) {
         this.successors = successors;
         this.conditions = conditions;
         this.fair = fair;

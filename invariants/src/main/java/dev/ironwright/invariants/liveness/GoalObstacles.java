@@ -62,7 +62,7 @@ public final class GoalObstacles {
         var relevance = new ActionRelevance(instance, type);
         int state = new ClosestState(graph, type, relevance).state();
         var lassos =
-                new LassoTraces(graph, new Successors(graph), new FairnessConditions(List.of()));
+                new LassoTraces(graph, new SuccessorBuffer(graph), new FairnessConditions(List.of()));
         var way = lassos.trace(graph.wayTo(state), List.of());
         var past = new RelevantSteps(way, relevance);
         var next = past.next(hindered(state));

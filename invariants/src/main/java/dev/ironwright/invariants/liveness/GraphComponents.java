@@ -16,7 +16,7 @@ final class GraphComponents {
         void visit(int[] members, int from, int to);
     }
 
-    private final Successors successors;
+    private final SuccessorBuffer successors;
     private final int[] groups;
     private final int[] order;
     private final int[] low;
@@ -26,7 +26,7 @@ final class GraphComponents {
     private int counter;
 
     /// @param groups the group of each state; 0 for what does not count
-    GraphComponents(Successors successors, int[] groups) {
+    GraphComponents(SuccessorBuffer successors, int[] groups) {
         this.successors = successors;
         this.groups = groups;
         order = new int[groups.length];

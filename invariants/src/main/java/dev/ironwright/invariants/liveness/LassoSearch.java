@@ -10,13 +10,13 @@ import java.util.Optional;
 final class LassoSearch {
 
     private final StateGraph graph;
-    private final Successors successors;
+    private final SuccessorBuffer successors;
     private final FairnessConditions conditions;
 
     /// @param fairness what is taken for granted
     LassoSearch(StateGraph graph, List<Fairness> fairness) {
         this.graph = graph;
-        successors = new Successors(graph);
+        successors = new SuccessorBuffer(graph);
         conditions = new FairnessConditions(fairness);
     }
 

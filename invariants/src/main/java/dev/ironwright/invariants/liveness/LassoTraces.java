@@ -19,11 +19,11 @@ import java.util.stream.IntStream;
 final class LassoTraces {
 
     private final StateGraph graph;
-    private final Successors successors;
+    private final SuccessorBuffer successors;
     private final FairnessConditions conditions;
     private final Values values;
 
-    LassoTraces(StateGraph graph, Successors successors, FairnessConditions conditions) {
+    LassoTraces(StateGraph graph, SuccessorBuffer successors, FairnessConditions conditions) {
         this.graph = graph;
         this.successors = successors;
         this.conditions = conditions;

@@ -21,7 +21,7 @@ final class LinkFlaws {
     private final List<Fairness> fairness;
     private final List<String> names;
     private final int[] ranks;
-    private final Successors successors;
+    private final SuccessorBuffer successors;
     private final LassoTraces shown;
     private final Map<Kind, Flaw> flaws = new EnumMap<>(Kind.class);
 
@@ -32,8 +32,8 @@ final class LinkFlaws {
         this.fairness = fairness;
         this.names = List.copyOf(names);
         this.ranks = ranks;
-        successors = new Successors(graph);
-        shown = new LassoTraces(graph, new Successors(graph), new FairnessConditions(fairness));
+        successors = new SuccessorBuffer(graph);
+        shown = new LassoTraces(graph, new SuccessorBuffer(graph), new FairnessConditions(fairness));
     }
 
     /// The number of states that satisfy a proof chain's link, and the link's failed

@@ -17,13 +17,13 @@ final class TickBounds {
     private static final int UNSEEN = -2;
 
     private final StateGraph graph;
-    private final Successors successors;
+    private final SuccessorBuffer successors;
     private final int[] ranks;
     private final int[] ticks;
 
     /// @param ranks how far along the chain each state is
     /// @param clock the host whose clock counts
-    TickBounds(StateGraph graph, Successors successors, int[] ranks, HostId clock) {
+    TickBounds(StateGraph graph, SuccessorBuffer successors, int[] ranks, HostId clock) {
         this.graph = graph;
         this.successors = successors;
         this.ranks = ranks;

@@ -18,7 +18,7 @@ final class ViolationRegion {
     private int[] order = new int[1 << 10];
     private int size;
 
-    ViolationRegion(StateGraph graph, Successors successors, ViolationPattern violationPattern) {
+    ViolationRegion(StateGraph graph, SuccessorBuffer successors, ViolationPattern violationPattern) {
         this.graph = graph;
         before = new int[graph.size()];
         Arrays.fill(before, UNSEEN);

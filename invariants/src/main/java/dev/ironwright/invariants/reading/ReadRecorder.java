@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Records the field reads reported by the instrumented classes of a [ModelCopy].
+/// Records the field reads reported by the instrumented classes of a [InstrumentingLoader].
 ///
 /// Records are tracked by identity, so each read maps to a field path within one tracked value.
 /// A value that is not a model record, such as a list, counts as read entirely.
@@ -79,7 +79,7 @@ public final class ReadRecorder {
 
     /// Called before code runs whose reads cannot be recorded.
     public static void untracked(Class<?> caller) {
-        if (caller.getClassLoader() instanceof ModelCopy copy) {
+        if (caller.getClassLoader() instanceof InstrumentingLoader copy) {
             synchronized (copy.notes) {
                 copy.notes.complete = false;
             }
@@ -93,7 +93,7 @@ public final class ReadRecorder {
     }
 
     private static @Nullable ReadRecorder of(@Nullable Object record) {
-        return record != null && record.getClass().getClassLoader() instanceof ModelCopy copy
+        return record != null && record.getClass().getClassLoader() instanceof InstrumentingLoader copy
                 ? copy.notes
                 : null;
     }
@@ -149,7 +149,7 @@ public final class ReadRecorder {
     }
 
     private static boolean isRecord(Object value) {
-        return value instanceof Record && value.getClass().getClassLoader() instanceof ModelCopy;
+        return value instanceof Record && value.getClass().getClassLoader() instanceof InstrumentingLoader;
     }
 
     /// Links the versions of a value before and after a step, so that comparing them does not

@@ -18,11 +18,11 @@ public final class ReadSet {
     /// Marks a path that does not exist in a value.
     private static final Object ABSENT = new Object();
 
-    private final ModelCopy model;
+    private final InstrumentingLoader model;
     private final ImmutableSortedSet<Read> reads;
     private final List<List<String>> paths;
 
-    ReadSet(ModelCopy model, Collection<Read> reads) {
+    ReadSet(InstrumentingLoader model, Collection<Read> reads) {
         this.model = model;
         this.reads = ImmutableSortedSet.copyOf(reads);
         paths =

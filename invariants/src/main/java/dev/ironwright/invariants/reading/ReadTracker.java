@@ -20,7 +20,7 @@ public final class ReadTracker {
     /// The maximum number of cached copies.
     private static final int MAX_COPIES = 1 << 13;
 
-    private final ModelCopy model;
+    private final InstrumentingLoader model;
     private final ValueCopier values;
     private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>();
     private final List<IdentityHashMap<Object, Object>> watched = new ArrayList<>();
@@ -28,7 +28,7 @@ public final class ReadTracker {
 
     /// @param model the class of the protocol
     public ReadTracker(Class<?> model) {
-        this.model = new ModelCopy(model);
+        this.model = new InstrumentingLoader(model);
         values = new ValueCopier(this.model);
     }
 

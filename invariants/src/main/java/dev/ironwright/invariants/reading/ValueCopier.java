@@ -29,18 +29,18 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Converts model values into instances of the instrumented classes of a [ModelCopy]. Every
+/// Converts model values into instances of the instrumented classes of a [InstrumentingLoader]. Every
 /// model record becomes a new object; values that contain none can be shared.
 @SuppressWarnings({"ReferenceEquality", "EnumOrdinal"})
 final class ValueCopier {
 
-    private final ModelCopy model;
+    private final InstrumentingLoader model;
     private final Map<Class<?>, Shape> shapes = new HashMap<>();
 
     /// The components of a record class and the constructor of its instrumented copy.
     private record Shape(List<RecordComponent> components, Constructor<?> constructor) {}
 
-    ValueCopier(ModelCopy model) {
+    ValueCopier(InstrumentingLoader model) {
         this.model = model;
     }
 

@@ -3,7 +3,7 @@ package dev.ironwright.invariants.reduction;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.search.Stepper;
-import dev.ironwright.invariants.reduction.Reduction.AtomicStep;
+import dev.ironwright.invariants.reduction.LiptonReduction.AtomicStep;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Validates a [Reduction] by replaying the reordered atomic steps in the model. Every host
+/// Validates a [LiptonReduction] by replaying the reordered atomic steps in the model. Every host
 /// must pass through the same states as in the original trace.
 public final class ReductionReplay {
 

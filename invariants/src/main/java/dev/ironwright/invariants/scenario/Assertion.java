@@ -51,7 +51,7 @@ public sealed interface Assertion {
     }
 
     /// Asserts that a step is enabled.
-    record Enabled(Move move) implements Assertion {
+    record Enabled(StepPattern move) implements Assertion {
 
         @Override
         public String toString() {
@@ -60,7 +60,7 @@ public sealed interface Assertion {
     }
 
     /// Asserts that a step is disabled, optionally for a specific reason.
-    record NotEnabled(Move move, Optional<String> reason) implements Assertion {
+    record NotEnabled(StepPattern move, Optional<String> reason) implements Assertion {
 
         @Override
         public String toString() {

@@ -51,7 +51,7 @@ final class AssertionChecker {
         };
     }
 
-    private Optional<String> disabled(GlobalState state, Move move) {
+    private Optional<String> disabled(GlobalState state, StepPattern move) {
         return switch (chooser.choose(state, move)) {
             case StepResolver.Choice.One _ -> Optional.empty();
             case StepResolver.Choice.None(var why, var _) ->
@@ -59,7 +59,7 @@ final class AssertionChecker {
         };
     }
 
-    private Optional<String> enabled(GlobalState state, Move move, Optional<String> reason) {
+    private Optional<String> enabled(GlobalState state, StepPattern move, Optional<String> reason) {
         var wrong = chooser.misspelt(move);
         if (wrong.isPresent()) {
             return wrong;

@@ -25,7 +25,7 @@ public sealed interface Line {
     }
 
     /// A scenario line that executes one step.
-    record Play(int number, Move move) implements Line {
+    record Play(int number, StepPattern move) implements Line {
 
         @Override
         public String toString() {

@@ -68,20 +68,20 @@ final class LineReader {
         return new Line.Ask(number, place, answer);
     }
 
-    private Move move() {
+    private StepPattern move() {
         if (cursor.take("lose:")) {
-            return new Move.Lose(letter(), place());
+            return new StepPattern.Lose(letter(), place());
         }
         if (cursor.take("double:")) {
-            return new Move.Doubled(letter(), place());
+            return new StepPattern.Doubled(letter(), place());
         }
         if (cursor.take("crash:")) {
             var host = cursor.word("a host that crashes");
-            return new Move.Happens("crash", host, cursor.take("=>") ? effects() : List.of());
+            return new StepPattern.Happens("crash", host, cursor.take("=>") ? effects() : List.of());
         }
-        for (var kind : Move.Happens.KINDS) {
+        for (var kind : StepPattern.Happens.KINDS) {
             if (cursor.take(kind + ":")) {
-                return new Move.Happens(kind, cursor.rest());
+                return new StepPattern.Happens(kind, cursor.rest());
             }
         }
         var host = cursor.word("a host that takes a step");
@@ -93,9 +93,9 @@ final class LineReader {
         var action = cursor.word("an action");
         var parameters = cursor.take("(") ? values.fields(")") : List.<Field>of();
         var received = cursor.take("<-") ? Optional.of(letter()) : Optional.<PacketPattern>empty();
-        var leads = cursor.take("=>") ? effects() : List.<Move.Effect>of();
-        return new Move.Act(
-                host.equals(Move.Act.SHARED) ? Optional.empty() : Optional.of(host),
+        var leads = cursor.take("=>") ? effects() : List.<StepPattern.Effect>of();
+        return new StepPattern.Act(
+                host.equals(StepPattern.Act.SHARED) ? Optional.empty() : Optional.of(host),
                 action,
                 parameters,
                 received,
@@ -116,20 +116,20 @@ final class LineReader {
         }
     }
 
-    private List<Move.Effect> effects() {
-        var effects = new ArrayList<Move.Effect>();
+    private List<StepPattern.Effect> effects() {
+        var effects = new ArrayList<StepPattern.Effect>();
         do {
             effects.add(effect());
         } while (cursor.takeWord("and"));
         return effects;
     }
 
-    private Move.Effect effect() {
+    private StepPattern.Effect effect() {
         if (!cursor.takeWord("sends")) {
-            return new Move.Effect.Then(condition());
+            return new StepPattern.Effect.Then(condition());
         }
         if (cursor.takeWord("nothing")) {
-            return new Move.Effect.SendsInAll(0);
+            return new StepPattern.Effect.SendsInAll(0);
         }
         if (cursor.nextIsNumber()) {
             int packets = number("a number of packets");
@@ -137,10 +137,10 @@ final class LineReader {
                 throw cursor.wrong(
                         "incomplete sends clause; write `sends 2 in all` or `sends host Message`");
             }
-            return new Move.Effect.SendsInAll(packets);
+            return new StepPattern.Effect.SendsInAll(packets);
         }
         var to = host();
-        return new Move.Effect.Sends(to, message());
+        return new StepPattern.Effect.Sends(to, message());
     }
 
     /// A host, whose name begins with a small letter, if one is next.

@@ -44,13 +44,13 @@ final class Lookup {
     }
 
     /// What came of a question. An answer is a value: no other place is looked at for it.
-    Answer answer(Line.Ask question) {
+    AnswerGrade answer(Line.Ask question) {
         return switch (at(question.place())) {
-            case There.Nothing _ -> Answer.NO_SUCH_PLACE;
+            case There.Nothing _ -> AnswerGrade.NO_SUCH_PLACE;
             case There.Value(var value) ->
                     question.answer()
-                            .map(answer -> answer.matchesWhole(value) ? Answer.RIGHT : Answer.WRONG)
-                            .orElse(Answer.OPEN);
+                            .map(answer -> answer.matchesWhole(value) ? AnswerGrade.RIGHT : AnswerGrade.WRONG)
+                            .orElse(AnswerGrade.OPEN);
         };
     }
 

@@ -41,7 +41,7 @@ public record ReplayResult(
     }
 
     /// A scenario's `ask:` question and the result of grading its answer.
-    public record Question(int position, Line.Ask line, Answer answer) {}
+    public record Question(int position, Line.Ask line, AnswerGrade answer) {}
 
     /// A claim violation that the scenario does not declare with `check: violates`.
     ///
@@ -69,16 +69,16 @@ public record ReplayResult(
 
     /// The first question without a right answer; the states that lead to it are not told.
     public Optional<Question> next() {
-        return questions.stream().filter(each -> each.answer() != Answer.RIGHT).findFirst();
+        return questions.stream().filter(each -> each.answer() != AnswerGrade.RIGHT).findFirst();
     }
 
     /// The first question that came to this.
-    public Optional<Question> first(Answer answer) {
+    public Optional<Question> first(AnswerGrade answer) {
         return questions.stream().filter(each -> each.answer() == answer).findFirst();
     }
 
     /// How many questions came to this.
-    public int count(Answer answer) {
+    public int count(AnswerGrade answer) {
         return (int) questions.stream().filter(each -> each.answer() == answer).count();
     }
 

@@ -22,11 +22,11 @@ import java.util.function.Predicate;
 final class ScenarioWriter {
 
     private final Stepper stepper;
-    private final MoveWriter writer;
+    private final StepPatternWriter writer;
 
     ScenarioWriter(Instance instance) {
         stepper = new Stepper(instance);
-        writer = new MoveWriter(instance);
+        writer = new StepPatternWriter(instance);
     }
 
     /// A line for the start, where there are several, and one for each step.

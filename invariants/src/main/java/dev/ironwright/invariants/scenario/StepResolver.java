@@ -22,12 +22,12 @@ final class StepResolver {
 
     private final Instance instance;
     private final Stepper stepper;
-    private final MoveWriter writer;
+    private final StepPatternWriter writer;
 
     StepResolver(Instance instance, Stepper stepper) {
         this.instance = instance;
         this.stepper = stepper;
-        writer = new MoveWriter(instance);
+        writer = new StepPatternWriter(instance);
     }
 
     /// The result of matching a scenario's step against the enabled transitions.
@@ -47,7 +47,7 @@ final class StepResolver {
         }
     }
 
-    Choice choose(GlobalState state, Move move) {
+    Choice choose(GlobalState state, StepPattern move) {
         var wrong = misspelt(move);
         if (wrong.isPresent()) {
             return Choice.None.of(wrong.get());
@@ -66,8 +66,8 @@ final class StepResolver {
     }
 
     /// Why a step that is not among the enabled ones cannot be taken, as the model says it.
-    List<String> reasons(GlobalState state, Move move) {
-        if (!(move instanceof Move.Act act)) {
+    List<String> reasons(GlobalState state, StepPattern move) {
+        if (!(move instanceof StepPattern.Act act)) {
             return List.of(cannot(state, move));
         }
         var reasons =
@@ -81,19 +81,19 @@ final class StepResolver {
                 : reasons;
     }
 
-    private static String cannot(GlobalState state, Move move) {
+    private static String cannot(GlobalState state, StepPattern move) {
         var left = state.environment().map(Environment::left);
         return switch (move) {
-            case Move.Lose _ ->
+            case StepPattern.Lose _ ->
                     left.filter(it -> it.drops() == 0).isPresent()
                             ? "the packet cannot be lost, because the drops budget is exhausted"
                             : "no matching packet can be lost in this state";
-            case Move.Doubled _ ->
+            case StepPattern.Doubled _ ->
                     left.filter(it -> it.duplicates() == 0).isPresent()
                             ? "the packet cannot be duplicated, because the duplicates"
                                     + " budget is exhausted"
                             : "no matching packet can be duplicated in this state";
-            case Move.Happens _, Move.Act _ ->
+            case StepPattern.Happens _, StepPattern.Act _ ->
                     "the event is not enabled in this state: "
                             + state.environment()
                                     .map(Environment::toString)
@@ -102,16 +102,16 @@ final class StepResolver {
     }
 
     /// True when a step that looks so is enabled.
-    boolean enabled(GlobalState state, Move move) {
+    boolean enabled(GlobalState state, StepPattern move) {
         return stepper.successors(state).stream().anyMatch(each -> fits(move, each));
     }
 
     /// What no step of this model could be called; empty when nothing is wrong.
-    Optional<String> misspelt(Move move) {
+    Optional<String> misspelt(StepPattern move) {
         return switch (move) {
-            case Move.Doubled(var packet, var _) -> hostOf(packet);
-            case Move.Happens _ -> Optional.empty();
-            case Move.Lose(var packet, var _) ->
+            case StepPattern.Doubled(var packet, var _) -> hostOf(packet);
+            case StepPattern.Happens _ -> Optional.empty();
+            case StepPattern.Lose(var packet, var _) ->
                     instance.setup().network().loses() || mayBeLost()
                             ? hostOf(packet)
                             : Optional.of(
@@ -119,7 +119,7 @@ final class StepResolver {
                                                             + " lossy network")
                                                     .formatted(instance.setup().network().label())
                                             + " with a `network:` line");
-            case Move.Act act ->
+            case StepPattern.Act act ->
                     act.host()
                             .flatMap(this::unknownHost)
                             .or(() -> act.received().flatMap(this::hostOf))
@@ -144,7 +144,7 @@ final class StepResolver {
                 : Optional.of("unknown host %s; use one of %s".formatted(name, instance.hosts()));
     }
 
-    private Optional<String> unknownAction(Move.Act act) {
+    private Optional<String> unknownAction(StepPattern.Act act) {
         var type = instance.model().action(act.action());
         if (type.isEmpty()) {
             return Optional.of(
@@ -163,7 +163,7 @@ final class StepResolver {
                 .map(name -> "action %s has no parameter named %s".formatted(act.action(), name));
     }
 
-    private String whyNot(GlobalState state, Move move) {
+    private String whyNot(GlobalState state, StepPattern move) {
         var reasons = reasons(state, move);
         return reasons.isEmpty()
                 ? "no enabled step matches the line"
@@ -171,7 +171,7 @@ final class StepResolver {
     }
 
     /// True when a packet is to be received that is not in the network.
-    private static boolean unsent(GlobalState state, Move.Act act) {
+    private static boolean unsent(GlobalState state, StepPattern.Act act) {
         return act.received().stream()
                 .anyMatch(pattern ->
                         state.network().stream()
@@ -179,22 +179,22 @@ final class StepResolver {
                                 .noneMatch(pattern::matches));
     }
 
-    private static boolean isFor(Move.Act act, HostId destination) {
+    private static boolean isFor(StepPattern.Act act, HostId destination) {
         return act.host().stream().allMatch(destination.toString()::equals);
     }
 
     /// The steps that were probably meant: those of the host, those of the action first.
-    private List<String> alike(Move move, List<Trace.Transition> all) {
+    private List<String> alike(StepPattern move, List<Trace.Transition> all) {
         return switch (move) {
-            case Move.Lose _ ->
+            case StepPattern.Lose _ ->
                     written(all.stream().filter(t -> t.step() instanceof Step.Drop).toList(), all);
-            case Move.Doubled _, Move.Happens _ ->
+            case StepPattern.Doubled _, StepPattern.Happens _ ->
                     written(
                             all.stream()
                                     .filter(t -> t.step() instanceof Step.Environmental)
                                     .toList(),
                             all);
-            case Move.Act act -> {
+            case StepPattern.Act act -> {
                 var ofHost = all.stream().filter(t -> hostIs(act, t.step())).toList();
                 var ofAction =
                         ofHost.stream().filter(t -> nameOf(t.step()).equals(act.action())).toList();
@@ -215,29 +215,29 @@ final class StepResolver {
         return shown;
     }
 
-    static boolean fits(Move move, Trace.Transition transition) {
+    static boolean fits(StepPattern move, Trace.Transition transition) {
         return switch (move) {
-            case Move.Lose(var packet, var place) ->
+            case StepPattern.Lose(var packet, var place) ->
                     transition.step() instanceof Step.Drop(var lost, var position)
                             && packet.matches(lost)
                             && place.stream().allMatch(at -> at == position);
-            case Move.Doubled(var packet, var place) ->
+            case StepPattern.Doubled(var packet, var place) ->
                     transition.step() instanceof Step.Duplicate(var doubled, var position)
                             && packet.matches(doubled)
                             && place.stream().allMatch(at -> at == position);
-            case Move.Happens(var kind, var about, var leads) ->
+            case StepPattern.Happens(var kind, var about, var leads) ->
                     transition.step() instanceof Step.Environmental step
-                            && Move.Happens.of(step)
-                                    .equals(Optional.of(new Move.Happens(kind, about)))
+                            && StepPattern.Happens.of(step)
+                                    .equals(Optional.of(new StepPattern.Happens(kind, about)))
                             && leads.stream().allMatch(e -> does(e, transition));
-            case Move.Act act ->
+            case StepPattern.Act act ->
                     hostIs(act, transition.step())
                             && actionIs(act, transition.step())
                             && act.leads().stream().allMatch(e -> does(e, transition));
         };
     }
 
-    private static boolean hostIs(Move.Act act, Step step) {
+    private static boolean hostIs(StepPattern.Act act, Step step) {
         return switch (step) {
             case Step.Taken taken -> act.host().stream().anyMatch(taken.host().toString()::equals);
             case Step.Shared _ -> act.host().isEmpty();
@@ -253,7 +253,7 @@ final class StepResolver {
         };
     }
 
-    private static boolean actionIs(Move.Act act, Step step) {
+    private static boolean actionIs(StepPattern.Act act, Step step) {
         return switch (step) {
             case Step.Taken(var _, var action, var received, var _) ->
                     isCalled(act, action)
@@ -265,27 +265,27 @@ final class StepResolver {
         };
     }
 
-    private static boolean isCalled(Move.Act act, Action<?> action) {
+    private static boolean isCalled(StepPattern.Act act, Action<?> action) {
         return action.getClass().getSimpleName().equals(act.action())
                 && action instanceof Record row
                 && Matching.LOOSE.haveAll(row, act.parameters());
     }
 
-    private static boolean does(Move.Effect effect, Trace.Transition transition) {
+    private static boolean does(StepPattern.Effect effect, Trace.Transition transition) {
         return switch (effect) {
-            case Move.Effect.Then(var condition) -> condition.failure(transition.after()).isEmpty();
-            case Move.Effect.Sends(var to, var message) ->
+            case StepPattern.Effect.Then(var condition) -> condition.failure(transition.after()).isEmpty();
+            case StepPattern.Effect.Sends(var to, var message) ->
                     transition.step() instanceof Step.Taken taken
                             && taken.sent().stream()
                                     .anyMatch(
                                             new PacketPattern(Optional.empty(), to, message)
                                                     ::matches);
-            case Move.Effect.SendsInAll(int packets) ->
+            case StepPattern.Effect.SendsInAll(int packets) ->
                     transition.step() instanceof Step.Taken taken && taken.sent().size() == packets;
         };
     }
 
-    private static boolean fits(Move.Act act, Disabled disabled) {
+    private static boolean fits(StepPattern.Act act, Disabled disabled) {
         return act.host().equals(disabled.host().map(Object::toString))
                 && isCalled(act, disabled.action())
                 && act.received().stream()

@@ -1,6 +1,6 @@
 /// Scenarios: scripted executions of a model, stored as editable text files.
 ///
-/// [Scenario] is the parsed file, [Replay] executes it, and [PathFinder] extends it with a
+/// [Scenario] is the parsed file, [ScenarioReplayer] executes it, and [PathFinder] extends it with a
 /// shortest path to a target.
 @NullMarked
 package dev.ironwright.invariants.scenario;

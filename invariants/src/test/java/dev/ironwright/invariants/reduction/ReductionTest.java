@@ -59,7 +59,7 @@ class ReductionTest {
         }
         var log = Interleaving.of(trace, network, dice);
         assertEquals(Optional.empty(), Obligation.breach(log));
-        var reduced = Reduction.of(log);
+        var reduced = LiptonReduction.of(log);
         assertPieces(log, reduced);
         reduced.moves().forEach(ReductionTest::assertCommutes);
         assertTrue(
@@ -91,7 +91,7 @@ class ReductionTest {
     }
 
     /// Every step is in one piece, and each host does what it did.
-    private static void assertPieces(EventLog log, Reduction.Reduced reduced) {
+    private static void assertPieces(EventLog log, LiptonReduction.Reduced reduced) {
         var hosts = log.events().stream().map(IoEvent::host).distinct().toList();
         for (var host : hosts) {
             assertEquals(
@@ -105,7 +105,7 @@ class ReductionTest {
         assertEquals(Set.copyOf(names).size(), names.size());
     }
 
-    private static void assertCommutes(Reduction.Move move) {
+    private static void assertCommutes(LiptonReduction.Move move) {
         for (var other : move.past()) {
             assertFalse(other.host().equals(move.event().host()));
             assertTrue(move.event().movesRight() || move.event().movesLeft());
@@ -120,11 +120,11 @@ class ReductionTest {
         var other = new Sent("c", 1, new Parcel("c", "a", "x"));
         var later = new ReadClock("c", 2);
         var log = new EventLog(Set.of(TO_B), List.of(in, other, clock, later, out));
-        var reduced = Reduction.of(log);
+        var reduced = LiptonReduction.of(log);
         assertEquals(
                 List.of(
-                        new Reduction.Move(in, List.of(other)),
-                        new Reduction.Move(out, List.of(later))),
+                        new LiptonReduction.Move(in, List.of(other)),
+                        new LiptonReduction.Move(out, List.of(later))),
                 reduced.moves());
         assertEquals(
                 List.of("c1", "b1", "c2"),
@@ -171,7 +171,7 @@ class ReductionTest {
         assertEquals(
                 Optional.of(new ReductionViolation(rule, first, 0, second, 2)),
                 Obligation.breach(log));
-        assertThrows(IllegalArgumentException.class, () -> Reduction.of(log));
+        assertThrows(IllegalArgumentException.class, () -> LiptonReduction.of(log));
     }
 
     @ParameterizedTest

@@ -65,7 +65,7 @@ class LiftedBoundsTest {
     private static ReplayResult replay(String body) {
         var scenario = Scenario.parse("test", "Counting\nmodel: counter\n" + body);
         assertEquals(scenario.text(), Scenario.parse("test", scenario.text()).text());
-        return new Replay(counter(Map.of())).follow(scenario);
+        return new ScenarioReplayer(counter(Map.of())).follow(scenario);
     }
 
     @Test

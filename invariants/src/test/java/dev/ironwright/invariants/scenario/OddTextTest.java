@@ -124,7 +124,7 @@ class OddTextTest {
         }
         var told = Scenario.of("Talk", "", "speaker", instance, trace);
         assertEquals(4 + 2 * TEXTS.size(), told.text().split("\\R", -1).length - 1, told.text());
-        var replayed = new Replay(instance).follow(Scenario.parse("talk", told.text()));
+        var replayed = new ScenarioReplayer(instance).follow(Scenario.parse("talk", told.text()));
         assertEquals(Optional.empty(), replayed.stop());
         assertEquals(trace, replayed.trace().orElseThrow());
     }

@@ -23,7 +23,7 @@ class QuestionsTest {
         return Parcels.replayed(lines.toArray(String[]::new));
     }
 
-    private static List<Answer> answers(ReplayResult replayed) {
+    private static List<AnswerGrade> answers(ReplayResult replayed) {
         return replayed.questions().stream().map(ReplayResult.Question::answer).toList();
     }
 
@@ -52,7 +52,7 @@ class QuestionsTest {
                     porter0.taken[1]                                    | NO_SUCH_PLACE
                     sender0.size == 1                                   | NO_SUCH_PLACE
                     """)
-    void anAnswerIsTheWholeValueAndNoOtherPlace(String question, Answer answer) {
+    void anAnswerIsTheWholeValueAndNoOtherPlace(String question, AnswerGrade answer) {
         assertEquals(List.of(answer), answers(taken("ask: " + question)));
     }
 
@@ -86,7 +86,7 @@ class QuestionsTest {
     @Test
     void aQuestionThatWasNotComeToIsOpen() {
         var replayed = taken("porter0: Take <- sender1", "ask: porter0.weight == 2");
-        assertEquals(List.of(Answer.OPEN), answers(replayed));
+        assertEquals(List.of(AnswerGrade.OPEN), answers(replayed));
         assertEquals(0, told(replayed));
     }
 

@@ -181,11 +181,11 @@ class ReplayTest {
                 """;
         var told = Scenario.parse("p", text);
         var model = Model.of(Parcels.class);
-        var trace = new Replay(told.instance(model, Map.of())).follow(told).trace();
+        var trace = new ScenarioReplayer(told.instance(model, Map.of())).follow(told).trace();
         assertTrue(trace.orElseThrow().initial().toString().contains("eager=false"));
 
         var silent = Scenario.parse("p", text.replaceFirst("start:.*\n", ""));
-        var stop = new Replay(silent.instance(model, Map.of())).follow(silent).stop().orElseThrow();
+        var stop = new ScenarioReplayer(silent.instance(model, Map.of())).follow(silent).stop().orElseThrow();
         assertEquals("2 of 2 initial states match; select one with `start:` lines", stop.why());
         assertEquals(
                 List.of("start: sender0.eager == true", "start: sender0.eager == false"),

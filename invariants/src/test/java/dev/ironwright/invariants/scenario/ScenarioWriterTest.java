@@ -44,7 +44,7 @@ class ScenarioWriterTest {
         var told = Scenario.of("Walk " + seed, "", "random:protocol", instance, trace);
         var read = Scenario.parse(told.name(), told.text());
         assertEquals(told, read);
-        var replayed = new Replay(instance).follow(read);
+        var replayed = new ScenarioReplayer(instance).follow(read);
         assertEquals(List.of(), replayed.stop().stream().toList());
         assertEquals(trace, replayed.trace().orElseThrow());
     }

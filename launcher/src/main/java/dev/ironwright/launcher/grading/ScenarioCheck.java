@@ -1,9 +1,9 @@
 package dev.ironwright.launcher.grading;
 
-import dev.ironwright.invariants.scenario.Answer;
+import dev.ironwright.invariants.scenario.AnswerGrade;
 import dev.ironwright.invariants.scenario.Assertion;
 import dev.ironwright.invariants.scenario.Line;
-import dev.ironwright.invariants.scenario.Replay;
+import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioException;
@@ -48,7 +48,7 @@ record ScenarioCheck(Lab lab, Submission submission) {
                                     course.network(),
                                     answered(course, theirs));
                     var replayed = replayed(path.resolveSibling(""), asked);
-                    if (replayed.problems().size() > replayed.count(Answer.WRONG)) {
+                    if (replayed.problems().size() > replayed.count(AnswerGrade.WRONG)) {
                         throw new LabException(
                                 "the questions cannot be replayed: "
                                         + String.join("\n", replayed.problems()));
@@ -88,12 +88,12 @@ record ScenarioCheck(Lab lab, Submission submission) {
         for (var question : replayed.questions()) {
             var result = question.answer().name().toLowerCase(Locale.ROOT);
             detail.add("  %-5s  %s".formatted(result, question.line().toString().substring(5)));
-            if (question.answer() != Answer.RIGHT) {
+            if (question.answer() != AnswerGrade.RIGHT) {
                 missed.add(question.line().place());
                 missed.add(result);
             }
         }
-        int right = replayed.count(Answer.RIGHT);
+        int right = replayed.count(AnswerGrade.RIGHT);
         int all = replayed.questions().size();
         if (all == 0) {
             throw new LabException(
@@ -210,7 +210,7 @@ record ScenarioCheck(Lab lab, Submission submission) {
         try {
             var loaded = loaded(folder, scenario.model());
             var bounds = loaded.variant().map(Variant::settings).orElse(Map.<String, String>of());
-            return new Replay(scenario.instance(loaded.model(), bounds)).followOpenly(scenario);
+            return new ScenarioReplayer(scenario.instance(loaded.model(), bounds)).followOpenly(scenario);
         } catch (IllegalArgumentException | MistakeException e) {
             throw new LabException(
                     "%s cannot be replayed: %s".formatted(scenario.model(), e.getMessage()));

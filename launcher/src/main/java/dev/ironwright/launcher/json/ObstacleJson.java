@@ -6,7 +6,7 @@ import com.google.gson.JsonObject;
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.invariants.itf.ItfValues;
 import dev.ironwright.invariants.liveness.GoalObstacle;
-import dev.ironwright.invariants.report.Event;
+import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.Trees;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.Instance;
@@ -45,7 +45,7 @@ public final class ObstacleJson {
 
     private static JsonObject disabled(Disabled disabled, Instance instance) {
         var json = new JsonObject();
-        json.addProperty("action", Event.call(disabled.action(), instance));
+        json.addProperty("action", TraceEvent.call(disabled.action(), instance));
         json.add("host", VerdictJson.orNull(disabled.host().map(HostId::toString)));
         json.add(
                 "packet",

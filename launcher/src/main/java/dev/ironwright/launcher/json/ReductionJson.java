@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.invariants.reduction.EventLog;
 import dev.ironwright.invariants.reduction.IoEvent;
-import dev.ironwright.invariants.reduction.Reduction.Reduced;
+import dev.ironwright.invariants.reduction.LiptonReduction.Reduced;
 import dev.ironwright.invariants.reduction.ReductionViolation;
 
 import java.util.List;

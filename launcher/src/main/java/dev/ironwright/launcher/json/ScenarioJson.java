@@ -7,7 +7,7 @@ import com.google.gson.JsonPrimitive;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.itf.ItfTrace;
 import dev.ironwright.invariants.report.ModelWords;
-import dev.ironwright.invariants.scenario.Answer;
+import dev.ironwright.invariants.scenario.AnswerGrade;
 import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.PathFinder.Way;
 import dev.ironwright.invariants.scenario.ReplayResult;
@@ -41,7 +41,7 @@ public final class ScenarioJson {
         json.addProperty("story", scenario.story());
         json.addProperty("model", scenario.model());
         json.add("bounds", ItfTrace.bounds(ModelWords.bounds(instance)));
-        json.addProperty("passed", replayed.passed() && replayed.count(Answer.OPEN) == 0);
+        json.addProperty("passed", replayed.passed() && replayed.count(AnswerGrade.OPEN) == 0);
         json.add("steps", texts(plays(scenario.lines())));
         json.add("notes", notes(replayed.notes()));
         json.add("checks", checks(replayed.checks()));

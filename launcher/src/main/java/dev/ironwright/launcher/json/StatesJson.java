@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.report.ValueText;
-import dev.ironwright.invariants.report.machine.Label;
+import dev.ironwright.invariants.report.machine.TransitionLabel;
 import dev.ironwright.invariants.report.machine.StateMachine;
 
 import java.util.Collection;
@@ -51,7 +51,7 @@ public final class StatesJson {
         return json;
     }
 
-    private static JsonArray steps(Collection<Label> labels) {
+    private static JsonArray steps(Collection<TransitionLabel> labels) {
         var all = new JsonArray();
         labels.forEach(label -> all.add(label.text()));
         return all;

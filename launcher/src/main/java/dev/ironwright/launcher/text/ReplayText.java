@@ -8,7 +8,7 @@ import dev.ironwright.invariants.itf.ItfReplay.Answer;
 import dev.ironwright.invariants.itf.ItfReplay.Reason;
 import dev.ironwright.invariants.liveness.ChainProgress;
 import dev.ironwright.invariants.report.DisabledActions;
-import dev.ironwright.invariants.report.Event;
+import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.text.AnsiStyle;
@@ -84,10 +84,10 @@ public final class ReplayText {
                 .orElse("The last state satisfies all invariants.");
     }
 
-    private List<String> refused(int state, Event event, Reason reason) {
+    private List<String> refused(int state, TraceEvent event, Reason reason) {
         return switch (reason) {
             case Reason.AnotherStep(var instead) -> {
-                var steps = instead.stream().map(Event::words).distinct().toList();
+                var steps = instead.stream().map(TraceEvent::words).distinct().toList();
                 yield refused(
                         state,
                         "%s does not lead to this state, but %s does."
@@ -114,7 +114,7 @@ public final class ReplayText {
         };
     }
 
-    private static String told(Event event) {
+    private static String told(TraceEvent event) {
         return event.words();
     }
 

@@ -9,7 +9,7 @@ import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.TraceText;
-import dev.ironwright.invariants.scenario.Answer;
+import dev.ironwright.invariants.scenario.AnswerGrade;
 import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.PathFinder.Way;
 import dev.ironwright.invariants.scenario.ReplayResult;
@@ -161,7 +161,7 @@ public final class ScenarioText {
     private List<String> verdict(ReplayResult replayed) {
         var lines = new ArrayList<String>();
         if (!replayed.passed()) {
-            var answers = replayed.problems().size() == replayed.count(Answer.WRONG);
+            var answers = replayed.problems().size() == replayed.count(AnswerGrade.WRONG);
             lines.add(
                     style.bad(
                             answers
@@ -169,9 +169,9 @@ public final class ScenarioText {
                                     : "The scenario does not match the model:"));
             replayed.problems().forEach(each -> each.lines().forEach(l -> lines.add("  " + l)));
         }
-        int open = replayed.count(Answer.OPEN);
+        int open = replayed.count(AnswerGrade.OPEN);
         if (open > 0) {
-            var place = replayed.first(Answer.OPEN).orElseThrow().line().place();
+            var place = replayed.first(AnswerGrade.OPEN).orElseThrow().line().place();
             lines.addAll(
                     fold(
                             style.careful(Words.count(open, "open question") + ".")

@@ -2,7 +2,7 @@ package dev.ironwright.launcher.text;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.machine.Label;
+import dev.ironwright.invariants.report.machine.TransitionLabel;
 import dev.ironwright.invariants.report.machine.StateMachine;
 import dev.ironwright.invariants.report.machine.StateMachine.Node;
 import dev.ironwright.invariants.report.text.AnsiStyle;
@@ -56,7 +56,7 @@ public final class StatesText {
         return (node.initial() ? "  initial" : "") + count;
     }
 
-    private static String step(Label label, String where) {
+    private static String step(TransitionLabel label, String where) {
         return "    %-32s %s".formatted(label.text(), where);
     }
 }

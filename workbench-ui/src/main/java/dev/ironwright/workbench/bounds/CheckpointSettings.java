@@ -6,7 +6,7 @@ import dev.ironwright.explorer.Checkpoints.Origin;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
 import dev.ironwright.invariants.options.Program;
-import dev.ironwright.invariants.options.SavedRequest;
+import dev.ironwright.invariants.options.SavedCheckArguments;
 import dev.ironwright.invariants.options.SearchOptions;
 
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ final class CheckpointSettings {
             return Origin.ANEW;
         }
         var request = savedArguments(folder);
-        if (!new SavedRequest(request).matches(new SavedRequest(arguments))) {
+        if (!new SavedCheckArguments(request).matches(new SavedCheckArguments(arguments))) {
             throw new IllegalArgumentException(
                     ("The folder %s contains a checkpoint of a different search (%s)."
                                     + " Choose another folder, or run %s resume %s")

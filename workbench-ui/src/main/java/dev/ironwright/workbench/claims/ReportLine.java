@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Document;
 import dev.ironwright.invariants.report.text.DocumentText;
 import dev.ironwright.workbench.run.Subject;
@@ -16,7 +16,7 @@ import java.util.Optional;
 /// @param trace a related trace that the user can open
 /// @param figure a table or timeline drawn instead of the text
 public record ReportLine(
-        Style style, String text, Optional<DisplayedTrace> trace, Optional<Block> figure) {
+        Style style, String text, Optional<DisplayedTrace> trace, Optional<DocumentBlock> figure) {
 
     /// The visual style of a report line.
     public enum Style {
@@ -46,29 +46,29 @@ public record ReportLine(
         document.warnings().forEach(it -> lines.add(of(style(it.mood()), it.toString())));
         for (var block : document.body()) {
             switch (block) {
-                case Block.Heading(var text) -> lines.add(of(Style.HEADING, text));
-                case Block.Text(var severity, var _, var text) ->
+                case DocumentBlock.Heading(var text) -> lines.add(of(Style.HEADING, text));
+                case DocumentBlock.Text(var severity, var _, var text) ->
                         lines.add(of(style(severity), text));
-                case Block.Items(var label, var items) ->
+                case DocumentBlock.Items(var label, var items) ->
                         lines.add(
                                 of(
                                         Style.TEXT,
                                         (label.isEmpty() ? "" : label + ": ")
                                                 + String.join(" · ", items)));
-                case Block.Code code -> lines.add(of(Style.CODE, code.text()));
-                case Block.Steps(var text, var _, var trace) ->
+                case DocumentBlock.Code code -> lines.add(of(Style.CODE, code.text()));
+                case DocumentBlock.Steps(var text, var _, var trace) ->
                         lines.add(withTrace(text, DisplayedTrace.of(subject, trace)));
-                case Block.TraceLink(var _, var text, var trace) ->
+                case DocumentBlock.TraceLink(var _, var text, var trace) ->
                         lines.add(withTrace(text, DisplayedTrace.of(subject, trace)));
-                case Block.Table _, Block.History _ ->
+                case DocumentBlock.Table _, DocumentBlock.History _ ->
                         lines.add(
                                 new ReportLine(
                                         Style.CODE,
                                         plainText(block),
                                         Optional.empty(),
                                         Optional.of(block)));
-                case Block.ModelError _ -> lines.add(of(Style.CODE, plainText(block)));
-                case Block.Gap _ -> {}
+                case DocumentBlock.ModelError _ -> lines.add(of(Style.CODE, plainText(block)));
+                case DocumentBlock.Gap _ -> {}
             }
         }
         return lines;
@@ -80,11 +80,11 @@ public record ReportLine(
                 subject,
                 document.with(
                         List.of(
-                                new Block.Heading("Equivalent command"),
-                                new Block.Code(Severity.NEUTRAL, 1, command))));
+                                new DocumentBlock.Heading("Equivalent command"),
+                                new DocumentBlock.Code(Severity.NEUTRAL, 1, command))));
     }
 
-    private static String plainText(Block block) {
+    private static String plainText(DocumentBlock block) {
         return String.join("\n", DocumentText.PLAIN.lines(block));
     }
 

@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.CopyField;
 import dev.ironwright.workbench.controls.Panes;
@@ -33,9 +33,9 @@ public final class ReportLineView extends HBox {
         if (line.figure().isPresent()) {
             var block = line.figure().get();
             Node figure =
-                    block instanceof Block.History(var history)
+                    block instanceof DocumentBlock.History(var history)
                             ? new HistoryView(history)
-                            : table((Block.Table) block);
+                            : table((DocumentBlock.Table) block);
             HBox.setHgrow(figure, Priority.ALWAYS);
             getChildren().add(figure);
             return;
@@ -74,7 +74,7 @@ public final class ReportLineView extends HBox {
                 });
     }
 
-    private static Node table(Block.Table table) {
+    private static Node table(DocumentBlock.Table table) {
         var grid = new GridPane(12, 4);
         for (int row = 0; row < table.rows().size(); row++) {
             for (var cell : table.rows().get(row)) {

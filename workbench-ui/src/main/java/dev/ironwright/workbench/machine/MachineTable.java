@@ -2,7 +2,7 @@ package dev.ironwright.workbench.machine;
 
 import atlantafx.base.theme.Styles;
 
-import dev.ironwright.invariants.report.machine.Label;
+import dev.ironwright.invariants.report.machine.TransitionLabel;
 import dev.ironwright.invariants.report.machine.StateMachine;
 
 import javafx.beans.property.ReadOnlyStringWrapper;
@@ -70,7 +70,7 @@ final class MachineTable extends TableView<MachineTable.Line> {
         refresh();
     }
 
-    private static Line line(StateMachine machine, int edge, int from, Label step, String next) {
+    private static Line line(StateMachine machine, int edge, int from, TransitionLabel step, String next) {
         return new Line(edge, name(machine, from), step.text(), next);
     }
 

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Document;
 
 import java.util.ArrayList;
@@ -27,9 +27,9 @@ public record Banner(
         var detail = new ArrayList<String>();
         var evidence = new ArrayList<String>();
         for (var block : summary.body()) {
-            if (block instanceof Block.Code code) {
+            if (block instanceof DocumentBlock.Code code) {
                 evidence.add(abbreviate(code.text()));
-            } else if (block instanceof Block.Text text && !text.text().isEmpty()) {
+            } else if (block instanceof DocumentBlock.Text text && !text.text().isEmpty()) {
                 detail.add(text.text());
             }
         }

@@ -3,7 +3,7 @@ package dev.ironwright.workbench.sampling;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.reduction.Interleaving;
 import dev.ironwright.invariants.reduction.Obligation;
-import dev.ironwright.invariants.reduction.Reduction;
+import dev.ironwright.invariants.reduction.LiptonReduction;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.ReductionText;
 import dev.ironwright.workbench.claims.ReportLine;
@@ -40,7 +40,7 @@ final class AtomicStepsReport {
                     ReportLine.of(Style.BAD, "The trace is not reducible"),
                     text.lines(violation.get()));
         }
-        var reduced = Reduction.of(log);
+        var reduced = LiptonReduction.of(log);
         return toReportLines(
                 ReportLine.of(Style.GOOD, text.sentence(log, reduced)), text.lines(log, reduced));
     }

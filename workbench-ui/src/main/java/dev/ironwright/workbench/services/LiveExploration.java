@@ -9,7 +9,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.scenario.PathFinder;
-import dev.ironwright.invariants.scenario.Replay;
+import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.protocols.model.Instance;
@@ -68,7 +68,7 @@ final class LiveExploration implements Exploration {
 
     @Override
     public ReplayResult replay(Scenario scenario) {
-        return new Replay(instance).follow(scenario);
+        return new ScenarioReplayer(instance).follow(scenario);
     }
 
     @Override

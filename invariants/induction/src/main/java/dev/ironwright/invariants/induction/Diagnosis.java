@@ -9,7 +9,7 @@ import dev.ironwright.invariants.induction.counterexample.Counterexample;
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.counterexample.Reachability;
 import dev.ironwright.invariants.induction.counterexample.Relevance;
-import dev.ironwright.invariants.induction.counterexample.Replay;
+import dev.ironwright.invariants.induction.counterexample.CounterexampleReplayer;
 import dev.ironwright.invariants.induction.domain.GlobalStates;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
 import dev.ironwright.invariants.induction.lemma.JavaText;
@@ -18,11 +18,11 @@ import dev.ironwright.invariants.induction.lemma.Lemma;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
 import dev.ironwright.invariants.induction.lemma.LemmaText;
 import dev.ironwright.invariants.induction.moves.FactStep;
-import dev.ironwright.invariants.induction.moves.MoveTable;
+import dev.ironwright.invariants.induction.moves.TransitionSet;
 import dev.ironwright.invariants.induction.sample.NearbyBounds;
 import dev.ironwright.invariants.induction.sample.Sample;
-import dev.ironwright.invariants.induction.solver.Answer;
-import dev.ironwright.invariants.induction.solver.Problem;
+import dev.ironwright.invariants.induction.solver.SolverResult;
+import dev.ironwright.invariants.induction.solver.InductionProblem;
 import dev.ironwright.invariants.induction.solver.Query;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Environment;
@@ -46,7 +46,7 @@ final class Diagnosis {
     private static final int TRAINING_INSTANCES = 12;
     private static final int MAX_CANDIDATES = 4;
 
-    private final Problem problem;
+    private final InductionProblem problem;
     private final Reachability reachability;
     private final Supplier<LemmaFinder> finder;
     private final JavaText java;
@@ -57,7 +57,7 @@ final class Diagnosis {
     /// A broken proof obligation, with the solver's query and its confirmed solution.
     record Failure(ClaimObligation ask, Query query, FactStep step, Counterexample example) {}
 
-    Diagnosis(Problem problem, Reachability reachability, Supplier<Sample> sample) {
+    Diagnosis(InductionProblem problem, Reachability reachability, Supplier<Sample> sample) {
         this.problem = problem;
         this.reachability = reachability;
         var instance = problem.space().instance();
@@ -113,7 +113,7 @@ final class Diagnosis {
                             ? Optional.<Step>empty()
                             : Optional.of(trace.transitions().getLast().step());
             if (failure.ask.action().isEmpty()
-                    || failure.ask.action().equals(last.map(MoveTable::actionOf))) {
+                    || failure.ask.action().equals(last.map(TransitionSet::actionOf))) {
                 return reached(failure, trace).withReach(reach);
             }
             reach =
@@ -146,7 +146,7 @@ final class Diagnosis {
                                 trace.states().get(trace.length() - 2),
                                 List.of(trace.transitions().getLast()))
                         : new Trace(trace.last(), List.of());
-        var replay = new Replay(problem.space());
+        var replay = new CounterexampleReplayer(problem.space());
         var step =
                 new GlobalStates(problem.space())
                         .facts(end.initial())
@@ -189,12 +189,12 @@ final class Diagnosis {
         var remaining = failure.query;
         for (int i = 0; i < MAX_CANDIDATES && candidate.isPresent(); i++) {
             var violation = candidate.get().violation(problem.space());
-            if (solver.solve(failure.query.alsoExcluding(violation)) instanceof Answer.Impossible) {
+            if (solver.solve(failure.query.alsoExcluding(violation)) instanceof SolverResult.Impossible) {
                 return candidate;
             }
             remaining = remaining.alsoExcluding(violation);
             candidate =
-                    solver.solve(remaining) instanceof Answer.Found(var other)
+                    solver.solve(remaining) instanceof SolverResult.Found(var other)
                             ? lemma(solver.simplify(remaining, other))
                             : Optional.empty();
         }

@@ -7,8 +7,8 @@ import dev.ironwright.invariants.induction.domain.GlobalStates;
 import dev.ironwright.invariants.induction.formula.Facts;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.moves.FactStep;
-import dev.ironwright.invariants.induction.solver.Answer;
-import dev.ironwright.invariants.induction.solver.Problem;
+import dev.ironwright.invariants.induction.solver.SolverResult;
+import dev.ironwright.invariants.induction.solver.InductionProblem;
 import dev.ironwright.invariants.induction.solver.Query;
 
 import java.util.ArrayList;
@@ -29,14 +29,14 @@ import java.util.stream.IntStream;
 /// On a non-duplicating network, a message class is assumed to have no second copies if that is
 /// inductive relative to the invariants, or if a complete search finds none.
 final class Hypothesis {
-    private final Problem problem;
+    private final InductionProblem problem;
     private final Function<Class<?>, Reach> searchForCopies;
     private final Map<String, Formula> invariants = new LinkedHashMap<>();
     private final Map<Class<?>, PacketCopyBound.Most> copies = new LinkedHashMap<>();
     private final Set<Class<?>> searched = new HashSet<>();
 
     /// @param searchForCopies searches for a state with two copies of a packet of a message class
-    Hypothesis(Problem problem, List<String> names, Function<Class<?>, Reach> searchForCopies) {
+    Hypothesis(InductionProblem problem, List<String> names, Function<Class<?>, Reach> searchForCopies) {
         this.problem = problem;
         this.searchForCopies = searchForCopies;
         names.forEach(name -> problem.violation(name).ifPresent(it -> invariants.put(name, it)));
@@ -64,7 +64,7 @@ final class Hypothesis {
             changed = false;
             for (var kind : singleKinds()) {
                 var query = problem.step(excluded(), Formula.next(problem.secondCopy(kind)));
-                if (problem.solver().solve(query) instanceof Answer.Found(var step)) {
+                if (problem.solver().solve(query) instanceof SolverResult.Found(var step)) {
                     var why =
                             step.action().orElseThrow()
                                     + " may resend the packet while it is in flight";
@@ -81,7 +81,7 @@ final class Hypothesis {
                         .keySet());
     }
 
-    Problem problem() {
+    InductionProblem problem() {
         return problem;
     }
 
@@ -102,7 +102,7 @@ final class Hypothesis {
     Optional<FactStep> solve(Formula goal, Optional<Set<String>> actions) {
         while (true) {
             var query = new Query(excluded(), goal, actions);
-            if (!(problem.solver().solve(query) instanceof Answer.Found(var found))) {
+            if (!(problem.solver().solve(query) instanceof SolverResult.Found(var found))) {
                 return Optional.empty();
             }
             var simple = problem.solver().simplify(query, found);
@@ -129,7 +129,7 @@ final class Hypothesis {
         var query =
                 new Query(excluded(), goal, found.action().map(Set::of))
                         .alsoExcluding(Formula.any(unseen));
-        return problem.solver().solve(query) instanceof Answer.Found(var other)
+        return problem.solver().solve(query) instanceof SolverResult.Found(var other)
                 ? problem.solver().simplify(query, other)
                 : found;
     }

@@ -7,7 +7,7 @@ import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.invariants.induction.domain.Size;
 import dev.ironwright.invariants.induction.domain.StateSpace;
-import dev.ironwright.invariants.induction.moves.MoveTable;
+import dev.ironwright.invariants.induction.moves.TransitionSet;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
@@ -53,7 +53,7 @@ final class InductionResults {
 
     /// Everything that is asked, in the order of reports.
     List<ClaimObligation> asks() {
-        var actions = MoveTable.actions(instance);
+        var actions = TransitionSet.actions(instance);
         var rows = new LinkedHashSet<>(question.invariants());
         rows.add(InductionReport.TYPES);
         var all = new ArrayList<ClaimObligation>();
@@ -110,7 +110,7 @@ final class InductionResults {
 
     /// Returns whether every action is known to preserve an invariant.
     synchronized boolean isPreserved(String invariant) {
-        return MoveTable.actions(instance).stream()
+        return TransitionSet.actions(instance).stream()
                 .map(action ->
                         told.getOrDefault(
                                 new ClaimObligation(invariant, Optional.of(action)), Told.NOTHING))

@@ -7,16 +7,16 @@ import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.counterexample.Reachability;
-import dev.ironwright.invariants.induction.counterexample.Replay;
+import dev.ironwright.invariants.induction.counterexample.CounterexampleReplayer;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.ObservedValues;
 import dev.ironwright.invariants.induction.encoding.RefinementEncoder;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
 import dev.ironwright.invariants.induction.moves.FactStep;
-import dev.ironwright.invariants.induction.moves.MoveTable;
+import dev.ironwright.invariants.induction.moves.TransitionSet;
 import dev.ironwright.invariants.induction.sample.Sample;
-import dev.ironwright.invariants.induction.solver.Problem;
+import dev.ironwright.invariants.induction.solver.InductionProblem;
 import dev.ironwright.invariants.induction.solver.Query;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Refinement;
@@ -71,7 +71,7 @@ final class Obligations {
         new InitiationCheck(instance).of(request.invariants()).forEach(results::tell);
         var hypothesis = closedHypothesis();
         var problem = hypothesis.problem();
-        var replay = new Replay(problem.space());
+        var replay = new CounterexampleReplayer(problem.space());
         var names = new LinkedHashSet<>(request.invariants());
         names.add(InductionReport.TYPES);
         var open = new ArrayList<Runnable>();
@@ -104,7 +104,7 @@ final class Obligations {
         var widening = budget.part(budget.left().dividedBy(WIDENING_SHARE));
         for (int round = 0; round < MAX_WIDENINGS && !widening.isOver(); round++) {
             var current = hypothesis;
-            var actions = Optional.of(Set.copyOf(MoveTable.actions(instance)));
+            var actions = Optional.of(Set.copyOf(TransitionSet.actions(instance)));
             if (current.solve(Formula.ESCAPES, actions).isEmpty()
                     || current.invariants().values().stream()
                             .anyMatch(it -> current.solve(Formula.next(it), actions).isPresent())
@@ -122,7 +122,7 @@ final class Obligations {
 
     private Hypothesis prepare(ObservedValues observed) {
         listener.on(0, 0, "type-correct states and steps");
-        var problem = Problem.fitting(instance, observed, request.limits());
+        var problem = InductionProblem.fitting(instance, observed, request.limits());
         for (var name : request.invariants()) {
             listener.on(0, 0, "encoding claim " + name);
             problem.violation(name);
@@ -151,9 +151,9 @@ final class Obligations {
     }
 
     /// Asks for a violating step of any action, and then of any action that is still undecided.
-    private void consecution(Hypothesis hypothesis, Replay replay, String claim) {
+    private void consecution(Hypothesis hypothesis, CounterexampleReplayer replay, String claim) {
         var problem = hypothesis.problem();
-        var open = new LinkedHashSet<>(MoveTable.actions(instance));
+        var open = new LinkedHashSet<>(TransitionSet.actions(instance));
         open.removeIf(action -> results.isDecided(new ClaimObligation(claim, Optional.of(action))));
         var goal =
                 claim.equals(InductionReport.TYPES)
@@ -179,7 +179,7 @@ final class Obligations {
         }
     }
 
-    private void implication(Hypothesis hypothesis, Replay replay, String property) {
+    private void implication(Hypothesis hypothesis, CounterexampleReplayer replay, String property) {
         var ask = new ClaimObligation(property, Optional.empty());
         listener.on(results.decided(), results.asks().size(), property);
         var start = budget.elapsed();
@@ -192,7 +192,7 @@ final class Obligations {
         results.tell(ask, answer);
     }
 
-    private InductionAnswer implied(Hypothesis hypothesis, Replay replay, ClaimObligation ask) {
+    private InductionAnswer implied(Hypothesis hypothesis, CounterexampleReplayer replay, ClaimObligation ask) {
         var problem = hypothesis.problem();
         var name = ask.claim();
         if (!isRefinement(name)) {
@@ -219,7 +219,7 @@ final class Obligations {
                     RefinementEncoder.violation(
                             problem.space(), instance.model().claim(name).orElseThrow());
             var found =
-                    hypothesis.solve(goal, Optional.of(Set.copyOf(MoveTable.actions(instance))));
+                    hypothesis.solve(goal, Optional.of(Set.copyOf(TransitionSet.actions(instance))));
             return answer(hypothesis, replay, ask, goal, found);
         } catch (InductionException e) {
             return new InductionAnswer.Unknown(String.valueOf(e.getMessage()));
@@ -227,7 +227,7 @@ final class Obligations {
     }
 
     /// Tries the refinements that were not requested. They do not affect the verdict.
-    private void refinements(Hypothesis hypothesis, Replay replay) {
+    private void refinements(Hypothesis hypothesis, CounterexampleReplayer replay) {
         for (var claim : instance.model().claims()) {
             if (claim.is(Refinement.class) && !request.properties().contains(claim.name())) {
                 listener.on(0, 0, "refinement " + claim.name());
@@ -242,7 +242,7 @@ final class Obligations {
 
     private InductionAnswer answer(
             Hypothesis hypothesis,
-            Replay replay,
+            CounterexampleReplayer replay,
             ClaimObligation ask,
             Formula goal,
             Optional<FactStep> found) {

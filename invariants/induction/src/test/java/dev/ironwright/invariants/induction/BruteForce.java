@@ -8,7 +8,7 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.invariants.StateClaims;
-import dev.ironwright.invariants.induction.moves.MoveTable;
+import dev.ironwright.invariants.induction.moves.TransitionSet;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Packet;
@@ -160,7 +160,7 @@ final class BruteForce {
         for (var next : stepper.successors(state)) {
             falseAt(next.after())
                     .forEach(claim ->
-                            broken.add(claim + " after " + MoveTable.actionOf(next.step())));
+                            broken.add(claim + " after " + TransitionSet.actionOf(next.step())));
             copies |= hasCopies(next.after());
         }
         return copies;

@@ -9,7 +9,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonPrimitive;
 
 import dev.ironwright.invariants.internal.input.InputText;
-import dev.ironwright.invariants.report.Event;
+import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.FileChecksum;
 import dev.ironwright.invariants.report.Snapshot;
 import dev.ironwright.invariants.report.TraceTree;
@@ -148,7 +148,7 @@ public record ItfFile(
     }
 
     /// The event as it comes back from a file.
-    static Event reread(Event event) {
+    static TraceEvent reread(TraceEvent event) {
         var state = new JsonObject();
         state.add("#meta", ItfTrace.meta(0, event));
         return event(state);
@@ -175,28 +175,28 @@ public record ItfFile(
         return hosts.buildKeepingLast();
     }
 
-    private static Event event(JsonObject state) {
+    private static TraceEvent event(JsonObject state) {
         var meta = state.get("#meta") instanceof JsonObject object ? object : new JsonObject();
         var kind = string(meta, "environment").orElse("drop");
         if (!kind.equals("drop")) {
             var about = new LinkedHashMap<>(parameters(meta));
             about.keySet().removeAll(List.of("index", "environment"));
-            return new Event.Happened(kind, about);
+            return new TraceEvent.Happened(kind, about);
         }
         if (meta.get("packet") instanceof JsonObject packet) {
             var position = meta.get("position") instanceof JsonPrimitive number ? number : null;
-            return new Event.Dropped(
+            return new TraceEvent.Dropped(
                     ItfValues.tree(packet), position == null ? 0 : position(position));
         }
         return string(meta, "action")
-                .<Event>map(action ->
-                        new Event.Taken(
+                .<TraceEvent>map(action ->
+                        new TraceEvent.Taken(
                                 string(meta, "host"),
                                 action,
                                 parameters(meta.get("params")),
                                 present(meta.get("received")).map(ItfValues::tree),
                                 sent(meta.get("sent"))))
-                .orElseGet(Event.Untold::new);
+                .orElseGet(TraceEvent.Untold::new);
     }
 
     private static int position(JsonPrimitive json) {

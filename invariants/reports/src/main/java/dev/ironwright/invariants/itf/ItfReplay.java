@@ -7,9 +7,9 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.search.Stepper;
-import dev.ironwright.invariants.report.Event;
+import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.Snapshot;
-import dev.ironwright.invariants.report.StateChange;
+import dev.ironwright.invariants.report.StateDifference;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.protocols.model.Instance;
 
@@ -39,22 +39,22 @@ public final class ItfReplay {
         /// The trace's first state is not an initial state of the model.
         ///
         /// @param nearest its differences from the most similar initial state
-        record NoSuchStart(List<StateChange> nearest) implements Answer {}
+        record NoSuchStart(List<StateDifference> nearest) implements Answer {}
 
         /// The model accepts a prefix of the trace, but rejects the next step.
-        record Refused(Trace sofar, Event event, Reason reason) implements Answer {}
+        record Refused(Trace sofar, TraceEvent event, Reason reason) implements Answer {}
     }
 
     /// The reason why the model rejects a step of a stored trace.
     public sealed interface Reason {
 
         /// The model reaches the recorded state, but only by a different step.
-        record AnotherStep(List<Event> instead) implements Reason {}
+        record AnotherStep(List<TraceEvent> instead) implements Reason {}
 
         /// The recorded step is enabled, but leads to a different state.
         ///
         /// @param changes the differences between the model's state and the recorded state
-        record AnotherState(Event nearest, List<StateChange> changes) implements Reason {}
+        record AnotherState(TraceEvent nearest, List<StateDifference> changes) implements Reason {}
 
         /// The recorded action is disabled in the model.
         ///
@@ -90,9 +90,9 @@ public final class ItfReplay {
                 .findFirst();
     }
 
-    private List<StateChange> nearestStart(Snapshot wanted) {
+    private List<StateDifference> nearestStart(Snapshot wanted) {
         return stepper.initial().stream()
-                .map(state -> StateChange.between(rendered(new Trace(state, List.of())), wanted))
+                .map(state -> StateDifference.between(rendered(new Trace(state, List.of())), wanted))
                 .min(comparingInt(List::size))
                 .orElse(List.of());
     }
@@ -101,8 +101,8 @@ public final class ItfReplay {
         return sameEvent(step, wanted.event()) && rendered(step).equals(wanted.after());
     }
 
-    private boolean sameEvent(Trace.Transition step, Event wanted) {
-        return wanted instanceof Event.Untold || rendered(step.step()).equals(wanted);
+    private boolean sameEvent(Trace.Transition step, TraceEvent wanted) {
+        return wanted instanceof TraceEvent.Untold || rendered(step.step()).equals(wanted);
     }
 
     private Reason reason(Trace sofar, List<Trace.Transition> steps, TraceTree.Moment wanted) {
@@ -123,7 +123,7 @@ public final class ItfReplay {
 
     private Reason.AnotherState anotherState(Trace.Transition step, TraceTree.Moment wanted) {
         return new Reason.AnotherState(
-                rendered(step.step()), StateChange.between(rendered(step), wanted.after()));
+                rendered(step.step()), StateDifference.between(rendered(step), wanted.after()));
     }
 
     private static int size(Reason reason) {
@@ -131,22 +131,22 @@ public final class ItfReplay {
     }
 
     /// True when the same host takes the same action with the same parameters.
-    private static boolean sameAction(Event one, Event other) {
+    private static boolean sameAction(TraceEvent one, TraceEvent other) {
         return switch (one) {
-            case Event.Taken taken ->
-                    other instanceof Event.Taken wanted
+            case TraceEvent.Taken taken ->
+                    other instanceof TraceEvent.Taken wanted
                             && taken.host().equals(wanted.host())
                             && taken.action().equals(wanted.action())
                             && taken.parameters().equals(wanted.parameters());
-            case Event.Dropped(var packet, var _) ->
-                    other instanceof Event.Dropped(var wanted, var _) && packet.equals(wanted);
-            case Event.Happened happened -> happened.equals(other);
-            case Event.Untold() -> true;
+            case TraceEvent.Dropped(var packet, var _) ->
+                    other instanceof TraceEvent.Dropped(var wanted, var _) && packet.equals(wanted);
+            case TraceEvent.Happened happened -> happened.equals(other);
+            case TraceEvent.Untold() -> true;
         };
     }
 
-    private Reason notEnabled(Trace sofar, Event event) {
-        if (!(event instanceof Event.Taken(var host, var action, var _, var _, var _))) {
+    private Reason notEnabled(Trace sofar, TraceEvent event) {
+        if (!(event instanceof TraceEvent.Taken(var host, var action, var _, var _, var _))) {
             return new Reason.Unknown();
         }
         var disabled =
@@ -174,7 +174,7 @@ public final class ItfReplay {
         return ItfFile.reread(Snapshot.of(state, instance.setup().network()));
     }
 
-    private Event rendered(Step step) {
-        return ItfFile.reread(Event.of(step, instance));
+    private TraceEvent rendered(Step step) {
+        return ItfFile.reread(TraceEvent.of(step, instance));
     }
 }

@@ -7,7 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.report.Event;
+import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.Snapshot;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.Tree;
@@ -157,26 +157,26 @@ public final class ItfTrace {
         return meta;
     }
 
-    static JsonObject meta(int index, Event event) {
+    static JsonObject meta(int index, TraceEvent event) {
         var meta = meta(index);
         switch (event) {
-            case Event.Taken(var host, var action, var parameters, var received, var sent) -> {
+            case TraceEvent.Taken(var host, var action, var parameters, var received, var sent) -> {
                 meta.addProperty("action", action);
                 meta.add("params", ItfValues.json(new Tree.Fields(parameters, Optional.empty())));
                 meta.add("host", orNull(host));
                 meta.add("received", received.map(ItfValues::json).orElse(JsonNull.INSTANCE));
                 meta.add("sent", ItfValues.json(new Tree.Sequence(sent)));
             }
-            case Event.Dropped(var packet, var position) -> {
+            case TraceEvent.Dropped(var packet, var position) -> {
                 meta.addProperty("environment", "drop");
                 meta.add("packet", ItfValues.json(packet));
                 meta.addProperty("position", position);
             }
-            case Event.Happened(var kind, var about) -> {
+            case TraceEvent.Happened(var kind, var about) -> {
                 meta.addProperty("environment", kind);
                 about.forEach((name, what) -> meta.add(name, ItfValues.json(what)));
             }
-            case Event.Untold() -> {}
+            case TraceEvent.Untold() -> {}
         }
         return meta;
     }

@@ -24,10 +24,10 @@ public final class DisabledActions {
     /// Returns lines such as `CastVote of acceptor0…2: has promised a newer ballot`.
     public static List<String> lines(Instance instance, List<Disabled> disabled) {
         var calls = LinkedHashMultimap.<Because, String>create();
-        disabled.forEach(each -> calls.put(byName(each), Event.call(each.action(), instance)));
+        disabled.forEach(each -> calls.put(byName(each), TraceEvent.call(each.action(), instance)));
         var hosts = LinkedHashMultimap.<Because, String>create();
         for (var each : disabled) {
-            var call = new Because(Event.call(each.action(), instance), each.reason());
+            var call = new Because(TraceEvent.call(each.action(), instance), each.reason());
             boolean few = calls.get(byName(each)).size() <= MAX_CALLS;
             hosts.put(few ? call : byName(each), each.host().map(HostId::toString).orElse(""));
         }

@@ -13,7 +13,7 @@ import java.util.List;
 public record TraceTree(Snapshot initial, List<Moment> later) {
 
     /// One step of a trace and its resulting state.
-    public record Moment(Event event, Snapshot after) {}
+    public record Moment(TraceEvent event, Snapshot after) {}
 
     public TraceTree {
         later = List.copyOf(later);
@@ -25,7 +25,7 @@ public record TraceTree(Snapshot initial, List<Moment> later) {
         for (var transition : trace.transitions()) {
             later.add(
                     new Moment(
-                            Event.of(transition.step(), instance),
+                            TraceEvent.of(transition.step(), instance),
                             Snapshot.of(transition.after(), network)));
         }
         return new TraceTree(Snapshot.of(trace.initial(), network), later);

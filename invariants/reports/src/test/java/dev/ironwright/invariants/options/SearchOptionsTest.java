@@ -63,14 +63,14 @@ class SearchOptionsTest {
     /// The window once kept a time as it was typed, and another order of options.
     @Test
     void aSavedRequestIsReadAsItWasMeant() {
-        var old = new SavedRequest(List.of("lock", "--max-time", "60", "--exact"));
+        var old = new SavedCheckArguments(List.of("lock", "--max-time", "60", "--exact"));
         assertEquals(List.of("lock", "--max-time", "60s", "--exact"), old.words());
-        assertTrue(old.matches(new SavedRequest(List.of("lock", "--exact", "--max-time", "60s"))));
-        assertTrue(!old.matches(new SavedRequest(List.of("lock", "--max-time", "60s"))));
+        assertTrue(old.matches(new SavedCheckArguments(List.of("lock", "--exact", "--max-time", "60s"))));
+        assertTrue(!old.matches(new SavedCheckArguments(List.of("lock", "--max-time", "60s"))));
         assertTrue(
-                !new SavedRequest(List.of("lock", "--max-depth", "1", "--max-states", "2"))
+                !new SavedCheckArguments(List.of("lock", "--max-depth", "1", "--max-states", "2"))
                         .matches(
-                                new SavedRequest(
+                                new SavedCheckArguments(
                                         List.of("lock", "--max-depth", "2", "--max-states", "1"))));
     }
 }

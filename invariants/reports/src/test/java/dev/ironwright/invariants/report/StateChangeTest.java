@@ -56,8 +56,8 @@ class StateChangeTest {
                 new Snapshot(
                         Map.of(), bag(List.of(Trees.of(7))), Optional.empty(), Optional.empty());
         assertEquals(
-                List.of(new StateChange.Removed("network", Trees.of(7))),
-                StateChange.between(network, after));
+                List.of(new StateDifference.Removed("network", Trees.of(7))),
+                StateDifference.between(network, after));
     }
 
     private static Tree bag(List<Tree> packets) {
@@ -65,18 +65,18 @@ class StateChangeTest {
     }
 
     private static String changes(Object before, Object after) {
-        return StateChange.between("v", Trees.of(before), Trees.of(after)).stream()
+        return StateDifference.between("v", Trees.of(before), Trees.of(after)).stream()
                 .map(StateChangeTest::words)
                 .collect(joining("; "));
     }
 
-    private static String words(StateChange change) {
+    private static String words(StateDifference change) {
         return change.path()
                 + ": "
                 + switch (change) {
-                    case StateChange.Added(var _, var element) -> "+ " + ValueText.shown(element);
-                    case StateChange.Removed(var _, var element) -> "- " + ValueText.shown(element);
-                    case StateChange.Replaced(var _, var before, var after) ->
+                    case StateDifference.Added(var _, var element) -> "+ " + ValueText.shown(element);
+                    case StateDifference.Removed(var _, var element) -> "- " + ValueText.shown(element);
+                    case StateDifference.Replaced(var _, var before, var after) ->
                             ValueText.shown(before) + " → " + ValueText.shown(after);
                 };
     }

@@ -7,7 +7,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
 import dev.ironwright.explorer.WalkReport;
-import dev.ironwright.invariants.internal.simulate.Simulation;
+import dev.ironwright.invariants.internal.simulate.SimulationRequest;
 import dev.ironwright.invariants.internal.simulate.SimulationDocument;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.launcher.cli.common.Command;
@@ -96,7 +96,7 @@ public final class SimulateCommand implements Command {
             told.say("");
         }
         var from = StartState.of(options).map(it -> it.execution(ready.instance()));
-        var request = new Simulation(ready.instance(), plan, limit.left(), from);
+        var request = new SimulationRequest(ready.instance(), plan, limit.left(), from);
         var control = new Control();
         var report = TerminalRunner.run(console, control, line -> request.run(control, line::say));
         var trace = ready.trace(report.verdict());

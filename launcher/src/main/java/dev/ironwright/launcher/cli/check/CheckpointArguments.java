@@ -4,7 +4,7 @@ import dev.ironwright.explorer.Checkpoints;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.checkpoint.CheckpointFolder;
 import dev.ironwright.explorer.checkpoint.Subject;
-import dev.ironwright.invariants.options.SavedRequest;
+import dev.ironwright.invariants.options.SavedCheckArguments;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
@@ -76,7 +76,7 @@ public final class CheckpointArguments {
     /// Returns the saved arguments, followed by options that override them.
     public static List<String> words(
             List<String> saved, String type, Map<String, List<String>> options) {
-        var words = new ArrayList<>(new SavedRequest(saved).words());
+        var words = new ArrayList<>(new SavedCheckArguments(saved).words());
         words.set(0, model(saved.getFirst(), type));
         options.forEach((name, values) -> add(words, name, values));
         return words;

@@ -11,7 +11,7 @@ import dev.ironwright.invariants.conform.RecentSteps;
 import dev.ironwright.invariants.conform.UnreadableLogException;
 import dev.ironwright.invariants.itf.ItfTrace;
 import dev.ironwright.invariants.report.ModelWords;
-import dev.ironwright.invariants.report.StateChange;
+import dev.ironwright.invariants.report.StateDifference;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.invariants.report.text.LineWrapper;
@@ -250,7 +250,7 @@ public final class ConformCommand implements Command {
         for (int i = 0; i < tree.later().size(); i++) {
             var step = tree.later().get(i);
             lines.addAll(text.step(TraceTree.number(first + i + 1), step.event()));
-            lines.addAll(text.changes(StateChange.between(tree.before(i), step.after())));
+            lines.addAll(text.changes(StateDifference.between(tree.before(i), step.after())));
         }
         return lines;
     }

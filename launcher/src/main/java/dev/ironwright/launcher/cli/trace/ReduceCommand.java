@@ -9,7 +9,7 @@ import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.reduction.EventLog;
 import dev.ironwright.invariants.reduction.Interleaving;
 import dev.ironwright.invariants.reduction.Obligation;
-import dev.ironwright.invariants.reduction.Reduction;
+import dev.ironwright.invariants.reduction.LiptonReduction;
 import dev.ironwright.invariants.reduction.ReductionReplay;
 import dev.ironwright.invariants.reduction.ReductionViolation;
 import dev.ironwright.invariants.report.FileChecksum;
@@ -130,7 +130,7 @@ public final class ReduceCommand implements Command {
             OutputFile.of("--events", options.text("--events").get(), lines, options)
                     .write(FileChecksum.inJson("{", lines));
         }
-        if (new ReductionReplay(ready.instance()).of(trace, Reduction.of(log).steps()).isEmpty()) {
+        if (new ReductionReplay(ready.instance()).of(trace, LiptonReduction.of(log).steps()).isEmpty()) {
             throw new IllegalStateException("the model rejects the reduced steps for seed " + seed);
         }
         return reduce(log, options, console);
@@ -159,7 +159,7 @@ public final class ReduceCommand implements Command {
             var verdict = REFUSED + ":" + breach.get().rule().label();
             return ending(verdict, ExitCode.ASSUMPTION, options, console);
         }
-        var reduced = Reduction.of(log);
+        var reduced = LiptonReduction.of(log);
         if (json) {
             console.say(ReductionJson.of(file, log, reduced).toString());
             return ending(REDUCED, ExitCode.OK, options, console);

@@ -4,7 +4,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.itf.TraceNote;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.invariants.scenario.PathFinder;
-import dev.ironwright.invariants.scenario.Replay;
+import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.launcher.cli.common.Command;
@@ -169,7 +169,7 @@ public final class ScenarioCommand implements Command {
         var text = new ScenarioText(ready.instance(), console.ink());
         boolean tells = options.format() == Format.TEXT;
         try {
-            var replayed = new Replay(ready.instance()).follow(choice.scenario());
+            var replayed = new ScenarioReplayer(ready.instance()).follow(choice.scenario());
             if (tells) {
                 console.say(text.lines(replayed, choice.model()));
                 console.out().flush();

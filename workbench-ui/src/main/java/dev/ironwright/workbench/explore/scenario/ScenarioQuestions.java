@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.explore.scenario;
 
-import dev.ironwright.invariants.scenario.Answer;
+import dev.ironwright.invariants.scenario.AnswerGrade;
 import dev.ironwright.invariants.scenario.Line;
-import dev.ironwright.invariants.scenario.Replay;
+import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioException;
@@ -111,7 +111,7 @@ public final class ScenarioQuestions {
                 .ifPresent(question ->
                         threads.submit(
                                 () ->
-                                        new Replay(current.orElseThrow().subject().instance())
+                                        new ScenarioReplayer(current.orElseThrow().subject().instance())
                                                 .solution(current.get().scenario(), question),
                                 solution -> {
                                     if (opened.get().equals(current)) {
@@ -130,7 +130,7 @@ public final class ScenarioQuestions {
         return opened.get().stream()
                 .flatMap(it ->
                         it.replayed().questions().stream()
-                                .takeWhile(each -> each.answer() == Answer.RIGHT))
+                                .takeWhile(each -> each.answer() == AnswerGrade.RIGHT))
                 .reduce((_, later) -> later);
     }
 
@@ -144,7 +144,7 @@ public final class ScenarioQuestions {
 
     private void gradeAnswer(OpenedScenario replayed, String value) {
         var next = replayed.replayed().next();
-        if (next.filter(it -> it.answer() == Answer.WRONG).isPresent()) {
+        if (next.filter(it -> it.answer() == AnswerGrade.WRONG).isPresent()) {
             feedback.set(value.strip() + " is incorrect.");
             return;
         }

@@ -5,9 +5,9 @@ import com.google.common.collect.Sets;
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace.Transition;
-import dev.ironwright.invariants.report.Event;
+import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.Snapshot;
-import dev.ironwright.invariants.report.StateChange;
+import dev.ironwright.invariants.report.StateDifference;
 import dev.ironwright.invariants.report.Tree;
 import dev.ironwright.invariants.report.Trees;
 import dev.ironwright.protocols.model.Instance;
@@ -68,12 +68,12 @@ public final class TreeReplay {
                                 packet -> dropped.contains(Trees.of(packet)))));
         for (var child : from.children()) {
             var step = child.transition().orElseThrow();
-            var event = Event.of(step.step(), oldInstance);
+            var event = TraceEvent.of(step.step(), oldInstance);
             var match =
                     model.successors(to.state(), to.outOfBounds()).stream()
                             .filter(each ->
                                     isSameStep(
-                                            event, Event.of(each.transition().step(), newInstance)))
+                                            event, TraceEvent.of(each.transition().step(), newInstance)))
                             .min(Comparator.comparingInt(it -> distance(step, it.transition())));
             match.ifPresentOrElse(
                     it -> replaySubtree(child, to.child(it.transition(), it.outOfBounds())),
@@ -83,11 +83,11 @@ public final class TreeReplay {
 
     /// Returns true if two steps have the same host, action, arguments and received packet.
     /// Sent packets are ignored, because the edit may have changed them.
-    private static boolean isSameStep(Event old, Event replayed) {
-        return old instanceof Event.Taken(var host, var action, var values, var received, var _)
+    private static boolean isSameStep(TraceEvent old, TraceEvent replayed) {
+        return old instanceof TraceEvent.Taken(var host, var action, var values, var received, var _)
                         && replayed
                                 instanceof
-                                Event.Taken(
+                                TraceEvent.Taken(
                                         var newHost,
                                         var newAction,
                                         var newValues,
@@ -105,7 +105,7 @@ public final class TreeReplay {
     }
 
     private int distance(GlobalState before, GlobalState replayed) {
-        return StateChange.between(
+        return StateDifference.between(
                         Snapshot.of(before, oldInstance.setup().network()),
                         Snapshot.of(replayed, newInstance.setup().network()))
                 .size();
@@ -118,7 +118,7 @@ public final class TreeReplay {
     }
 
     private String describeDroppedBranch(
-            Event event, ExplorationNode parent, ExplorationNode child) {
+            TraceEvent event, ExplorationNode parent, ExplorationNode child) {
         long omitted = subtreeSize(child) - 1;
         return "%s is no longer possible: %s%s"
                 .formatted(
@@ -127,8 +127,8 @@ public final class TreeReplay {
                         omitted == 0 ? "" : " (later states omitted: %,d)".formatted(omitted));
     }
 
-    private String whyDisabled(Event event, GlobalState state, boolean outOfBounds) {
-        if (!(event instanceof Event.Taken(var host, var action, var _, var received, var _))) {
+    private String whyDisabled(TraceEvent event, GlobalState state, boolean outOfBounds) {
+        if (!(event instanceof TraceEvent.Taken(var host, var action, var _, var received, var _))) {
             return "the step is disabled in the edited model";
         }
         if (newInstance.model().actions().stream().noneMatch(type -> type.name().equals(action))) {

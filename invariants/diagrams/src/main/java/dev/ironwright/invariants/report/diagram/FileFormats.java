@@ -60,8 +60,8 @@ public record FileFormats<T>(List<FileFormat<T>> all) {
             new FileFormats<>(
                     drawn(
                             it -> new StateDrawing(StateDiagram.of(it.machine()), it.path()),
-                            it -> StateText.mermaid(it.machine()),
-                            it -> StateText.plantUml(it.machine())));
+                            it -> StateMachineSource.mermaid(it.machine()),
+                            it -> StateMachineSource.plantUml(it.machine())));
 
     /// A state machine and the path of a trace through it.
     public record WalkedMachine(StateMachine machine, TracePath path) {}

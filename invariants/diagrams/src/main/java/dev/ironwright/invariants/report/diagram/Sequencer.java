@@ -8,7 +8,7 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.Calls;
 import dev.ironwright.invariants.report.Inboxes;
-import dev.ironwright.invariants.report.StateChange;
+import dev.ironwright.invariants.report.StateDifference;
 import dev.ironwright.invariants.report.Trees;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.invariants.report.diagram.Sequence.Arrow;
@@ -172,7 +172,7 @@ public final class Sequencer {
     private void write(int row, int lane, GlobalState before, GlobalState after) {
         if (after.shared().isPresent() && !after.shared().equals(before.shared())) {
             var changed =
-                    StateChange.between(
+                    StateDifference.between(
                                     "",
                                     Trees.of(before.shared().orElseThrow()),
                                     Trees.of(after.shared().get()))
@@ -191,12 +191,12 @@ public final class Sequencer {
     }
 
     /// A change of the shared variables, such as `turn = 1`.
-    private static String text(StateChange change) {
+    private static String text(StateDifference change) {
         var name = change.path().replaceFirst("^\\.", "");
         return switch (change) {
-            case StateChange.Replaced(var _, var _, var now) -> name + " = " + ValueText.shown(now);
-            case StateChange.Added(var _, var element) -> name + " + " + ValueText.shown(element);
-            case StateChange.Removed(var _, var element) -> name + " − " + ValueText.shown(element);
+            case StateDifference.Replaced(var _, var _, var now) -> name + " = " + ValueText.shown(now);
+            case StateDifference.Added(var _, var element) -> name + " + " + ValueText.shown(element);
+            case StateDifference.Removed(var _, var element) -> name + " − " + ValueText.shown(element);
         };
     }
 

@@ -3,7 +3,7 @@ package dev.ironwright.invariants.report.diagram;
 import dev.ironwright.invariants.report.diagram.Pen.Bounds;
 import dev.ironwright.invariants.report.diagram.StateDiagram.Box;
 import dev.ironwright.invariants.report.diagram.StateDiagram.Line;
-import dev.ironwright.invariants.report.machine.Label;
+import dev.ironwright.invariants.report.machine.TransitionLabel;
 import dev.ironwright.invariants.report.machine.StateMachine;
 import dev.ironwright.invariants.report.machine.StateMachine.Node;
 
@@ -135,8 +135,8 @@ final class StateLayout {
                 new Bounds(label.getX(), label.getY(), label.getWidth(), label.getHeight()));
     }
 
-    private static List<String> lines(Collection<Label> labels) {
-        var all = labels.stream().map(Label::text).toList();
+    private static List<String> lines(Collection<TransitionLabel> labels) {
+        var all = labels.stream().map(TransitionLabel::text).toList();
         return all.size() <= MOST_LINES
                 ? all
                 : Stream.concat(

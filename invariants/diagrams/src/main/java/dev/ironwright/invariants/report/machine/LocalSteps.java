@@ -22,7 +22,7 @@ final class LocalSteps {
     /// A transition between two local states of a host.
     ///
     /// @param host the index of the host within its role
-    record LocalStep(int host, int from, int to, Label label) {}
+    record LocalStep(int host, int from, int to, TransitionLabel label) {}
 
     /// A host and one of its initial states, as indices.
     record Start(int host, int state) {}
@@ -31,7 +31,7 @@ final class LocalSteps {
         starts.add(new Start(host, id(state)));
     }
 
-    void step(int host, Object from, Object to, Label label) {
+    void step(int host, Object from, Object to, TransitionLabel label) {
         steps.add(new LocalStep(host, id(from), id(to), label));
     }
 

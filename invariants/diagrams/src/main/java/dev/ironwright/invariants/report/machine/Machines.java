@@ -87,7 +87,7 @@ public final class Machines {
         var type = types.get(cell.action().getClass());
         var message =
                 Optional.ofNullable(type).flatMap(ActionType::message).map(Class::getSimpleName);
-        var label = new Label(cell.action().getClass().getSimpleName(), message.orElse(""), false);
+        var label = new TransitionLabel(cell.action().getClass().getSimpleName(), message.orElse(""), false);
         if (cell.host().isEmpty()) {
             steps(SHARED).step(0, cell.state(), move.next(), label);
             return;
@@ -107,7 +107,7 @@ public final class Machines {
     }
 
     private void add(HostCrash crash) {
-        var label = new Label("crashes", "", true);
+        var label = new TransitionLabel("crashes", "", true);
         steps(crash.host().role())
                 .step(crash.host().index(), crash.before(), crash.survivor(), label);
     }
@@ -160,9 +160,9 @@ public final class Machines {
         var host = host(subject).map(HostId::index);
         var steps = all.steps(host);
         var starts = all.starts(host);
-        var nodes = new Nodes(all, fields);
+        var nodes = new StateProjection(all, fields);
         starts.forEach(state -> nodes.of(state).initial = true);
-        var edges = new LinkedHashMap<List<Integer>, TreeSet<Label>>();
+        var edges = new LinkedHashMap<List<Integer>, TreeSet<TransitionLabel>>();
         for (var step : steps) {
             var from = nodes.of(step.from());
             var to = nodes.of(step.to());

@@ -32,7 +32,7 @@ public record StateMachine(
     /// @param initial whether one of them is an initial state
     /// @param staying the labels of the self-loops
     public record Node(
-            Map<String, Tree> values, int states, boolean initial, SortedSet<Label> staying) {
+            Map<String, Tree> values, int states, boolean initial, SortedSet<TransitionLabel> staying) {
 
         /// The values, one in a line: the name of a field is left out where the value says it all.
         public List<String> lines() {
@@ -65,7 +65,7 @@ public record StateMachine(
 
     /// The transitions from one node of a state machine to another, with the nodes given as
     /// indices.
-    public record Edge(int from, int to, SortedSet<Label> steps) {}
+    public record Edge(int from, int to, SortedSet<TransitionLabel> steps) {}
 
     public StateMachine {
         fields = List.copyOf(fields);

@@ -82,12 +82,12 @@ final class SystemSteps {
     }
 
     /// Who does what.
-    private static Label label(Step step) {
+    private static TransitionLabel label(Step step) {
         return switch (step) {
             case Step.Taken(var host, var action, var _, var _) ->
-                    new Label(host + " " + action.getClass().getSimpleName(), "", false);
-            case Step.Shared(var action) -> new Label(action.getClass().getSimpleName(), "", false);
-            case Step.Environmental environmental -> new Label(environmental.words(), "", true);
+                    new TransitionLabel(host + " " + action.getClass().getSimpleName(), "", false);
+            case Step.Shared(var action) -> new TransitionLabel(action.getClass().getSimpleName(), "", false);
+            case Step.Environmental environmental -> new TransitionLabel(environmental.words(), "", true);
         };
     }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.ironwright.invariants.report.Tree;
-import dev.ironwright.invariants.report.machine.Label;
+import dev.ironwright.invariants.report.machine.TransitionLabel;
 import dev.ironwright.invariants.report.machine.StateMachine;
 import dev.ironwright.invariants.report.machine.StateMachine.Edge;
 import dev.ironwright.invariants.report.machine.StateMachine.Node;
@@ -73,9 +73,9 @@ class StateDiagramTest {
                 "host", List.of("place"), all, List.copyOf(between.values()), nodes);
     }
 
-    private static List<Label> labels(SplittableRandom random, int count) {
+    private static List<TransitionLabel> labels(SplittableRandom random, int count) {
         return random.ints(count, 0, 50)
-                .mapToObj(i -> new Label("Action" + i, i % 2 == 0 ? "" : "SomeMessage", false))
+                .mapToObj(i -> new TransitionLabel("Action" + i, i % 2 == 0 ? "" : "SomeMessage", false))
                 .toList();
     }
 }

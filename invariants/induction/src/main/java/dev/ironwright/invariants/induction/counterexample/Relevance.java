@@ -6,8 +6,8 @@ import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
 import dev.ironwright.invariants.induction.moves.FactStep;
-import dev.ironwright.invariants.induction.moves.MoveTable;
-import dev.ironwright.invariants.induction.solver.Problem;
+import dev.ironwright.invariants.induction.moves.TransitionSet;
+import dev.ironwright.invariants.induction.solver.InductionProblem;
 import dev.ironwright.invariants.induction.solver.Query;
 import dev.ironwright.protocols.Packet;
 
@@ -27,13 +27,13 @@ public final class Relevance {
     private static final int MAX_VARIANTS = 2_000;
 
     private final StateSpace space;
-    private final MoveTable moves;
+    private final TransitionSet moves;
     private final FactStep step;
     private final Query query;
     private final BitSet state;
     private final Map<Integer, List<Integer>> variants = new LinkedHashMap<>();
 
-    private Relevance(Problem problem, Query query, FactStep step) {
+    private Relevance(InductionProblem problem, Query query, FactStep step) {
         space = problem.space();
         moves = problem.moves();
         this.step = step;
@@ -44,7 +44,7 @@ public final class Relevance {
     /// Returns the parts of the first state that matter.
     ///
     /// @param step a simplified solution of the query
-    public static List<RelevantPart> of(Problem problem, Query query, FactStep step) {
+    public static List<RelevantPart> of(InductionProblem problem, Query query, FactStep step) {
         var relevance = new Relevance(problem, query, step);
         var essential = problem.solver().essentialFacts(step);
         var parts = new ArrayList<RelevantPart>();

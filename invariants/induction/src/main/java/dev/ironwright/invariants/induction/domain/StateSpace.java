@@ -211,7 +211,7 @@ public final class StateSpace implements Facts {
 
     /// Returns whether a packet, or the value of a slot, satisfies the model's annotations.
     public boolean isDeclared(Object value) {
-        return new Declarations(instance.domains())
+        return new DeclaredDomains(instance.domains())
                 .allow(value instanceof Packet<?> packet ? packet.message() : value);
     }
 

@@ -45,7 +45,7 @@ final class TypeValues {
     private static final int LISTED = 6;
 
     private final Domains domains;
-    private final Declarations declarations;
+    private final DeclaredDomains declarations;
     private final ObservedValues observed;
     private final int limit;
     private final Map<Site, FieldDomain> derived = new LinkedHashMap<>();
@@ -57,7 +57,7 @@ final class TypeValues {
         this.domains = domains;
         this.observed = observed;
         this.limit = limit;
-        declarations = new Declarations(domains);
+        declarations = new DeclaredDomains(domains);
     }
 
     /// Returns the values of a state or message type. The list may contain duplicates.
@@ -156,7 +156,7 @@ final class TypeValues {
             return restricted(site, type);
         }
         return LongStream.rangeClosed(range.min(), range.max())
-                .mapToObj(n -> Declarations.convert(Primitives.wrap(type), n))
+                .mapToObj(n -> DeclaredDomains.convert(Primitives.wrap(type), n))
                 .toList();
     }
 

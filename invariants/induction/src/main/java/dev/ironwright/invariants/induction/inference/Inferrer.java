@@ -15,7 +15,7 @@ import dev.ironwright.invariants.induction.lemma.LemmaFinder;
 import dev.ironwright.invariants.induction.lemma.LemmaText;
 import dev.ironwright.invariants.induction.sample.NearbyBounds;
 import dev.ironwright.invariants.induction.sample.Sample;
-import dev.ironwright.invariants.induction.solver.Problem;
+import dev.ironwright.invariants.induction.solver.InductionProblem;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 
@@ -89,7 +89,7 @@ public final class Inferrer {
         }
         progress.accept("type-correct states and steps");
         var observed = new ObservedValues(() -> sample);
-        var problem = Problem.fitting(instance, observed, request.limits());
+        var problem = InductionProblem.fitting(instance, observed, request.limits());
         var prover = new Prover(problem, observed, request.limits(), request.properties());
         progress.accept("exploring other bounds");
         training.add(sample);

@@ -10,7 +10,7 @@ import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.ObservedValues;
 import dev.ironwright.invariants.induction.lemma.Lemma;
 import dev.ironwright.invariants.induction.sample.Sample;
-import dev.ironwright.invariants.induction.solver.Problem;
+import dev.ironwright.invariants.induction.solver.InductionProblem;
 import dev.ironwright.protocols.model.Instance;
 
 import java.time.Duration;
@@ -115,7 +115,7 @@ final class LargerInstances {
         var limits = new InductionLimits(MAX_VALUES, MAX_TUPLES, given.time(), given.problem());
         var observed = new ObservedValues(() -> sample);
         try {
-            var problem = new Problem(sample.instance(), observed, limits);
+            var problem = new InductionProblem(sample.instance(), observed, limits);
             return problem.space().derived().stream().anyMatch(FieldDomain::restricted)
                     ? Optional.empty()
                     : Optional.of(new Prover(problem, observed, limits, request.properties()));

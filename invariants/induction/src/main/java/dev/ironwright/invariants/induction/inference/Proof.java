@@ -4,7 +4,7 @@ import dev.ironwright.invariants.induction.lemma.JavaText;
 import dev.ironwright.invariants.induction.lemma.Lemma;
 import dev.ironwright.invariants.induction.lemma.LemmaText;
 import dev.ironwright.invariants.induction.sample.Sample;
-import dev.ironwright.invariants.induction.solver.Answer;
+import dev.ironwright.invariants.induction.solver.SolverResult;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,7 +49,7 @@ final class Proof {
         for (var prover : provers) {
             for (var goal : names.keySet()) {
                 if (prover.problem().solver().solve(prover.query(goal, lemmas))
-                        instanceof Answer.Found) {
+                        instanceof SolverResult.Found) {
                     throw new IllegalStateException(
                             "the inferred lemmas do not preserve " + names.get(goal));
                 }

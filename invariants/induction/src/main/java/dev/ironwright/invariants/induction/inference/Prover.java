@@ -1,15 +1,15 @@
 package dev.ironwright.invariants.induction.inference;
 
 import dev.ironwright.invariants.induction.budget.InductionLimits;
-import dev.ironwright.invariants.induction.counterexample.Replay;
+import dev.ironwright.invariants.induction.counterexample.CounterexampleReplayer;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.ObservedValues;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.lemma.Lemma;
 import dev.ironwright.invariants.induction.moves.Escape;
 import dev.ironwright.invariants.induction.moves.FactStep;
-import dev.ironwright.invariants.induction.solver.Answer;
-import dev.ironwright.invariants.induction.solver.Problem;
+import dev.ironwright.invariants.induction.solver.SolverResult;
+import dev.ironwright.invariants.induction.solver.InductionProblem;
 import dev.ironwright.invariants.induction.solver.Query;
 import dev.ironwright.protocols.model.Instance;
 
@@ -32,12 +32,12 @@ final class Prover {
     private final InductionLimits limits;
     private final List<String> properties;
     private final Map<Goal, List<Set<Lemma>>> proofs = new HashMap<>();
-    private Problem problem;
+    private InductionProblem problem;
     private int widenings;
 
     /// @throws InductionException if the instance is too large, or a property is unsupported
     Prover(
-            Problem problem,
+            InductionProblem problem,
             ObservedValues observed,
             InductionLimits limits,
             List<String> properties) {
@@ -48,7 +48,7 @@ final class Prover {
         instance = problem.space().instance();
     }
 
-    private Problem checked(Problem candidate) {
+    private InductionProblem checked(InductionProblem candidate) {
         for (var name : properties) {
             if (candidate.violation(name).isEmpty()) {
                 throw new InductionException(candidate.refusal(name));
@@ -57,7 +57,7 @@ final class Prover {
         return candidate;
     }
 
-    Problem problem() {
+    InductionProblem problem() {
         return problem;
     }
 
@@ -100,8 +100,8 @@ final class Prover {
         var query =
                 query(goal, lemmas.stream().sorted(Comparator.comparingInt(Lemma::cost)).toList());
         return switch (problem.solver().solve(query)) {
-            case Answer.Found(var step) -> Optional.of(problem.solver().simplify(query, step));
-            case Answer.Impossible(var core) -> {
+            case SolverResult.Found(var step) -> Optional.of(problem.solver().simplify(query, step));
+            case SolverResult.Impossible(var core) -> {
                 var formulas = new HashSet<>(core);
                 var used = new LinkedHashSet<>(lemmas);
                 used.removeIf(lemma -> !formulas.remove(lemma.violation(problem.space())));
@@ -128,7 +128,7 @@ final class Prover {
             return false;
         }
         try {
-            problem = checked(Problem.fitting(instance, observed, limits));
+            problem = checked(InductionProblem.fitting(instance, observed, limits));
         } catch (InductionException _) {
             return false;
         }
@@ -142,7 +142,7 @@ final class Prover {
                 claim,
                 lemma,
                 step.action().orElseThrow(),
-                new Replay(problem.space()).trace(step),
+                new CounterexampleReplayer(problem.space()).trace(step),
                 step.escape().map(Escape::description));
     }
 }

@@ -92,7 +92,7 @@ final class ActionMoves {
     }
 
     /// @param sending is called for each packet before its fact is looked up
-    void generate(Consumer<Packet<?>> sending, Consumer<Move> out) {
+    void generate(Consumer<Packet<?>> sending, Consumer<LocalTransition> out) {
         var inbox = inbox();
         var enabled = environmentGuard();
         var ranges = slots.stream().mapToObj(slot -> space.factsOf(slot).boxed().toList()).toList();
@@ -194,7 +194,7 @@ final class ActionMoves {
                 host < 0 ? Optional.empty() : Optional.of(space.name(host) + " = " + self));
     }
 
-    private List<Move> moves(
+    private List<LocalTransition> moves(
             ImmutableIntArray before, Formula guard, StepReply reply, Consumer<Packet<?>> sending) {
         if (reply.outcome().isEmpty()) {
             return List.of(
@@ -213,7 +213,7 @@ final class ActionMoves {
                 : results.stream().map(result -> move(before, guard, result, sending)).toList();
     }
 
-    private Move move(
+    private LocalTransition move(
             ImmutableIntArray before,
             Formula guard,
             Outcome.Move<?> result,
@@ -246,7 +246,7 @@ final class ActionMoves {
             return escaping(before, guard, sent, new Escape(verb + outside.getFirst(), outside));
         }
         var label =
-                new Label(
+                new TransitionSignature(
                         action.type().name(),
                         step(sent),
                         slots,
@@ -254,14 +254,14 @@ final class ActionMoves {
                         received >= 0 && space.instance().setup().network().consumes(),
                         ImmutableIntArray.copyOf(sent.stream().mapToInt(space::id)),
                         false);
-        return new Move(label, before, ImmutableIntArray.copyOf(after), guard, Optional.empty());
+        return new LocalTransition(label, before, ImmutableIntArray.copyOf(after), guard, Optional.empty());
     }
 
-    private Move escaping(
+    private LocalTransition escaping(
             ImmutableIntArray before, Formula guard, List<Packet<?>> sent, Escape escape) {
         var none = ImmutableIntArray.of();
-        var label = new Label(action.type().name(), step(sent), slots, received, false, none, true);
-        return new Move(label, before, before, guard, Optional.of(escape));
+        var label = new TransitionSignature(action.type().name(), step(sent), slots, received, false, none, true);
+        return new LocalTransition(label, before, before, guard, Optional.of(escape));
     }
 
     private Step step(List<Packet<?>> sent) {

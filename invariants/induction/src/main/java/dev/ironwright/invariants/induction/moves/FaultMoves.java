@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Generates the transitions of the environment: packet loss, faults and clock ticks.
-record FaultMoves(StateSpace space, WorkLimit work, Consumer<Move> out) {
+record FaultMoves(StateSpace space, WorkLimit work, Consumer<LocalTransition> out) {
     static final String CRASH = "(crash)";
     static final String DUPLICATION = "(packet duplicated)";
     static final String ENVIRONMENT = "(environment)";
@@ -32,7 +32,7 @@ record FaultMoves(StateSpace space, WorkLimit work, Consumer<Move> out) {
         boolean consumes = setup.network().consumes();
         var names = new ArrayList<String>();
         if (setup.network().loses() || consumes && faults.drops() + faults.partitions() > 0) {
-            names.add(MoveTable.LOSS);
+            names.add(TransitionSet.LOSS);
         }
         if (consumes && faults.duplicates() > 0) {
             names.add(DUPLICATION);
@@ -60,7 +60,7 @@ record FaultMoves(StateSpace space, WorkLimit work, Consumer<Move> out) {
             var now = (Environment) space.value(fact);
             for (var next : rules.after(now)) {
                 add(
-                        new Label(ENVIRONMENT, next.step(), slot, -1, false, NONE, false),
+                        new TransitionSignature(ENVIRONMENT, next.step(), slot, -1, false, NONE, false),
                         fact,
                         next.after());
             }
@@ -76,9 +76,9 @@ record FaultMoves(StateSpace space, WorkLimit work, Consumer<Move> out) {
         }
     }
 
-    private Label loss(int packet, ImmutableIntArray slots) {
+    private TransitionSignature loss(int packet, ImmutableIntArray slots) {
         var step = new Step.Drop(space.packet(packet), 0);
-        return new Label(MoveTable.LOSS, step, slots, packet, true, NONE, false);
+        return new TransitionSignature(TransitionSet.LOSS, step, slots, packet, true, NONE, false);
     }
 
     private void channelFaults(int packet, int fact) {
@@ -96,7 +96,7 @@ record FaultMoves(StateSpace space, WorkLimit work, Consumer<Move> out) {
             var step = new Step.Duplicate(value, 0);
             var copy = ImmutableIntArray.of(packet);
             add(
-                    new Label(DUPLICATION, step, slot, packet, false, copy, false),
+                    new TransitionSignature(DUPLICATION, step, slot, packet, false, copy, false),
                     fact,
                     Environments.doubled(now));
         }
@@ -131,7 +131,7 @@ record FaultMoves(StateSpace space, WorkLimit work, Consumer<Move> out) {
                             before,
                             new Escape("the next state is " + next, List.of(next)));
                 } else {
-                    var label = new Label(CRASH, new Step.Crash(id), slots, -1, false, NONE, false);
+                    var label = new TransitionSignature(CRASH, new Step.Crash(id), slots, -1, false, NONE, false);
                     add(label, before, ImmutableIntArray.of(space.id(host, next), down));
                 }
             }
@@ -139,19 +139,19 @@ record FaultMoves(StateSpace space, WorkLimit work, Consumer<Move> out) {
     }
 
     private void escape(HostId id, ImmutableIntArray slots, ImmutableIntArray before, Escape how) {
-        var label = new Label(CRASH, new Step.Crash(id), slots, -1, false, NONE, true);
-        out.accept(new Move(label, before, before, Formula.TRUE, Optional.of(how)));
+        var label = new TransitionSignature(CRASH, new Step.Crash(id), slots, -1, false, NONE, true);
+        out.accept(new LocalTransition(label, before, before, Formula.TRUE, Optional.of(how)));
     }
 
     private int id(Environment environment) {
         return space.id(space.environmentSlot(), environment);
     }
 
-    private void add(Label label, int before, Environment after) {
+    private void add(TransitionSignature label, int before, Environment after) {
         add(label, ImmutableIntArray.of(before), ImmutableIntArray.of(id(after)));
     }
 
-    private void add(Label label, ImmutableIntArray before, ImmutableIntArray after) {
-        out.accept(new Move(label, before, after, Formula.TRUE, Optional.empty()));
+    private void add(TransitionSignature label, ImmutableIntArray before, ImmutableIntArray after) {
+        out.accept(new LocalTransition(label, before, after, Formula.TRUE, Optional.empty()));
     }
 }

@@ -21,9 +21,9 @@ import java.util.Optional;
 /// The effect of each label on the ghost variables. Labels with equal effects share one table.
 public final class GhostUpdates {
     private final StateSpace space;
-    private final Map<Label, ImmutableIntArray> tables = new LinkedHashMap<>();
+    private final Map<TransitionSignature, ImmutableIntArray> tables = new LinkedHashMap<>();
 
-    GhostUpdates(StateSpace space, Collection<Label> labels, WorkLimit work) {
+    GhostUpdates(StateSpace space, Collection<TransitionSignature> labels, WorkLimit work) {
         this.space = space;
         if (space.ghostSlot() < 0) {
             return;
@@ -37,13 +37,13 @@ public final class GhostUpdates {
                             space.factsOf(space.ghostSlot())
                                     .map(fact -> id(evaluate(label, fact))));
             if (distinct.putIfAbsent(table, table) == null) {
-                work.charge((double) MoveTable.COST_OF_A_MOVE * table.length());
+                work.charge((double) TransitionSet.COST_OF_A_MOVE * table.length());
             }
             tables.put(label, distinct.getOrDefault(table, table));
         }
     }
 
-    private boolean sees(Label label) {
+    private boolean sees(TransitionSignature label) {
         if (!(label.step() instanceof Step.Taken)) {
             return false;
         }
@@ -56,12 +56,12 @@ public final class GhostUpdates {
         }
     }
 
-    private static Ghost.HostStep step(Label label) {
+    private static Ghost.HostStep step(TransitionSignature label) {
         var taken = (Step.Taken) label.step();
         return new Ghost.HostStep(taken.host(), taken.action(), taken.received(), taken.sent());
     }
 
-    private StepReply evaluate(Label label, int fact) {
+    private StepReply evaluate(TransitionSignature label, int fact) {
         var first = space.instance().setup().ghost().orElseThrow();
         var ghost = (Ghost<?>) space.value(fact);
         var step = step(label);
@@ -83,12 +83,12 @@ public final class GhostUpdates {
 
     /// Returns, for each label that the ghost observes, the fact that follows each of the ghost's
     /// values, or -1 where the update leaves the domain.
-    public Map<Label, ImmutableIntArray> tables() {
+    public Map<TransitionSignature, ImmutableIntArray> tables() {
         return tables;
     }
 
     /// Updates the ghost's fact in a state.
-    Optional<Escape> apply(Label label, BitSet state) {
+    Optional<Escape> apply(TransitionSignature label, BitSet state) {
         var table = tables.get(label);
         if (table == null) {
             return Optional.empty();

@@ -1,5 +1,5 @@
 /// Builds the transition relation for induction by running the model's actions on all
-/// type-correct inputs. See [MoveTable].
+/// type-correct inputs. See [TransitionSet].
 @NullMarked
 package dev.ironwright.invariants.induction.moves;
 

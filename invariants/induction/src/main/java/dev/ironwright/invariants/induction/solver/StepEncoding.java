@@ -10,9 +10,9 @@ import com.google.common.primitives.Ints;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.moves.GhostUpdates;
-import dev.ironwright.invariants.induction.moves.Label;
-import dev.ironwright.invariants.induction.moves.Move;
-import dev.ironwright.invariants.induction.moves.MoveTable;
+import dev.ironwright.invariants.induction.moves.TransitionSignature;
+import dev.ironwright.invariants.induction.moves.LocalTransition;
+import dev.ironwright.invariants.induction.moves.TransitionSet;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,7 +42,7 @@ final class StepEncoding {
     private final int[] changed;
     private final int idle;
     private final int escapes;
-    private final Map<Label, Integer> labels = new LinkedHashMap<>();
+    private final Map<TransitionSignature, Integer> labels = new LinkedHashMap<>();
     private final Map<String, Integer> actions = new HashMap<>();
     private final Map<Gate, Integer> gates = new HashMap<>();
     private final Map<Gate, Integer> members = new HashMap<>();
@@ -51,7 +51,7 @@ final class StepEncoding {
     /// A literal that implies that a formula has a value, before or after the step.
     private record Gate(Formula formula, boolean next, boolean value) {}
 
-    StepEncoding(StateSpace space, MoveTable moves, Clauses clauses) {
+    StepEncoding(StateSpace space, TransitionSet moves, Clauses clauses) {
         this.space = space;
         this.clauses = clauses;
         before = new int[space.size()];
@@ -60,7 +60,7 @@ final class StepEncoding {
         idle = clauses.variable();
         moves.byLabel().keySet().forEach(label -> labels.put(label, clauses.variable()));
         clauses.exactlyOne(Ints.concat(new int[] {idle}, Ints.toArray(labels.values())));
-        for (var action : MoveTable.actions(space.instance())) {
+        for (var action : TransitionSet.actions(space.instance())) {
             actions.put(action, anyLabel(label -> label.action().equals(action)));
         }
         for (int slot = 0; slot < space.slots(); slot++) {
@@ -68,18 +68,18 @@ final class StepEncoding {
         }
         encodePackets();
         moves.byLabel().forEach(this::encodeMoves);
-        escapes = clauses.or(anyLabel(Label::escapes), encodeGhost(moves.ghost()));
+        escapes = clauses.or(anyLabel(TransitionSignature::escapes), encodeGhost(moves.ghost()));
     }
 
-    private int label(Label label) {
+    private int label(TransitionSignature label) {
         return Objects.requireNonNull(labels.get(label));
     }
 
-    private int anyLabel(Predicate<Label> wanted) {
+    private int anyLabel(Predicate<TransitionSignature> wanted) {
         return anyOf(labels.keySet().stream().filter(wanted).toList());
     }
 
-    private int anyOf(Collection<Label> some) {
+    private int anyOf(Collection<TransitionSignature> some) {
         return clauses.or(some.stream().mapToInt(this::label).toArray());
     }
 
@@ -101,9 +101,9 @@ final class StepEncoding {
     /// Copies are counted up to two, and consuming one of two leaves one. That is exact for the
     /// presence of a packet, and for second copies if there were none before the step.
     private void encodePackets() {
-        var sending = ArrayListMultimap.<Integer, Label>create();
-        var sendingTwice = ArrayListMultimap.<Integer, Label>create();
-        var consuming = ArrayListMultimap.<Integer, Label>create();
+        var sending = ArrayListMultimap.<Integer, TransitionSignature>create();
+        var sendingTwice = ArrayListMultimap.<Integer, TransitionSignature>create();
+        var consuming = ArrayListMultimap.<Integer, TransitionSignature>create();
         for (var label : labels.keySet()) {
             var sent = new HashSet<Integer>();
             label.sent().forEach(it -> (sent.add(it) ? sending : sendingTwice).put(it, label));
@@ -132,7 +132,7 @@ final class StepEncoding {
         }
     }
 
-    private void encodeMoves(Label label, List<Move> moves) {
+    private void encodeMoves(TransitionSignature label, List<LocalTransition> moves) {
         int chosen = label(label);
         if (label.received() >= 0) {
             clauses.add(-chosen, before[label.received()]);
@@ -182,7 +182,7 @@ final class StepEncoding {
         clauses.add(-chosen, literal(Formula.any(impossible), true, false));
     }
 
-    private int encodeMove(Move move) {
+    private int encodeMove(LocalTransition move) {
         int taken = clauses.variable();
         move.before().forEach(fact -> clauses.add(-taken, before[fact]));
         move.after().forEach(fact -> clauses.add(-taken, after[fact]));
@@ -192,7 +192,7 @@ final class StepEncoding {
 
     /// Returns the literal for the ghost update leaving its domain.
     private int encodeGhost(GhostUpdates ghost) {
-        var byTable = new LinkedHashMap<ImmutableIntArray, List<Label>>();
+        var byTable = new LinkedHashMap<ImmutableIntArray, List<TransitionSignature>>();
         ghost.tables()
                 .forEach((label, table) ->
                         byTable.computeIfAbsent(table, _ -> new ArrayList<>()).add(label));

@@ -6,7 +6,7 @@ import dev.ironwright.invariants.induction.domain.GlobalStates;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.moves.FactStep;
-import dev.ironwright.invariants.induction.moves.MoveTable;
+import dev.ironwright.invariants.induction.moves.TransitionSet;
 import dev.ironwright.protocols.Packet;
 
 import java.util.ArrayList;
@@ -27,13 +27,13 @@ public final class StepSolver {
     private static final int CONFLICTS_PER_REMOVAL = 1_000;
 
     private final StateSpace space;
-    private final MoveTable moves;
+    private final TransitionSet moves;
     private Clauses clauses;
     private StepEncoding encoding;
     private int variableLimit = -1;
     private long calls;
 
-    StepSolver(StateSpace space, MoveTable moves) {
+    StepSolver(StateSpace space, TransitionSet moves) {
         this.space = space;
         this.moves = moves;
         clauses = new Clauses();
@@ -45,19 +45,19 @@ public final class StepSolver {
     }
 
     /// Solves a query. A solution is confirmed by evaluating the query on it.
-    public Answer solve(Query query) {
+    public SolverResult solve(Query query) {
         return solve(query, Long.MAX_VALUE).orElseThrow();
     }
 
-    private Optional<Answer> solve(Query query, long maxConflicts) {
+    private Optional<SolverResult> solve(Query query, long maxConflicts) {
         if (query.goal().isFalse()) {
-            return Optional.of(new Answer.Impossible(List.of()));
+            return Optional.of(new SolverResult.Impossible(List.of()));
         }
         discardUnusedClauses();
         calls++;
         var assumptions = new LinkedHashSet<Integer>();
         assumptions.add(query.actions().isPresent() ? -encoding.idle() : encoding.idle());
-        for (var action : MoveTable.actions(space.instance())) {
+        for (var action : TransitionSet.actions(space.instance())) {
             if (query.actions().filter(allowed -> !allowed.contains(action)).isPresent()) {
                 assumptions.add(-Objects.requireNonNull(encoding.actions().get(action)));
             }
@@ -70,16 +70,16 @@ public final class StepSolver {
         return clauses.solve(Ints.toArray(assumptions), maxConflicts).map(it -> answer(query, it));
     }
 
-    private Answer answer(Query query, boolean satisfiable) {
+    private SolverResult answer(Query query, boolean satisfiable) {
         if (satisfiable) {
-            return new Answer.Found(
+            return new SolverResult.Found(
                     evaluate(query, encoding.solution())
                             .orElseThrow(() ->
                                     new IllegalStateException(
                                             "the solver's solution does not satisfy the query")));
         }
         var core = clauses.core();
-        return new Answer.Impossible(
+        return new SolverResult.Impossible(
                 query.excluded().stream()
                         .filter(formula -> core.contains(Math.abs(negation(formula))))
                         .toList());
@@ -111,7 +111,7 @@ public final class StepSolver {
     public List<Formula> smallCore(Query query, List<Formula> optional) {
         var fixed = query.excluded().stream().filter(it -> !optional.contains(it)).toList();
         var kept = new ArrayList<>(optional);
-        if (solve(query) instanceof Answer.Impossible(var core)) {
+        if (solve(query) instanceof SolverResult.Impossible(var core)) {
             kept.retainAll(core);
         }
         for (var candidate : List.copyOf(kept).reversed()) {
@@ -122,7 +122,7 @@ public final class StepSolver {
                                                     Stream.concat(fixed.stream(), fewer).toList()),
                                             CONFLICTS_PER_REMOVAL)
                                     .orElse(null)
-                            instanceof Answer.Impossible(var core)) {
+                            instanceof SolverResult.Impossible(var core)) {
                 kept.retainAll(core);
             }
         }

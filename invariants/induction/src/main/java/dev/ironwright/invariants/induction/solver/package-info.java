@@ -1,4 +1,4 @@
-/// Finds counterexamples to induction with an incremental SAT solver. See [Problem].
+/// Finds counterexamples to induction with an incremental SAT solver. See [InductionProblem].
 @NullMarked
 package dev.ironwright.invariants.induction.solver;
 

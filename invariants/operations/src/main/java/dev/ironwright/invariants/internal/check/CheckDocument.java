@@ -19,7 +19,7 @@ import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.Warnings;
 import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Counterexamples;
 import dev.ironwright.invariants.report.document.Document;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
@@ -170,7 +170,7 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
                         ? TitledTrace.of(instance, violated).orElseThrow()
                         : new TitledTrace(violated.trace(), "violated", "violates " + name, "");
         out.add(
-                new Block.Steps(
+                new DocumentBlock.Steps(
                         "Counterexample of " + Words.steps(violated.trace()), instance, trace));
         new ViolationDetails(instance, out).full(violated, name);
     }
@@ -188,7 +188,7 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
 
     private void goal(String goal, Trace trace, DocumentBuilder out) {
         var caption = "goal %s is met after %s".formatted(goal, Words.steps(trace));
-        out.add(new Block.TraceLink(1, caption, TitledTrace.reaching(goal, trace)));
+        out.add(new DocumentBlock.TraceLink(1, caption, TitledTrace.reaching(goal, trace)));
     }
 
     /// Adds the warnings and the undecided claims. The verdict itself names unreached goals.

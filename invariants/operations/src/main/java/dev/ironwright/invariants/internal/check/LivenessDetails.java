@@ -13,7 +13,7 @@ import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.model.Instance;
@@ -112,7 +112,7 @@ public record LivenessDetails(Instance instance, ClaimResult claim, DocumentBuil
                             .orElseGet(() ->
                                     new TitledTrace(flaw.trace(), "violated", title, flaw.what()));
             out.add(
-                    new Block.TraceLink(
+                    new DocumentBlock.TraceLink(
                             4, flaw.what() + ", after " + Words.steps(flaw.trace()), trace));
             position(flaw.trace());
         }

@@ -12,7 +12,7 @@ import dev.ironwright.invariants.advice.SizeReport;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Document;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 
@@ -101,7 +101,7 @@ public record EstimateDocument(Estimation.Result result) {
 
     private static void contributions(Estimate estimate, DocumentBuilder out) {
         var unread = estimate.unmentioned().orElse(List.of());
-        var rows = new ArrayList<List<Block.Text>>();
+        var rows = new ArrayList<List<DocumentBlock.Text>>();
         var small = new ArrayList<String>();
         for (var each : estimate.contributions()) {
             if (each.factor() < SIGNIFICANT_FACTOR) {
@@ -110,8 +110,8 @@ public record EstimateDocument(Estimation.Result result) {
                 var note = unread.contains(each.part()) ? ", which no claim mentions" : "";
                 rows.add(
                         List.of(
-                                Block.Text.of(String.format(Locale.ROOT, "%,6.1f", each.factor())),
-                                Block.Text.of(each.part() + note)));
+                                DocumentBlock.Text.of(String.format(Locale.ROOT, "%,6.1f", each.factor())),
+                                DocumentBlock.Text.of(each.part() + note)));
             }
         }
         out.heading("Factor by which each variable multiplies the states");

@@ -8,7 +8,7 @@ import dev.ironwright.invariants.internal.generate.GenerationResult.Status;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Document;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.generator.Conformance;
@@ -100,7 +100,7 @@ final class GenerationDocument {
 
     GenerationResult failed(Mistake mistake, Sources sources) {
         out.gap();
-        out.add(new Block.ModelError(mistake, sources));
+        out.add(new DocumentBlock.ModelError(mistake, sources));
         return result(Status.MODEL_FAILED, Sentence.bad("Error: ", mistake.what() + "."));
     }
 

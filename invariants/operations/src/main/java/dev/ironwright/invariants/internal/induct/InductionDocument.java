@@ -17,7 +17,7 @@ import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Document;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.TitledTrace;
@@ -84,27 +84,27 @@ public record InductionDocument(InductionReport result) {
         return out.build();
     }
 
-    public static Block.Text status(InductionAnswer answer) {
+    public static DocumentBlock.Text status(InductionAnswer answer) {
         return status(
                 answer instanceof InductionAnswer.Broken, answer instanceof InductionAnswer.Holds);
     }
 
-    private static Block.Text status(boolean broken, boolean holds) {
+    private static DocumentBlock.Text status(boolean broken, boolean holds) {
         if (broken) {
-            return Block.Text.of(Severity.BAD, "BROKEN");
+            return DocumentBlock.Text.of(Severity.BAD, "BROKEN");
         }
         return holds
-                ? Block.Text.of(Severity.GOOD, "holds")
-                : Block.Text.of(Severity.CAUTION, "unknown");
+                ? DocumentBlock.Text.of(Severity.GOOD, "holds")
+                : DocumentBlock.Text.of(Severity.CAUTION, "unknown");
     }
 
     /// Returns whether an invariant holds in the initial states.
-    public Block.Text initially(String invariant) {
+    public DocumentBlock.Text initially(String invariant) {
         return result.initiation().stream()
                 .filter(it -> it.invariant().equals(invariant))
                 .findFirst()
                 .map(it -> status(it.failure().isPresent(), it.undecided().isEmpty()))
-                .orElse(Block.Text.of(""));
+                .orElse(DocumentBlock.Text.of(""));
     }
 
     private void matrix(DocumentBuilder out) {
@@ -112,19 +112,19 @@ public record InductionDocument(InductionReport result) {
         var header = new ArrayList<>(List.of("", "initially"));
         header.addAll(actions);
         header.add("time");
-        var rows = new ArrayList<List<Block.Text>>();
+        var rows = new ArrayList<List<DocumentBlock.Text>>();
         Multimaps.index(result.matrix(), Consecution::invariant)
                 .asMap()
                 .forEach((name, cells) -> {
-                    var row = new ArrayList<>(List.of(Block.Text.of(name), initially(name)));
-                    actions.forEach(_ -> row.add(Block.Text.of("")));
+                    var row = new ArrayList<>(List.of(DocumentBlock.Text.of(name), initially(name)));
+                    actions.forEach(_ -> row.add(DocumentBlock.Text.of("")));
                     cells.forEach(
                             it -> row.set(2 + actions.indexOf(it.action()), status(it.answer())));
                     var time =
                             cells.stream()
                                     .map(Consecution::time)
                                     .reduce(Duration.ZERO, Duration::plus);
-                    row.add(Block.Text.of(Words.duration(time)));
+                    row.add(DocumentBlock.Text.of(Words.duration(time)));
                     rows.add(row);
                 });
         out.table(header, rows);
@@ -194,7 +194,7 @@ public record InductionDocument(InductionReport result) {
                 };
         var detail = found.tuple().map(Calls.of(instance)::text).or(found::explanation).orElse("");
         out.add(
-                new Block.Steps(
+                new DocumentBlock.Steps(
                         caption + "," + from,
                         instance,
                         new TitledTrace(found.trace(), "not-inductive", title + from, detail)));
@@ -209,7 +209,7 @@ public record InductionDocument(InductionReport result) {
         switch (found.reach()) {
             case Reach.Reachable(var trace) -> {
                 out.add(
-                        new Block.Steps(
+                        new DocumentBlock.Steps(
                                 "This is a bug, as this trace from an initial state shows",
                                 instance,
                                 new TitledTrace(trace, "violated", title, detail)));

@@ -10,7 +10,7 @@ import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Document;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.TitledTrace;
@@ -116,7 +116,7 @@ public record InferenceDocument(InferenceResult result) {
         var instance = result.instance();
         var verdict = new Verdict.Violated(violated.property(), violated.tuple(), violated.trace());
         out.add(
-                new Block.Steps(
+                new DocumentBlock.Steps(
                         "This is a bug, as this trace from an initial state shows",
                         instance,
                         TitledTrace.of(instance, verdict).orElseThrow()));
@@ -132,7 +132,7 @@ public record InferenceDocument(InferenceResult result) {
                         ? ""
                         : ", at " + bounds(breach.instance());
         out.add(
-                new Block.Steps(
+                new DocumentBlock.Steps(
                         lead + breach.action() + " breaks " + breach.claim() + bounds,
                         breach.instance(),
                         new TitledTrace(

@@ -11,7 +11,7 @@ import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Document;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.loader.Sources;
@@ -36,7 +36,7 @@ public record MutationDocument(MutationReport result, Sources sources) {
         var original = result.original();
         if (!result.originalPasses()) {
             if (original.verdict() instanceof Verdict.Failed(var mistake, var _)) {
-                out.add(new Block.ModelError(mistake, sources));
+                out.add(new DocumentBlock.ModelError(mistake, sources));
             }
             var remedy = "Mutation testing requires a passing model. Run a check for details.";
             return out.build(
@@ -69,7 +69,7 @@ public record MutationDocument(MutationReport result, Sources sources) {
     }
 
     /// Describes one mutant and its result.
-    public static Block trial(Trial trial) {
+    public static DocumentBlock trial(Trial trial) {
         var mutant = trial.mutant();
         var location = mutant.place().toString();
         var mood =
@@ -78,7 +78,7 @@ public record MutationDocument(MutationReport result, Sources sources) {
                     case MutantOutcome.Stopped _ -> Severity.CAUTION;
                     default -> trial.fate().killers().isEmpty() ? Severity.NEUTRAL : Severity.GOOD;
                 };
-        return new Block.Text(
+        return new DocumentBlock.Text(
                 mood,
                 mood == Severity.NEUTRAL ? 2 : 1,
                 "#%d  %s  %s %s: %s"
@@ -126,7 +126,7 @@ public record MutationDocument(MutationReport result, Sources sources) {
             mutant.diff()
                     .forEach(line ->
                             out.add(
-                                    new Block.Code(
+                                    new DocumentBlock.Code(
                                             line.startsWith("-") ? Severity.BAD : Severity.GOOD,
                                             3,
                                             line)));

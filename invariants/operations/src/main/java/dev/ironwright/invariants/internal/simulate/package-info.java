@@ -1,4 +1,4 @@
-/// The `simulate` operation. [Simulation] runs random walks through a model, and
+/// The `simulate` operation. [SimulationRequest] runs random walks through a model, and
 /// [SimulationDocument] reports their result.
 @NullMarked
 package dev.ironwright.invariants.internal.simulate;

@@ -9,7 +9,7 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.invariants.liveness.GoalObstacle;
 import dev.ironwright.invariants.report.DisabledActions;
-import dev.ironwright.invariants.report.Event;
+import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.Words;
@@ -50,7 +50,7 @@ public record Counterexamples(Instance instance, Sources sources, DocumentBuilde
             TitledTrace.of(instance, verdict)
                     .ifPresent(it ->
                             out.add(
-                                    new Block.Steps(
+                                    new DocumentBlock.Steps(
                                             caption(title, it.trace(), shrunkFrom), instance, it)));
         }
         switch (verdict) {
@@ -60,7 +60,7 @@ public record Counterexamples(Instance instance, Sources sources, DocumentBuilde
                         .forEach(out::text);
             }
             case Verdict.Failed(var mistake, var _) ->
-                    out.add(new Block.ModelError(mistake, sources));
+                    out.add(new DocumentBlock.ModelError(mistake, sources));
             case Verdict.Violated violated -> new ViolationDetails(instance, out).brief(violated);
             case Verdict.Holds _,
                     Verdict.HoldsWithin _,
@@ -84,7 +84,7 @@ public record Counterexamples(Instance instance, Sources sources, DocumentBuilde
     /// Adds a liveness counterexample, and how it satisfies each fairness condition.
     public void lasso(String claim, Lasso lasso) {
         var trace = TitledTrace.of(claim, lasso);
-        out.add(new Block.Steps("Counterexample that " + trace.detail(), instance, trace));
+        out.add(new DocumentBlock.Steps("Counterexample that " + trace.detail(), instance, trace));
         if (lasso.duties().isEmpty()) {
             out.text(
                     "This behaviour is allowed, because no fairness condition"
@@ -113,9 +113,9 @@ public record Counterexamples(Instance instance, Sources sources, DocumentBuilde
                 trace.length() == 1
                         ? "No step from an initial state leads towards " + obstacle.goal()
                         : "Closest to %s, after %s:".formatted(obstacle.goal(), Words.steps(trace));
-        out.add(new Block.TraceLink(1, caption, TitledTrace.of(instance, obstacle)));
+        out.add(new DocumentBlock.TraceLink(1, caption, TitledTrace.of(instance, obstacle)));
         for (int index : obstacle.steps()) {
-            var event = Event.of(trace.transitions().get(index).step(), instance);
+            var event = TraceEvent.of(trace.transitions().get(index).step(), instance);
             out.detail(TraceTree.number(index + 1) + "  " + event.withPackets());
         }
         if (obstacle.disabled().isEmpty()) {

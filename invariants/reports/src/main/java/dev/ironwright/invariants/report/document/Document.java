@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// @param body traces, explanations and statistics
 /// @param warnings reasons to doubt that the result covers what the user intended
 /// @param conclusion the verdict, or one sentence per verdict if there are several
-public record Document(List<Block> body, List<Sentence> warnings, List<Sentence> conclusion) {
+public record Document(List<DocumentBlock> body, List<Sentence> warnings, List<Sentence> conclusion) {
 
     public Document {
         body = List.copyOf(body);
@@ -22,7 +22,7 @@ public record Document(List<Block> body, List<Sentence> warnings, List<Sentence>
     }
 
     /// Returns a copy with more blocks at the end of the body.
-    public Document with(List<Block> more) {
+    public Document with(List<DocumentBlock> more) {
         return new Document(
                 Stream.concat(body.stream(), more.stream()).toList(), warnings, conclusion);
     }
@@ -32,7 +32,7 @@ public record Document(List<Block> body, List<Sentence> warnings, List<Sentence>
         return with(
                 note.stream()
                         .flatMap(String::lines)
-                        .<Block>map(line -> new Block.Code(Severity.NEUTRAL, 1, line.strip()))
+                        .<DocumentBlock>map(line -> new DocumentBlock.Code(Severity.NEUTRAL, 1, line.strip()))
                         .toList());
     }
 }

@@ -10,23 +10,23 @@ import java.util.stream.Stream;
 /// Collects the blocks and warnings of a report in display order.
 public final class DocumentBuilder {
 
-    private final List<Block> blocks = new ArrayList<>();
+    private final List<DocumentBlock> blocks = new ArrayList<>();
     private final List<Sentence> warnings = new ArrayList<>();
 
-    public void add(Block block) {
+    public void add(DocumentBlock block) {
         blocks.add(block);
     }
 
     public void heading(String text) {
-        add(new Block.Heading(text));
+        add(new DocumentBlock.Heading(text));
     }
 
     public void text(String text) {
-        add(Block.Text.of(text));
+        add(DocumentBlock.Text.of(text));
     }
 
     public void text(Severity mood, int depth, String text) {
-        add(new Block.Text(mood, depth, text));
+        add(new DocumentBlock.Text(mood, depth, text));
     }
 
     /// Adds a paragraph that is indented under the previous one.
@@ -37,21 +37,21 @@ public final class DocumentBuilder {
     /// Adds a line of items, unless there are none.
     public void items(String label, List<String> items) {
         if (!items.isEmpty()) {
-            add(new Block.Items(label, List.copyOf(items)));
+            add(new DocumentBlock.Items(label, List.copyOf(items)));
         }
     }
 
     public void code(String text) {
-        add(new Block.Code(Severity.NEUTRAL, 2, text));
+        add(new DocumentBlock.Code(Severity.NEUTRAL, 2, text));
     }
 
-    public void table(List<String> header, List<List<Block.Text>> rows) {
-        var first = header.stream().map(Block.Text::of).toList();
-        add(new Block.Table(Stream.concat(Stream.of(first), rows.stream()).toList()));
+    public void table(List<String> header, List<List<DocumentBlock.Text>> rows) {
+        var first = header.stream().map(DocumentBlock.Text::of).toList();
+        add(new DocumentBlock.Table(Stream.concat(Stream.of(first), rows.stream()).toList()));
     }
 
     public void gap() {
-        add(new Block.Gap());
+        add(new DocumentBlock.Gap());
     }
 
     /// Adds a warning, given as a sentence without its full stop.

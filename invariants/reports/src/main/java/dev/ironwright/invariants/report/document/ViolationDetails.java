@@ -11,7 +11,7 @@ import dev.ironwright.invariants.BrokenClaim;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.Why;
 import dev.ironwright.invariants.report.Calls;
-import dev.ironwright.invariants.report.Event;
+import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TraceTree;
@@ -108,7 +108,7 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
     private void history(Why.NoOrder history) {
         var stuck = history.stuck();
         var possible = history.possible().stream().map(ValueText::of).collect(joining(" or "));
-        out.add(new Block.History(history));
+        out.add(new DocumentBlock.History(history));
         out.text(
                 Severity.BAD,
                 2,
@@ -134,23 +134,23 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
 
     private void refinement(AbstractRun run, Trace trace) {
         var states = run.states();
-        var rows = new ArrayList<List<Block.Text>>();
+        var rows = new ArrayList<List<DocumentBlock.Text>>();
         for (int i = 0; i < states.size(); i++) {
             var step =
                     i == 0
                             ? "start"
-                            : Event.of(trace.transitions().get(i - 1).step(), instance).words();
+                            : TraceEvent.of(trace.transitions().get(i - 1).step(), instance).words();
             var mapped =
                     i == 0 ? "start" : i <= run.steps().size() ? calls(run.steps().get(i - 1)) : "";
             boolean unchanged = i > 0 && states.get(i).equals(states.get(i - 1));
             rows.add(
                     List.of(
-                            Block.Text.of(String.valueOf(TraceTree.number(i))),
-                            Block.Text.of(step),
+                            DocumentBlock.Text.of(String.valueOf(TraceTree.number(i))),
+                            DocumentBlock.Text.of(step),
                             i == states.size() - 1
-                                    ? Block.Text.of(Severity.BAD, "not allowed")
-                                    : Block.Text.of(mapped),
-                            Block.Text.of(unchanged ? "" : fields(states.get(i)))));
+                                    ? DocumentBlock.Text.of(Severity.BAD, "not allowed")
+                                    : DocumentBlock.Text.of(mapped),
+                            DocumentBlock.Text.of(unchanged ? "" : fields(states.get(i)))));
         }
         out.heading("The trace mapped to the specification");
         out.table(List.of("", "protocol", "specification", "abstract state"), rows);

@@ -1,4 +1,4 @@
-/// Reports that are independent of their display. A [Document] consists of [Block]s, which
+/// Reports that are independent of their display. A [Document] consists of [DocumentBlock]s, which
 /// the terminal prints and the window turns into controls.
 @NullMarked
 package dev.ironwright.invariants.report.document;

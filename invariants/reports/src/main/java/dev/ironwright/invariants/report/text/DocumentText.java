@@ -5,7 +5,7 @@ import static dev.ironwright.invariants.report.text.LineWrapper.fold;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.document.Block;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Document;
 
 import java.util.ArrayList;
@@ -41,25 +41,25 @@ public record DocumentText(AnsiStyle style) {
         return sentences.stream().flatMap(it -> fold(style.sentence(it), INDENT).stream()).toList();
     }
 
-    public List<String> lines(Block block) {
+    public List<String> lines(DocumentBlock block) {
         return switch (block) {
-            case Block.Heading(var text) -> List.of("", style.strong(text + ":"));
-            case Block.Text(var mood, var depth, var text) ->
+            case DocumentBlock.Heading(var text) -> List.of("", style.strong(text + ":"));
+            case DocumentBlock.Text(var mood, var depth, var text) ->
                     fold(INDENT.repeat(depth) + mark(mood) + text, INDENT.repeat(depth + 1));
-            case Block.Items(var label, var items) ->
+            case DocumentBlock.Items(var label, var items) ->
                     fold(label.isEmpty() ? INDENT : INDENT + label + ": ", " · ", items);
-            case Block.Code(var mood, var depth, var text) ->
+            case DocumentBlock.Code(var mood, var depth, var text) ->
                     text.lines()
                             .map(line -> INDENT.repeat(depth) + style.coloured(mood, line))
                             .toList();
-            case Block.Table(var rows) -> table(rows);
-            case Block.Steps steps -> trace(steps);
-            case Block.TraceLink(var depth, var text, var _) ->
-                    lines(new Block.Text(Severity.NEUTRAL, depth, text));
-            case Block.History(var history) -> TimelineText.lines(history);
-            case Block.ModelError(var mistake, var sources) ->
+            case DocumentBlock.Table(var rows) -> table(rows);
+            case DocumentBlock.Steps steps -> trace(steps);
+            case DocumentBlock.TraceLink(var depth, var text, var _) ->
+                    lines(new DocumentBlock.Text(Severity.NEUTRAL, depth, text));
+            case DocumentBlock.History(var history) -> TimelineText.lines(history);
+            case DocumentBlock.ModelError(var mistake, var sources) ->
                     new MistakeText(Optional.of(sources), style).lines(mistake);
-            case Block.Gap() -> List.of("");
+            case DocumentBlock.Gap() -> List.of("");
         };
     }
 
@@ -72,7 +72,7 @@ public record DocumentText(AnsiStyle style) {
         };
     }
 
-    private List<String> table(List<List<Block.Text>> rows) {
+    private List<String> table(List<List<DocumentBlock.Text>> rows) {
         var widths = new int[rows.getFirst().size() - 1];
         Arrays.setAll(
                 widths,
@@ -94,7 +94,7 @@ public record DocumentText(AnsiStyle style) {
         return lines;
     }
 
-    private List<String> trace(Block.Steps steps) {
+    private List<String> trace(DocumentBlock.Steps steps) {
         var lines = new ArrayList<>(List.of(""));
         lines.addAll(fold(steps.caption() + ":", INDENT));
         lines.addAll(

@@ -5,8 +5,8 @@ import static dev.ironwright.invariants.report.text.LineWrapper.fold;
 
 import dev.ironwright.invariants.reduction.EventLog;
 import dev.ironwright.invariants.reduction.IoEvent;
-import dev.ironwright.invariants.reduction.Reduction.AtomicStep;
-import dev.ironwright.invariants.reduction.Reduction.Reduced;
+import dev.ironwright.invariants.reduction.LiptonReduction.AtomicStep;
+import dev.ironwright.invariants.reduction.LiptonReduction.Reduced;
 import dev.ironwright.invariants.reduction.ReductionViolation;
 
 import java.util.ArrayList;

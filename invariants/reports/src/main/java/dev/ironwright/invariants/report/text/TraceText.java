@@ -6,10 +6,10 @@ import static dev.ironwright.invariants.report.text.LineWrapper.padded;
 import com.google.common.collect.LinkedHashMultimap;
 
 import dev.ironwright.invariants.report.Envelope;
-import dev.ironwright.invariants.report.Event;
+import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.HostNames;
 import dev.ironwright.invariants.report.Snapshot;
-import dev.ironwright.invariants.report.StateChange;
+import dev.ironwright.invariants.report.StateDifference;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.Tree;
 import dev.ironwright.invariants.report.ValueText;
@@ -64,7 +64,7 @@ public final class TraceText {
         for (var i = 0; i < story.later().size(); i++) {
             var moment = story.later().get(i);
             lines.addAll(step(TraceTree.number(i + 1), moment.event()));
-            lines.addAll(changes(StateChange.between(story.before(i), moment.after())));
+            lines.addAll(changes(StateDifference.between(story.before(i), moment.after())));
             lines.addAll(behind.apply(i + 1));
         }
         return lines;
@@ -75,9 +75,9 @@ public final class TraceText {
     }
 
     /// The line of a step, which leads to the state with this number.
-    public List<String> step(int number, Event event) {
+    public List<String> step(int number, TraceEvent event) {
         return switch (event) {
-            case Event.Taken(var host, var action, var parameters, var received, var sent) -> {
+            case TraceEvent.Taken(var host, var action, var parameters, var received, var sent) -> {
                 var parts = new ArrayList<String>();
                 host.ifPresent(name -> parts.add(style.host(name)));
                 parts.add(style.strong(ValueText.call(action, parameters)));
@@ -87,7 +87,7 @@ public final class TraceText {
                 }
                 yield fold(number(number), "  ", parts);
             }
-            case Event.Dropped _, Event.Happened _, Event.Untold _ ->
+            case TraceEvent.Dropped _, TraceEvent.Happened _, TraceEvent.Untold _ ->
                     fold(number(number), "", List.of(style.strong(event.words())));
         };
     }
@@ -122,7 +122,7 @@ public final class TraceText {
         return lines;
     }
 
-    public List<String> changes(List<StateChange> changes) {
+    public List<String> changes(List<StateDifference> changes) {
         if (changes.isEmpty()) {
             return List.of(INDENT + style.faint("nothing changes"));
         }
@@ -132,11 +132,11 @@ public final class TraceText {
         var added = new ArrayList<Tree>();
         for (var change : changes) {
             switch (change) {
-                case StateChange.Added(var _, var packet) when isOfNetwork(change) ->
+                case StateDifference.Added(var _, var packet) when isOfNetwork(change) ->
                         added.add(packet);
-                case StateChange.Removed(var _, var packet) when isOfNetwork(change) ->
+                case StateDifference.Removed(var _, var packet) when isOfNetwork(change) ->
                         removed.add(packet);
-                case StateChange.Added _, StateChange.Removed _, StateChange.Replaced _ -> {}
+                case StateDifference.Added _, StateDifference.Removed _, StateDifference.Replaced _ -> {}
             }
         }
         Envelope.letters(removed).forEach(l -> lines.addAll(network(style.gone("- " + l))));
@@ -144,7 +144,7 @@ public final class TraceText {
         return lines;
     }
 
-    private static boolean isOfNetwork(StateChange change) {
+    private static boolean isOfNetwork(StateDifference change) {
         return change.path().equals("network");
     }
 
@@ -152,14 +152,14 @@ public final class TraceText {
         return fold(INDENT + style.host("network") + ": ", "", List.of(text));
     }
 
-    private List<String> line(StateChange change) {
+    private List<String> line(StateDifference change) {
         var head = INDENT + style.host(change.path()) + ": ";
         return switch (change) {
-            case StateChange.Replaced(var _, var before, var after) ->
+            case StateDifference.Replaced(var _, var before, var after) ->
                     fold(head, " ", List.of(style.gone(shown(before)), "→ " + fresh(after)));
-            case StateChange.Added(var _, var element) ->
+            case StateDifference.Added(var _, var element) ->
                     fold(head, "", List.of(style.fresh("+ " + shown(element))));
-            case StateChange.Removed(var _, var element) ->
+            case StateDifference.Removed(var _, var element) ->
                     fold(head, "", List.of(style.gone("- " + shown(element))));
         };
     }

@@ -13,8 +13,8 @@ import java.util.Optional;
 /// @param after their facts after the step; the same as `before` if the step escapes
 /// @param guard a further condition on the inbox or the environment
 /// @param escape how the step leaves the domains, if it does
-public record Move(
-        Label label,
+public record LocalTransition(
+        TransitionSignature label,
         ImmutableIntArray before,
         ImmutableIntArray after,
         Formula guard,

@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.Map;
 
 /// One difference between two states: a value that was replaced, added or removed.
-public sealed interface StateChange {
+public sealed interface StateDifference {
 
     /// Returns the location of the value, such as `host1.held` or `server0.prepares[client2]`.
     String path();
 
-    record Replaced(String path, Tree before, Tree after) implements StateChange {}
+    record Replaced(String path, Tree before, Tree after) implements StateDifference {}
 
-    record Added(String path, Tree element) implements StateChange {}
+    record Added(String path, Tree element) implements StateDifference {}
 
-    record Removed(String path, Tree element) implements StateChange {}
+    record Removed(String path, Tree element) implements StateDifference {}
 
     /// Returns all differences between two states.
-    static List<StateChange> between(Snapshot before, Snapshot after) {
-        var changes = new ArrayList<StateChange>();
+    static List<StateDifference> between(Snapshot before, Snapshot after) {
+        var changes = new ArrayList<StateDifference>();
         ValueDiff.entries(variables(before), variables(after), "%s")
                 .forEach(part -> collect("", part, changes));
         ValueDiff.elements(before.packets(), after.packets())
@@ -28,8 +28,8 @@ public sealed interface StateChange {
     }
 
     /// Returns all differences between two values.
-    static List<StateChange> between(String path, Tree before, Tree after) {
-        var changes = new ArrayList<StateChange>();
+    static List<StateDifference> between(String path, Tree before, Tree after) {
+        var changes = new ArrayList<StateDifference>();
         collect(path, new ValueDiff("", "", before, after), changes);
         return List.copyOf(changes);
     }
@@ -42,7 +42,7 @@ public sealed interface StateChange {
         return all;
     }
 
-    private static void collect(String parent, ValueDiff diff, List<StateChange> to) {
+    private static void collect(String parent, ValueDiff diff, List<StateDifference> to) {
         var path = parent + diff.selector();
         var before = diff.before();
         if (before == null) {

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// A step of a [TraceTree], represented independently of the model's classes.
-public sealed interface Event {
+public sealed interface TraceEvent {
 
     /// A step that executes one of the model's actions.
     ///
@@ -30,7 +30,7 @@ public sealed interface Event {
             Map<String, Tree> parameters,
             Optional<Tree> received,
             List<Tree> sent)
-            implements Event {
+            implements TraceEvent {
 
         public Taken {
             sent = List.copyOf(sent);
@@ -40,13 +40,13 @@ public sealed interface Event {
     /// A step in which the network drops a packet.
     ///
     /// @param position the packet's index in its channel
-    record Dropped(Tree packet, int position) implements Event {}
+    record Dropped(Tree packet, int position) implements TraceEvent {}
 
     /// A step of the environment, such as a crash, a partition or a clock tick.
     ///
     /// @param kind the name used in trace files, such as `crash`
     /// @param about the affected host, packet or host groups, by field name
-    record Happened(String kind, Map<String, Tree> about) implements Event {
+    record Happened(String kind, Map<String, Tree> about) implements TraceEvent {
 
         public Happened {
             about = ImmutableMap.copyOf(about);
@@ -68,10 +68,10 @@ public sealed interface Event {
     }
 
     /// A step of an imported trace that does not record which action was taken.
-    record Untold() implements Event {}
+    record Untold() implements TraceEvent {}
 
     /// A step of this protocol as an event.
-    static Event of(Step step, Instance instance) {
+    static TraceEvent of(Step step, Instance instance) {
         return switch (step) {
             case Step.Taken(var host, var action, var received, var sent) ->
                     new Taken(
@@ -79,7 +79,7 @@ public sealed interface Event {
                             name(action),
                             parameters(action, instance),
                             received.map(Trees::of),
-                            sent.stream().map(Event::packet).collect(toImmutableList()));
+                            sent.stream().map(TraceEvent::packet).collect(toImmutableList()));
             case Step.Shared(var action) ->
                     new Taken(
                             Optional.empty(),
@@ -101,7 +101,7 @@ public sealed interface Event {
         };
     }
 
-    private static Event happened(String kind, String name, Object what) {
+    private static TraceEvent happened(String kind, String name, Object what) {
         return new Happened(kind, Map.of(name, Trees.of(what)));
     }
 

@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Confirms the solver's counterexamples by executing the model itself.
-public final class Replay {
+public final class CounterexampleReplayer {
     private final GlobalStates states;
     private final Stepper stepper;
     private final StateClaims claims;
 
-    public Replay(StateSpace space) {
+    public CounterexampleReplayer(StateSpace space) {
         states = new GlobalStates(space);
         stepper = new Stepper(space.instance());
         claims = new StateClaims(space.instance());

@@ -10,7 +10,7 @@ import dev.ironwright.invariants.induction.encoding.ClaimEncoder;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.moves.Escape;
 import dev.ironwright.invariants.induction.moves.FactStep;
-import dev.ironwright.invariants.induction.moves.MoveTable;
+import dev.ironwright.invariants.induction.moves.TransitionSet;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Witnessed;
@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /// An instance prepared for induction: its domains, transitions and claims, and a solver for them.
-public final class Problem {
+public final class InductionProblem {
     private static final int LARGEST_DERIVED_DOMAIN = 10_000;
     private static final int LARGEST_SINGLE_DOMAIN = 60_000;
     private static final int REDUCED_DOMAIN = 3_000;
@@ -39,7 +39,7 @@ public final class Problem {
     private static final int COST_OF_A_STEP = 10;
 
     private final StateSpace space;
-    private final MoveTable moves;
+    private final TransitionSet moves;
     private final ObservedValues observed;
     private final Map<String, ClaimEncoder> encoders = new LinkedHashMap<>();
     private final Map<String, Formula> violations = new HashMap<>();
@@ -49,7 +49,7 @@ public final class Problem {
     /// Prepares an instance, restricting only domains with more than `limits.values()` values.
     ///
     /// @throws InductionException if the instance is too large
-    public Problem(Instance instance, ObservedValues observed, InductionLimits limits) {
+    public InductionProblem(Instance instance, ObservedValues observed, InductionLimits limits) {
         this.observed = observed;
         space = new StateSpace(instance, observed, limits.values());
         int largest = IntStream.range(0, space.slots()).map(space::size).max().orElse(0);
@@ -58,7 +58,7 @@ public final class Problem {
             throw new InductionException(
                     "the domains are too large for induction. " + space.advice());
         }
-        moves = new MoveTable(space, limits.tuples() / COST_OF_A_STEP);
+        moves = new TransitionSet(space, limits.tuples() / COST_OF_A_STEP);
         if (space.hasOnlyReachableStates()) {
             throw new InductionException(
                     "the state has too many values for induction. " + space.advice());
@@ -80,14 +80,14 @@ public final class Problem {
     /// Prepares an instance with the largest domains for which the most claims can be encoded.
     ///
     /// @throws InductionException if the instance is too large even for the observed values
-    public static Problem fitting(
+    public static InductionProblem fitting(
             Instance instance, ObservedValues observed, InductionLimits limits) {
-        Problem best = null;
+        InductionProblem best = null;
         InductionException failure = null;
         for (int values :
                 new int[] {limits.values(), Math.min(limits.values(), REDUCED_DOMAIN), 0}) {
             try {
-                var problem = new Problem(instance, observed, limits.withValues(values));
+                var problem = new InductionProblem(instance, observed, limits.withValues(values));
                 if (best == null || problem.refusals.size() < best.refusals.size()) {
                     best = problem;
                 }
@@ -110,7 +110,7 @@ public final class Problem {
         return space;
     }
 
-    public MoveTable moves() {
+    public TransitionSet moves() {
         return moves;
     }
 
@@ -156,7 +156,7 @@ public final class Problem {
     /// Returns the query for a step of any action that satisfies a goal.
     public Query step(List<Formula> excluded, Formula goal) {
         return new Query(
-                excluded, goal, Optional.of(Set.copyOf(MoveTable.actions(space.instance()))));
+                excluded, goal, Optional.of(Set.copyOf(TransitionSet.actions(space.instance()))));
     }
 
     /// Returns whether larger derived domains would contain the result of an escaping step.
@@ -173,10 +173,10 @@ public final class Problem {
         boolean widened = false;
         for (int i = 0; i < ESCAPES_PER_ROUND; i++) {
             if (!(solver().solve(step(excluded, Formula.ESCAPES))
-                    instanceof Answer.Found(var found))) {
+                    instanceof SolverResult.Found(var found))) {
                 break;
             }
-            var actions = Set.copyOf(MoveTable.actions(space.instance()));
+            var actions = Set.copyOf(TransitionSet.actions(space.instance()));
             for (var step : moves.from(found.before(), actions).toList()) {
                 if (step.escape().isPresent()) {
                     excluded.add(inputs(step));

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /// Merges the states that agree on the selected fields into the nodes of a state machine.
-final class Nodes {
+final class StateProjection {
 
     private final LocalSteps steps;
     private final List<String> fields;
@@ -21,7 +21,7 @@ final class Nodes {
     static final class Building {
 
         final int place;
-        final TreeSet<Label> staying = new TreeSet<>();
+        final TreeSet<TransitionLabel> staying = new TreeSet<>();
         boolean initial;
         private int states;
 
@@ -30,7 +30,7 @@ final class Nodes {
         }
     }
 
-    Nodes(LocalSteps steps, List<String> fields) {
+    StateProjection(LocalSteps steps, List<String> fields) {
         this.steps = steps;
         this.fields = fields;
     }

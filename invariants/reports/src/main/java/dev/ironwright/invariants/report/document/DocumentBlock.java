@@ -9,15 +9,15 @@ import dev.ironwright.protocols.model.Mistake;
 import java.util.List;
 
 /// One element of a report, such as a heading, a table or a trace.
-public sealed interface Block {
+public sealed interface DocumentBlock {
 
     /// The title of the blocks that follow.
-    record Heading(String text) implements Block {}
+    record Heading(String text) implements DocumentBlock {}
 
     /// A paragraph or table cell, which may be wrapped.
     ///
     /// @param depth the indentation level
-    record Text(Severity mood, int depth, String text) implements Block {
+    record Text(Severity mood, int depth, String text) implements DocumentBlock {
 
         public static Text of(String text) {
             return of(Severity.NEUTRAL, text);
@@ -29,26 +29,26 @@ public sealed interface Block {
     }
 
     /// Short items on one line, such as statistics. Lines break only between items.
-    record Items(String label, List<String> items) implements Block {}
+    record Items(String label, List<String> items) implements DocumentBlock {}
 
     /// Source code, a value or a command, which the terminal prints without wrapping.
-    record Code(Severity mood, int depth, String text) implements Block {}
+    record Code(Severity mood, int depth, String text) implements DocumentBlock {}
 
     /// Rows of cells in aligned columns. The first row is the header.
-    record Table(List<List<Text>> rows) implements Block {}
+    record Table(List<List<Text>> rows) implements DocumentBlock {}
 
     /// A trace that the terminal prints in full, and the window offers to open.
-    record Steps(String caption, Instance instance, TitledTrace trace) implements Block {}
+    record Steps(String caption, Instance instance, TitledTrace trace) implements DocumentBlock {}
 
     /// A paragraph about a trace that the terminal omits, and the window offers to open.
-    record TraceLink(int depth, String text, TitledTrace trace) implements Block {}
+    record TraceLink(int depth, String text, TitledTrace trace) implements DocumentBlock {}
 
     /// A timeline of client operations that are not linearizable.
-    record History(Why.NoOrder history) implements Block {}
+    record History(Why.NoOrder history) implements DocumentBlock {}
 
     /// An error in the model, with the sources needed to show its location.
-    record ModelError(Mistake mistake, Sources sources) implements Block {}
+    record ModelError(Mistake mistake, Sources sources) implements DocumentBlock {}
 
     /// Vertical space between two sections.
-    record Gap() implements Block {}
+    record Gap() implements DocumentBlock {}
 }

@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.scenario;
 
 /// The result of grading the answer to an `ask:` question in a scenario file.
-public enum Answer {
+public enum AnswerGrade {
     RIGHT,
     WRONG,
     /// Nobody has answered yet.

@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 ///
 /// The copy links only to itself and to libraries that are known to access a record through its
 /// methods. Any other class fails to load, so no read can go unrecorded.
-final class ModelCopy extends ClassLoader {
+final class InstrumentingLoader extends ClassLoader {
     private static final List<String> SHARED_PACKAGES =
             List.of(
                     "java.",
@@ -32,7 +32,7 @@ final class ModelCopy extends ClassLoader {
     private final Map<Class<?>, Map<String, Field>> fields = new ConcurrentHashMap<>();
     final ReadRecorder notes = new ReadRecorder();
 
-    ModelCopy(Class<?> model) {
+    InstrumentingLoader(Class<?> model) {
         super("reading", model.getClassLoader());
         this.model = model.getClassLoader();
         file =
@@ -61,7 +61,7 @@ final class ModelCopy extends ClassLoader {
     /// Returns the field of a record component, or null if there is none. An accessor would not
     /// do, because it may be overridden.
     @Nullable Field field(Class<?> record, String component) {
-        return fields.computeIfAbsent(record, ModelCopy::fields).get(component);
+        return fields.computeIfAbsent(record, InstrumentingLoader::fields).get(component);
     }
 
     private static Map<String, Field> fields(Class<?> record) {

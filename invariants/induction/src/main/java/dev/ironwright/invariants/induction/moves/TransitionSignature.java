@@ -12,7 +12,7 @@ import dev.ironwright.explorer.Step;
 /// @param consumes whether the transition removes one copy of that packet
 /// @param sent the facts of the packets that it sends
 /// @param escapes whether it throws an exception or leaves the domains
-public record Label(
+public record TransitionSignature(
         String action,
         Step step,
         ImmutableIntArray slots,

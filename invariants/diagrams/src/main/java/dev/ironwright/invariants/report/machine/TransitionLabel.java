@@ -7,12 +7,12 @@ import java.util.Comparator;
 /// @param action the name of the action, or a fault such as `crashes`
 /// @param message the message type that it receives or reads; empty if there is none
 /// @param fault whether the environment causes the transition
-public record Label(String action, String message, boolean fault) implements Comparable<Label> {
+public record TransitionLabel(String action, String message, boolean fault) implements Comparable<TransitionLabel> {
 
-    private static final Comparator<Label> ORDER =
-            Comparator.comparing(Label::fault)
-                    .thenComparing(Label::action)
-                    .thenComparing(Label::message);
+    private static final Comparator<TransitionLabel> ORDER =
+            Comparator.comparing(TransitionLabel::fault)
+                    .thenComparing(TransitionLabel::action)
+                    .thenComparing(TransitionLabel::message);
 
     /// In a line, such as `Accept on Transfer`.
     public String text() {
@@ -20,7 +20,7 @@ public record Label(String action, String message, boolean fault) implements Com
     }
 
     @Override
-    public int compareTo(Label other) {
+    public int compareTo(TransitionLabel other) {
         return ORDER.compare(this, other);
     }
 }

@@ -9,12 +9,12 @@ import java.util.List;
 /// send. Receives move right to that point, because no other host can take their packets. Sends
 /// move left, because an earlier packet disables nothing. The events of one host, and a send
 /// and its receive, are never swapped.
-public final class Reduction {
+public final class LiptonReduction {
 
     private final List<IoEvent> events;
     private final List<Move> moves = new ArrayList<>();
 
-    private Reduction(EventLog log) {
+    private LiptonReduction(EventLog log) {
         events = new ArrayList<>(log.events());
     }
 
@@ -65,7 +65,7 @@ public final class Reduction {
                                             breach.otherPlace() + 1,
                                             breach.rule().words()));
                 });
-        var reduction = new Reduction(log);
+        var reduction = new LiptonReduction(log);
         reduction.moveReceives();
         reduction.moveSends();
         return new Reduced(reduction.moves, reduction.steps());

@@ -16,17 +16,17 @@ import java.util.Set;
 /// ```java
 /// var scenario = Scenario.parse("duelling.scenario", text);
 /// var instance = scenario.instance(Loader.load(scenario.model()).model(), Map.of());
-/// var replayed = new Replay(instance).follow(scenario);
+/// var replayed = new ScenarioReplayer(instance).follow(scenario);
 /// ```
 ///
 /// This class is not thread-safe, and applies no timeout to the model's code.
-public final class Replay {
+public final class ScenarioReplayer {
 
     private final Instance instance;
     private final Stepper stepper;
     private final StepResolver chooser;
 
-    public Replay(Instance instance) {
+    public ScenarioReplayer(Instance instance) {
         this.instance = instance;
         stepper = new Stepper(instance);
         chooser = new StepResolver(instance, stepper);
@@ -58,7 +58,7 @@ public final class Replay {
     /// One step from a state, as a line of a scenario says it.
     ///
     /// @return empty when it says none or several
-    public Optional<Trace.Transition> step(GlobalState state, Move move) {
+    public Optional<Trace.Transition> step(GlobalState state, StepPattern move) {
         return chooser.choose(state, move) instanceof StepResolver.Choice.One(var transition)
                 ? Optional.of(transition)
                 : Optional.empty();
@@ -121,7 +121,7 @@ public final class Replay {
                                 new ReplayResult.Question(
                                         steps(trace), ask, new Lookup(trace.last()).answer(ask)));
                 case Line.Lift _ -> {
-                    var lifted = new Replay(LiftedBounds.of(instance));
+                    var lifted = new ScenarioReplayer(LiftedBounds.of(instance));
                     resolver = lifted.chooser;
                     watch =
                             new AssertionChecker(
@@ -180,7 +180,7 @@ public final class Replay {
                 if (line instanceof Line.Play) {
                     position++;
                 } else if (line instanceof Line.Ask ask) {
-                    all.add(new ReplayResult.Question(position, ask, Answer.OPEN));
+                    all.add(new ReplayResult.Question(position, ask, AnswerGrade.OPEN));
                 }
             }
             return all.subList(questions.size(), all.size());

@@ -9,10 +9,10 @@ import java.util.Map;
 /// reuse them.
 ///
 /// @param words the model, followed by the options and their values
-public record SavedRequest(List<String> words) {
+public record SavedCheckArguments(List<String> words) {
 
     /// Earlier versions also kept a time without its unit.
-    public SavedRequest {
+    public SavedCheckArguments {
         var whole = new ArrayList<>(words);
         for (int i = 1; i < whole.size(); i++) {
             if (whole.get(i - 1).equals("--max-time") && whole.get(i).matches("\\d+")) {
@@ -23,7 +23,7 @@ public record SavedRequest(List<String> words) {
     }
 
     /// True when both ask for the same, in whatever order.
-    public boolean matches(SavedRequest other) {
+    public boolean matches(SavedCheckArguments other) {
         return words.getFirst().equals(other.words.getFirst()) && options().equals(other.options());
     }
 

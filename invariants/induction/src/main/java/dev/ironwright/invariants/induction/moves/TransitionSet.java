@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /// The possible packets are computed as a fixed point: once a step sends a message from one
 /// host to another, every message of that type between those hosts becomes an input. The order of
 /// packets and the capacity of channels are ignored, which only adds transitions.
-public final class MoveTable {
+public final class TransitionSet {
     /// The name of packet loss among the actions.
     public static final String LOSS = "(packet lost)";
 
@@ -49,19 +49,19 @@ public final class MoveTable {
     private final ModelInvoker invoker;
     private final WorkLimit work;
     private final Deque<ActionMoves> pending = new ArrayDeque<>();
-    private final Map<Label, List<Move>> byLabel = new LinkedHashMap<>();
-    private final Map<Integer, List<Move>> byFirstFact = new HashMap<>();
+    private final Map<TransitionSignature, List<LocalTransition>> byLabel = new LinkedHashMap<>();
+    private final Map<Integer, List<LocalTransition>> byFirstFact = new HashMap<>();
     private final GhostUpdates ghost;
 
     /// @param limit the maximum number of evaluations of actions
-    public MoveTable(StateSpace space, long limit) {
+    public TransitionSet(StateSpace space, long limit) {
         this.space = space;
         instance = space.instance();
         invoker = new ModelInvoker(instance);
         work = new WorkLimit(space, limit);
         space.openInitial().forEach(this::scheduleReceipt);
         instance.actions().forEach(this::schedule);
-        var inboxMoves = new ArrayList<Move>();
+        var inboxMoves = new ArrayList<LocalTransition>();
         int known;
         do {
             while (!pending.isEmpty()) {
@@ -132,7 +132,7 @@ public final class MoveTable {
         space.open(packet).forEach(this::scheduleReceipt);
     }
 
-    private void readInboxes(Consumer<Move> out) {
+    private void readInboxes(Consumer<LocalTransition> out) {
         var all = new ArrayList<ActionMoves>();
         for (var action : instance.actions()) {
             if (action.action() instanceof ReadInbox<?, ?>) {
@@ -151,17 +151,17 @@ public final class MoveTable {
         all.forEach(moves -> moves.generate(this::open, out));
     }
 
-    private void add(Move move) {
+    private void add(LocalTransition move) {
         work.charge(COST_OF_A_MOVE);
         var same = byLabel.computeIfAbsent(move.label(), _ -> new ArrayList<>());
         var label = same.isEmpty() ? move.label() : same.getFirst().label();
-        var kept = new Move(label, move.before(), move.after(), move.guard(), move.escape());
+        var kept = new LocalTransition(label, move.before(), move.after(), move.guard(), move.escape());
         same.add(kept);
         int key = move.before().isEmpty() ? label.received() : move.before().get(0);
         byFirstFact.computeIfAbsent(key, _ -> new ArrayList<>()).add(kept);
     }
 
-    public Map<Label, List<Move>> byLabel() {
+    public Map<TransitionSignature, List<LocalTransition>> byLabel() {
         return byLabel;
     }
 
@@ -192,7 +192,7 @@ public final class MoveTable {
                 .map(move -> apply(move, state));
     }
 
-    private FactStep apply(Move move, BitSet before) {
+    private FactStep apply(LocalTransition move, BitSet before) {
         var label = move.label();
         var after = (BitSet) before.clone();
         move.before().forEach(after::clear);

@@ -19,7 +19,7 @@ import java.util.Set;
 
 /// Reads the domains that a model declares with [In], [Range] and [AtMost], or suggests by naming a
 /// field after a collection in the bounds.
-record Declarations(Domains domains) {
+record DeclaredDomains(Domains domains) {
 
     /// Returns the values of the collection in the bounds that a site refers to, if they have the
     /// given type. Booleans, enums and host ids have values by default.

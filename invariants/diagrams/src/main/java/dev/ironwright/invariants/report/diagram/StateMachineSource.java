@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.report.diagram;
 
-import dev.ironwright.invariants.report.machine.Label;
+import dev.ironwright.invariants.report.machine.TransitionLabel;
 import dev.ironwright.invariants.report.machine.StateMachine;
 
 import java.util.Collection;
@@ -9,24 +9,24 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// Exports a state machine as Mermaid or PlantUML source.
-final class StateText {
+final class StateMachineSource {
 
     private final StateMachine machine;
     private final UnaryOperator<String> text;
     private final StringBuilder written = new StringBuilder();
 
-    private StateText(StateMachine machine, UnaryOperator<String> text) {
+    private StateMachineSource(StateMachine machine, UnaryOperator<String> text) {
         this.machine = machine;
         this.text = text;
     }
 
     static String mermaid(StateMachine machine) {
-        return "stateDiagram-v2\n" + new StateText(machine, DiagramText::mermaid).lines();
+        return "stateDiagram-v2\n" + new StateMachineSource(machine, DiagramText::mermaid).lines();
     }
 
     static String plantUml(StateMachine machine) {
         return "@startuml\nhide empty description\n"
-                + new StateText(machine, DiagramText::plantUml).lines()
+                + new StateMachineSource(machine, DiagramText::plantUml).lines()
                 + "@enduml\n";
     }
 
@@ -48,9 +48,9 @@ final class StateText {
         return written.toString();
     }
 
-    private void transition(int from, int to, Collection<Label> labels) {
+    private void transition(int from, int to, Collection<TransitionLabel> labels) {
         if (!labels.isEmpty()) {
-            var all = labels.stream().map(Label::text).toList();
+            var all = labels.stream().map(TransitionLabel::text).toList();
             written.append("s%d --> s%d : %s\n".formatted(from, to, joined(all, "\\n")));
         }
     }

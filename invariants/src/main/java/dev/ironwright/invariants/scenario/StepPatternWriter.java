@@ -23,29 +23,29 @@ import java.util.function.Function;
 /// The host, the action, its parameters, and the sender and type of a received packet are
 /// always included. Message fields and postconditions are added only to exclude other enabled
 /// transitions.
-public final class MoveWriter {
+public final class StepPatternWriter {
 
     private final Class<? extends Record> bounds;
 
-    public MoveWriter(Instance instance) {
+    public StepPatternWriter(Instance instance) {
         bounds = instance.bounds().getClass();
     }
 
     /// What a scenario says of a step.
     ///
     /// @param among every step that is enabled in the state before it, as a stepper gives them
-    public Move write(Trace.Transition transition, List<Trace.Transition> among) {
+    public StepPattern write(Trace.Transition transition, List<Trace.Transition> among) {
         return switch (transition.step()) {
             case Step.Drop(var packet, var position) ->
-                    letter(packet, position, transition, among, Move.Lose::new);
+                    letter(packet, position, transition, among, StepPattern.Lose::new);
             case Step.Duplicate(var packet, var position) ->
-                    letter(packet, position, transition, among, Move.Doubled::new);
+                    letter(packet, position, transition, among, StepPattern.Doubled::new);
             case Step.Crash(var host) ->
                     withEffects(
-                            effects -> new Move.Happens("crash", host.toString(), effects),
+                            effects -> new StepPattern.Happens("crash", host.toString(), effects),
                             transition,
                             among);
-            case Step.Environmental step -> Move.Happens.of(step).orElseThrow();
+            case Step.Environmental step -> StepPattern.Happens.of(step).orElseThrow();
             case Step.Shared(var action) ->
                     plain(Optional.empty(), action, Optional.empty(), transition, among);
             case Step.Taken(var host, var action, var received, var _) ->
@@ -53,12 +53,12 @@ public final class MoveWriter {
         };
     }
 
-    private static Move letter(
+    private static StepPattern letter(
             Packet<?> packet,
             int position,
             Trace.Transition transition,
             List<Trace.Transition> among,
-            BiFunction<PacketPattern, Optional<Integer>, Move> move) {
+            BiFunction<PacketPattern, Optional<Integer>, StepPattern> move) {
         var pattern = PacketPattern.of(packet);
         var brief = move.apply(pattern, Optional.empty());
         return isUnique(brief, transition, among)
@@ -66,7 +66,7 @@ public final class MoveWriter {
                 : move.apply(pattern, Optional.of(position));
     }
 
-    private Move plain(
+    private StepPattern plain(
             Optional<String> host,
             Action<?> action,
             Optional<Packet<?>> received,
@@ -76,7 +76,7 @@ public final class MoveWriter {
         var parameters = parameters(action);
         var moves =
                 letters(received).stream()
-                        .map(letter -> new Move.Act(host, name, parameters, letter, List.of()))
+                        .map(letter -> new StepPattern.Act(host, name, parameters, letter, List.of()))
                         .toList();
         var clearest = moves.stream().min(Comparator.comparingLong(move -> fitting(move, among)));
         return withEffects(effects -> with(clearest.orElseThrow(), effects), transition, among);
@@ -123,14 +123,14 @@ public final class MoveWriter {
                         Optional.of(message)));
     }
 
-    private static Move withEffects(
-            Function<List<Move.Effect>, Move> move,
+    private static StepPattern withEffects(
+            Function<List<StepPattern.Effect>, StepPattern> move,
             Trace.Transition transition,
             List<Trace.Transition> among) {
         if (isUnique(move.apply(List.of()), transition, among)) {
             return move.apply(List.of());
         }
-        var effects = new ArrayList<Move.Effect>();
+        var effects = new ArrayList<StepPattern.Effect>();
         for (var effect : effects(transition)) {
             long before = fitting(move.apply(effects), among);
             effects.add(effect);
@@ -144,14 +144,14 @@ public final class MoveWriter {
         return move.apply(effects);
     }
 
-    private static Move.Act with(Move.Act move, List<Move.Effect> effects) {
-        return new Move.Act(
+    private static StepPattern.Act with(StepPattern.Act move, List<StepPattern.Effect> effects) {
+        return new StepPattern.Act(
                 move.host(), move.action(), move.parameters(), move.received(), effects);
     }
 
     /// Everything that could tell one answer from another.
-    private static List<Move.Effect> effects(Trace.Transition transition) {
-        var effects = new ArrayList<Move.Effect>();
+    private static List<StepPattern.Effect> effects(Trace.Transition transition) {
+        var effects = new ArrayList<StepPattern.Effect>();
         var after = transition.after();
         if (transition.step() instanceof Step.Crash(var host)) {
             effects.addAll(fieldsOf(host, after));
@@ -159,26 +159,26 @@ public final class MoveWriter {
         if (transition.step() instanceof Step.Taken taken) {
             effects.addAll(fieldsOf(taken.host(), after));
             taken.sent().forEach(packet -> effects.add(sends(packet)));
-            effects.add(new Move.Effect.SendsInAll(taken.sent().size()));
+            effects.add(new StepPattern.Effect.SendsInAll(taken.sent().size()));
         }
         after.shared().ifPresent(shared -> effects.addAll(fields("shared", shared)));
         return effects;
     }
 
-    private static List<Move.Effect> fieldsOf(HostId host, GlobalState state) {
+    private static List<StepPattern.Effect> fieldsOf(HostId host, GlobalState state) {
         return state.hosts().stream()
                 .filter(at -> at.id().equals(host))
                 .flatMap(at -> fields(host.toString(), at.state()).stream())
                 .toList();
     }
 
-    private static Move.Effect sends(Packet<?> packet) {
-        return new Move.Effect.Sends(
+    private static StepPattern.Effect sends(Packet<?> packet) {
+        return new StepPattern.Effect.Sends(
                 Optional.of(packet.destination().toString()),
                 Optional.of(ValuePattern.of(packet.message())));
     }
 
-    private static List<Move.Effect> fields(String path, Object state) {
+    private static List<StepPattern.Effect> fields(String path, Object state) {
         if (!(state instanceof Record row)) {
             return List.of(then(path, ValuePattern.of(state)));
         }
@@ -187,18 +187,18 @@ public final class MoveWriter {
                 .toList();
     }
 
-    private static Move.Effect then(String path, ValuePattern pattern) {
-        return new Move.Effect.Then(new Condition(path, Condition.Comparison.IS, pattern));
+    private static StepPattern.Effect then(String path, ValuePattern pattern) {
+        return new StepPattern.Effect.Then(new Condition(path, Condition.Comparison.IS, pattern));
     }
 
     private static boolean isUnique(
-            Move move, Trace.Transition transition, List<Trace.Transition> among) {
+            StepPattern move, Trace.Transition transition, List<Trace.Transition> among) {
         return among.stream()
                 .filter(each -> StepResolver.fits(move, each))
                 .allMatch(transition::equals);
     }
 
-    private static long fitting(Move move, List<Trace.Transition> among) {
+    private static long fitting(StepPattern move, List<Trace.Transition> among) {
         return among.stream().filter(each -> StepResolver.fits(move, each)).distinct().count();
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// A step as written in a scenario file: a pattern that must match exactly one enabled
 /// transition.
-public sealed interface Move {
+public sealed interface StepPattern {
 
     /// A scenario step that runs an action: `acceptor0: GivePromise <- proposer0
     /// Prepare[ballot=1]`.
@@ -27,7 +27,7 @@ public sealed interface Move {
             List<ValuePattern.Field> parameters,
             Optional<PacketPattern> received,
             List<Effect> leads)
-            implements Move {
+            implements StepPattern {
 
         /// What stands for the host of an action that has none.
         public static final String SHARED = "shared";
@@ -50,14 +50,14 @@ public sealed interface Move {
                     + action
                     + arguments
                     + received.map(pattern -> " <- " + pattern).orElse("")
-                    + Move.text(leads);
+                    + StepPattern.text(leads);
         }
     }
 
     /// A scenario step that drops a packet: `lose: proposer0 -> acceptor0 Prepare[ballot=1]`.
     ///
     /// @param place the packet's zero-based position in its channel
-    record Lose(PacketPattern packet, Optional<Integer> place) implements Move {
+    record Lose(PacketPattern packet, Optional<Integer> place) implements StepPattern {
 
         @Override
         public String toString() {
@@ -69,7 +69,7 @@ public sealed interface Move {
     /// Prepare[ballot=1]`.
     ///
     /// @param place the packet's zero-based position in its channel
-    record Doubled(PacketPattern packet, Optional<Integer> place) implements Move {
+    record Doubled(PacketPattern packet, Optional<Integer> place) implements StepPattern {
 
         @Override
         public String toString() {
@@ -83,7 +83,7 @@ public sealed interface Move {
     /// @param kind one of [#KINDS]
     /// @param about a host, or both sides of a partition: `host0 host1 | host2`
     /// @param leads selects one of several outcomes of a crash
-    record Happens(String kind, String about, List<Effect> leads) implements Move {
+    record Happens(String kind, String about, List<Effect> leads) implements StepPattern {
 
         public Happens {
             leads = List.copyOf(leads);
@@ -118,7 +118,7 @@ public sealed interface Move {
 
         @Override
         public String toString() {
-            return about.isEmpty() ? kind + ":" : kind + ": " + about + Move.text(leads);
+            return about.isEmpty() ? kind + ":" : kind + ": " + about + StepPattern.text(leads);
         }
     }
 

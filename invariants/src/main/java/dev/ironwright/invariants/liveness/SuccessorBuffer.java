@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /// A reusable buffer of the non-stuttering transitions of one state. Not thread-safe.
-final class Successors {
+final class SuccessorBuffer {
 
     private static final int OFTEN = (1 << 14) - 1;
 
@@ -21,7 +21,7 @@ final class Successors {
     private int count;
     private int asked;
 
-    Successors(StateGraph graph) {
+    SuccessorBuffer(StateGraph graph) {
         this.graph = graph;
         tables = graph.tables();
         rows = new Row[tables.rowsAtMost()];
