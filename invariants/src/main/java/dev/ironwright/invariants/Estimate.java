@@ -71,15 +71,15 @@ public record Estimate(
     public static Estimate of(
             Instance instance, Plan plan, Control control, Progress.Listener listener) {
         var tables = new Tables(instance.claiming(List.of()));
-        var unjudged =
+        var countingPlan =
                 plan.withDeadlock(false)
                         .withSymmetry(Plan.Symmetry.OFF)
                         .withPartialOrder(Plan.PartialOrder.OFF);
         var factors = new StateCountFactors(tables);
         var counting = new Counting(Monitors.of(tables), factors);
         var report =
-                UnboundedFields.said(
-                        Explorer.explore(tables, counting, unjudged, control, listener));
+                UnboundedFields.addForecast(
+                        Explorer.explore(tables, counting, countingPlan, control, listener));
         if (report.verdict() instanceof Verdict.Failed(var mistake, var _)
                 && mistake.kind() == Mistake.Kind.NO_INITIAL_STATE) {
             throw mistake.asException();

@@ -25,27 +25,28 @@ final class Explanation {
     static Why of(Claim claim, List<?> candidates) {
         return switch (claim) {
             case InParts parts -> new Why.ByParts(verdicts(parts.parts()));
-            case Witnessed<?> witnessed -> ofWitness(witnessed, candidates);
-            case Linearizable seen ->
-                    noOrder(
-                            seen.history(),
-                            new Linearization(seen.specification(), seen.executions()));
+            case Witnessed<?> witnessed -> explainWitness(witnessed, candidates);
+            case Linearizable linearizable ->
+                    explainNonLinearizable(
+                            linearizable.history(),
+                            new Linearization(
+                                    linearizable.specification(), linearizable.executions()));
             default -> new Why.Plainly();
         };
     }
 
     private static List<Why.PartVerdict> verdicts(List<Part> parts) {
         var verdicts = new ArrayList<Why.PartVerdict>();
-        boolean sofar = true;
+        boolean earlierPartsHold = true;
         for (var part : parts) {
-            var answer = sofar ? answer(part) : guarded(part);
-            sofar &= answer != Why.Answer.FALSE;
+            var answer = earlierPartsHold ? evaluatePart(part) : evaluateGuardedPart(part);
+            earlierPartsHold &= answer != Why.Answer.FALSE;
             verdicts.add(new Why.PartVerdict(part.name(), answer));
         }
         return List.copyOf(verdicts);
     }
 
-    private static Why.Answer answer(Part part) {
+    private static Why.Answer evaluatePart(Part part) {
         if (!part.applies()) {
             return Why.Answer.SAYS_NOTHING;
         }
@@ -53,45 +54,45 @@ final class Explanation {
     }
 
     /// Evaluates a conjunct that may throw because an earlier one, which guards it, is false.
-    private static Why.Answer guarded(Part part) {
+    private static Why.Answer evaluateGuardedPart(Part part) {
         try {
-            return answer(part);
+            return evaluatePart(part);
         } catch (RuntimeException | AssertionError _) {
             return Why.Answer.NOT_ASKED;
         }
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private static Why ofWitness(Witnessed claim, List<?> candidates) {
+    private static Why explainWitness(Witnessed claim, List<?> candidates) {
         var chosen = (Optional<Object>) claim.witness(candidates);
         for (var other : candidates) {
-            boolean isOne = claim.witness(List.of(other)).equals(Optional.of(other));
-            if (isOne && claim.accepts(other)) {
+            boolean isSelectable = claim.witness(List.of(other)).equals(Optional.of(other));
+            if (isSelectable && claim.accepts(other)) {
                 return new Why.WrongWitness(chosen, other);
             }
         }
         return new Why.NoWitness(chosen, candidates.size());
     }
 
-    private static Why noOrder(History history, Linearization linearization) {
+    private static Why explainNonLinearizable(History history, Linearization linearization) {
         var events = history.events();
         var explained = History.of(history.clients().size());
         var order = List.<Linearization.Execution>of();
         int count = 0;
         for (var event : events) {
-            var longer =
+            var extended =
                     switch (event) {
                         case History.Event.Invoked(int client, var call) ->
                                 explained.invoked(client, call);
                         case History.Event.Returned(int client, var _, var result) ->
                                 explained.returned(client, result);
                     };
-            var found = linearization.order(longer);
-            if (found.isEmpty()) {
+            var linearized = linearization.order(extended);
+            if (linearized.isEmpty()) {
                 break;
             }
-            explained = longer;
-            order = found.get();
+            explained = extended;
+            order = linearized.get();
             count++;
         }
         if (count == events.size()) {
@@ -102,17 +103,18 @@ final class Explanation {
                 events,
                 count,
                 order,
-                state(linearization.specification(), order),
-                inOrder(linearization.results(explained, events.get(count).client())));
+                stateAfter(linearization.specification(), order),
+                sortedByText(linearization.results(explained, events.get(count).client())));
     }
 
-    /// Sorts by printed form, so that the output is deterministic.
-    private static List<Object> inOrder(Collection<Object> results) {
+    /// Sorts the results by their printed form, so that the output is deterministic.
+    private static List<Object> sortedByText(Collection<Object> results) {
         return results.stream().sorted(Comparator.comparing(String::valueOf)).toList();
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private static Object state(Sequential specification, List<Linearization.Execution> order) {
+    private static Object stateAfter(
+            Sequential specification, List<Linearization.Execution> order) {
         var state = specification.initial();
         for (var each : order) {
             state = specification.execute(state, each.call()).state();

@@ -23,10 +23,10 @@ public final class FixedTuple {
         record Value(Object value) implements Part {}
 
         /// A binding to a part of the state, such as a host, whose value varies between states.
-        record Shown(ObservedPart place) implements Part {}
+        record Observed(ObservedPart observed) implements Part {}
 
         /// A binding to one packet, which is in flight in some states and absent in others.
-        record InFlight(ObservedPart place, int element) implements Part {}
+        record InFlight(ObservedPart observed, int element) implements Part {}
     }
 
     /// A function that evaluates the claim's predicates and encodes the results as an integer.
@@ -43,21 +43,21 @@ public final class FixedTuple {
     private final Tables tables;
     private final ClaimEvaluator evaluator;
     private final List<Part> parts;
-    private final List<ObservedPart> places = new ArrayList<>();
-    private final Asked asked;
-    private final PairMap folds = new PairMap();
-    private final PairMap answers = new PairMap();
+    private final List<ObservedPart> observedParts = new ArrayList<>();
+    private final Asked evaluation;
+    private final PairMap prefixIds = new PairMap();
+    private final PairMap cachedResults = new PairMap();
 
-    FixedTuple(Tables tables, ClaimEvaluator evaluator, List<Part> parts, Asked asked) {
+    FixedTuple(Tables tables, ClaimEvaluator evaluator, List<Part> parts, Asked evaluation) {
         this.tables = tables;
         this.evaluator = evaluator;
         this.parts = List.copyOf(parts);
-        this.asked = asked;
+        this.evaluation = evaluation;
         for (var part : parts) {
             switch (part) {
                 case Part.Value _ -> {}
-                case Part.Shown(var place) -> places.add(place);
-                case Part.InFlight(var place, int _) -> places.add(place);
+                case Part.Observed(var observed) -> observedParts.add(observed);
+                case Part.InFlight(var observed, int _) -> observedParts.add(observed);
             }
         }
     }
@@ -67,46 +67,46 @@ public final class FixedTuple {
         if (!tables.optimizations().enabled()) {
             return evaluate(state);
         }
-        int folded = 0;
-        for (var place : places) {
-            folded = fold(folded, place.view(state, state));
+        int prefixId = 0;
+        for (var observed : observedParts) {
+            prefixId = extendPrefix(prefixId, observed.view(state, state));
         }
-        int known = answers.get(folded, 0);
-        return known != PairMap.ABSENT ? known : ask(folded, state);
+        int cached = cachedResults.get(prefixId, 0);
+        return cached != PairMap.ABSENT ? cached : evaluateAndCache(prefixId, state);
     }
 
-    private int ask(int folded, int[] state) {
+    private int evaluateAndCache(int prefixId, int[] state) {
         synchronized (tables) {
-            int known = answers.get(folded, 0);
-            if (known != PairMap.ABSENT) {
-                return known;
+            int cached = cachedResults.get(prefixId, 0);
+            if (cached != PairMap.ABSENT) {
+                return cached;
             }
-            int found = evaluate(state);
-            answers.put(folded, 0, found);
-            return found;
+            int result = evaluate(state);
+            cachedResults.put(prefixId, 0, result);
+            return result;
         }
     }
 
     private int evaluate(int[] state) {
         synchronized (tables) {
             var claim = at(state);
-            boolean present = present(state);
-            return evaluator.answer(claim, "", () -> asked.answer(claim, present));
+            boolean present = allPacketsInFlight(state);
+            return evaluator.answer(claim, "", () -> evaluation.answer(claim, present));
         }
     }
 
-    private int fold(int folded, int view) {
-        int known = folds.get(folded, view);
-        if (known != PairMap.ABSENT) {
-            return known;
+    private int extendPrefix(int prefixId, int view) {
+        int cached = prefixIds.get(prefixId, view);
+        if (cached != PairMap.ABSENT) {
+            return cached;
         }
         synchronized (tables) {
-            known = folds.get(folded, view);
-            if (known == PairMap.ABSENT) {
-                known = folds.size() + 1;
-                folds.put(folded, view, known);
+            cached = prefixIds.get(prefixId, view);
+            if (cached == PairMap.ABSENT) {
+                cached = prefixIds.size() + 1;
+                prefixIds.put(prefixId, view, cached);
             }
-            return known;
+            return cached;
         }
     }
 
@@ -117,17 +117,18 @@ public final class FixedTuple {
             values.add(
                     switch (part) {
                         case Part.Value(var value) -> value;
-                        case Part.Shown(var place) -> place.value(place.view(state, state));
-                        case Part.InFlight(var place, int element) -> place.value(element);
+                        case Part.Observed(var observed) ->
+                                observed.value(observed.view(state, state));
+                        case Part.InFlight(var observed, int element) -> observed.value(element);
                     });
         }
         return evaluator.claim(values);
     }
 
-    private boolean present(int[] state) {
+    private boolean allPacketsInFlight(int[] state) {
         for (var part : parts) {
-            if (part instanceof Part.InFlight(var place, int element)
-                    && !place.elements(place.view(state, state)).contains(element)) {
+            if (part instanceof Part.InFlight(var observed, int element)
+                    && !observed.elements(observed.view(state, state)).contains(element)) {
                 return false;
             }
         }

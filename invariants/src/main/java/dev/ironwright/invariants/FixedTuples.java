@@ -21,11 +21,11 @@ import java.util.function.Supplier;
 public final class FixedTuples {
 
     private final Tables tables;
-    private final ObservedParts places;
+    private final ObservedParts observedParts;
 
     public FixedTuples(Tables tables) {
         this.tables = tables;
-        places = new Abstractions(tables).parts();
+        observedParts = new Abstractions(tables).parts();
     }
 
     /// Returns one tuple for each combination of hosts, values and packets that were ever sent.
@@ -37,7 +37,7 @@ public final class FixedTuples {
             var evaluator = new ClaimEvaluator(tables, type);
             var ranges = new ArrayList<List<Part>>();
             for (var component : type.components()) {
-                ranges.add(parts(evaluator, component, ranges.size()));
+                ranges.add(bindings(evaluator, component, ranges.size()));
             }
             return Lists.cartesianProduct(ranges).stream()
                     .map(parts -> new FixedTuple(tables, evaluator, parts, asked.get()))
@@ -45,19 +45,19 @@ public final class FixedTuples {
         }
     }
 
-    private List<Part> parts(ClaimEvaluator evaluator, Component component, int place) {
+    private List<Part> bindings(ClaimEvaluator evaluator, Component component, int index) {
         return switch (component) {
             case Component.TheBounds _, Component.Values _ ->
-                    evaluator.domain(place).stream().<Part>map(Part.Value::new).toList();
-            case Component.Packets(var message) -> inFlight(component, message);
+                    evaluator.domain(index).stream().<Part>map(Part.Value::new).toList();
+            case Component.Packets(var message) -> packetBindings(component, message);
             case Component.OfState _ ->
-                    places.of(component).stream().<Part>map(Part.Shown::new).toList();
+                    observedParts.of(component).stream().<Part>map(Part.Observed::new).toList();
         };
     }
 
-    private List<Part> inFlight(Component component, Class<?> message) {
+    private List<Part> packetBindings(Component component, Class<?> message) {
         var parts = new LinkedHashSet<Part>();
-        for (var part : places.of(component)) {
+        for (var part : observedParts.of(component)) {
             ((ObservedPart.Packets) part)
                     .everSent(message)
                     .forEach(element -> parts.add(new Part.InFlight(part, element)));

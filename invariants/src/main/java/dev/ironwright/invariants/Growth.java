@@ -24,7 +24,7 @@ public record Growth(
         String bound, long value, long to, OptionalDouble factor, OptionalDouble states) {
 
     /// The maximum amount by which a bound is lowered to obtain a complete search.
-    private static final int FURTHEST = 6;
+    private static final int MAX_REDUCTION = 6;
 
     /// Measures the growth for every numeric bound greater than 1. Each search gets a fifth of
     /// the plan's time limit, and all searches together get about twice that limit.
@@ -36,8 +36,8 @@ public record Growth(
             Plan plan,
             Control control,
             Progress.Listener listener) {
-        var brief = plan.withMaxTime(plan.maxTime().dividedBy(5));
-        long end = System.nanoTime() + 2 * plan.maxTime().toNanos();
+        var shortPlan = plan.withMaxTime(plan.maxTime().dividedBy(5));
+        long deadline = System.nanoTime() + 2 * plan.maxTime().toNanos();
         var growths = new ArrayList<Growth>();
         instance.model()
                 .bounds()
@@ -51,15 +51,18 @@ public record Growth(
                                         whole,
                                         other ->
                                                 estimate(
-                                                        instance, name, other, brief, control,
+                                                        instance, name, other, shortPlan, control,
                                                         listener),
-                                        () -> control.stopped() || System.nanoTime() - end > 0));
+                                        () ->
+                                                control.stopped()
+                                                        || System.nanoTime() - deadline > 0));
                     }
                 });
         return growths;
     }
 
-    /// Estimates with one bound changed; empty if the value is invalid or has no initial state.
+    /// Estimates the state space with one bound changed. Returns empty if the value is
+    /// invalid or leaves no initial state.
     private static Optional<Estimate> estimate(
             Instance instance,
             String bound,
@@ -78,22 +81,24 @@ public record Growth(
     /// Measures the growth for one bound, lowering it until the searches are exhaustive.
     ///
     /// @param whole the estimate for the current value
-    /// @param with computes the estimate for another value; empty if the value is invalid
-    /// @param late returns true when the time budget is exhausted
+    /// @param estimateWith computes the estimate for another value; empty if the value is invalid
+    /// @param isOutOfTime returns true when the time budget is exhausted
     public static Growth of(
             String bound,
             long value,
             Estimate whole,
-            LongFunction<Optional<Estimate>> with,
-            BooleanSupplier late) {
+            LongFunction<Optional<Estimate>> estimateWith,
+            BooleanSupplier isOutOfTime) {
         var complete = new ArrayList<Double>();
         long to = value;
-        for (long at = value; at >= 1 && complete.size() < 3; at--) {
-            var found = at == value ? Optional.of(whole) : with.apply(at);
+        for (long candidate = value; candidate >= 1 && complete.size() < 3; candidate--) {
+            var found = candidate == value ? Optional.of(whole) : estimateWith.apply(candidate);
             if (found.filter(Estimate::complete).isPresent()) {
-                to = complete.isEmpty() ? at : to;
+                to = complete.isEmpty() ? candidate : to;
                 complete.add(found.get().states());
-            } else if (!complete.isEmpty() || value - at == FURTHEST || late.getAsBoolean()) {
+            } else if (!complete.isEmpty()
+                    || value - candidate == MAX_REDUCTION
+                    || isOutOfTime.getAsBoolean()) {
                 break;
             }
         }
@@ -108,20 +113,20 @@ public record Growth(
                 OptionalDouble.of(factor),
                 to == value
                         ? OptionalDouble.empty()
-                        : goingOn(complete, value - to, whole.census().distinct()));
+                        : extrapolate(complete, value - to, whole.census().distinct()));
     }
 
     /// Extrapolates the logarithms of the last three counts quadratically. Returns empty if the
     /// result is below the number of states already visited.
-    private static OptionalDouble goingOn(List<Double> latest, long steps, long found) {
-        if (latest.size() < 3) {
+    private static OptionalDouble extrapolate(List<Double> latestCounts, long steps, long found) {
+        if (latestCounts.size() < 3) {
             return OptionalDouble.empty();
         }
-        double factor = latest.get(0) / latest.get(1);
-        double bend = factor / (latest.get(1) / latest.get(2));
-        double states = latest.get(0);
+        double factor = latestCounts.get(0) / latestCounts.get(1);
+        double acceleration = factor / (latestCounts.get(1) / latestCounts.get(2));
+        double states = latestCounts.get(0);
         for (long i = 0; i < steps; i++) {
-            factor *= bend;
+            factor *= acceleration;
             states *= factor;
         }
         return states < found ? OptionalDouble.empty() : OptionalDouble.of(states);

@@ -53,9 +53,9 @@ public final class StateClaims {
     /// Returns the first violated invariant, with a time limit for evaluating all of them.
     ///
     /// @throws SlowClaimException if the limit is exceeded
-    public Optional<Violation> violation(GlobalState state, Duration most) {
+    public Optional<Violation> violation(GlobalState state, Duration timeout) {
         var ids = values.idsOf(state);
-        return asViolation(claims.stateViolation(Arrival.at(ids), most), ids, ids);
+        return asViolation(claims.stateViolation(Arrival.at(ids), timeout), ids, ids);
     }
 
     /// Returns the first invariant or refinement that an initial state violates.
@@ -91,27 +91,27 @@ public final class StateClaims {
     /// diagnoses.
     public List<BrokenClaim> broken(Trace trace) {
         var last = values.idsOf(trace.last());
-        boolean begins = trace.transitions().isEmpty();
-        var before = begins ? last : values.idsOf(trace.states().get(trace.length() - 2));
-        var wrong =
-                begins
+        boolean hasNoSteps = trace.transitions().isEmpty();
+        var before = hasNoSteps ? last : values.idsOf(trace.states().get(trace.length() - 2));
+        var stepViolations =
+                hasNoSteps
                         ? claims.initialRefinementViolations(last)
                         : claims.broken(Arrival.of(before, last));
-        return IntStream.concat(claims.broken(last), wrong)
-                .mapToObj(claim -> explained(claim, claims.failures(claim, before, last)))
+        return IntStream.concat(claims.broken(last), stepViolations)
+                .mapToObj(claim -> diagnose(claim, claims.failures(claim, before, last)))
                 .toList();
     }
 
-    private BrokenClaim explained(int claim, List<FalseTuple> all) {
+    private BrokenClaim diagnose(int claim, List<FalseTuple> all) {
         var listed =
                 all.stream()
                         .limit(BrokenClaim.LISTED)
-                        .map(each -> new FailingTuple(each.claim(), why(claim, each)))
+                        .map(each -> new FailingTuple(each.claim(), diagnoseTuple(claim, each)))
                         .toList();
         return new BrokenClaim(name(claim), listed, all.size());
     }
 
-    private Why why(int claim, FalseTuple tuple) {
+    private Why diagnoseTuple(int claim, FalseTuple tuple) {
         return claims.answer(
                 claim,
                 tuple.claim(),
@@ -150,8 +150,8 @@ public final class StateClaims {
     /// and steps. Returns empty if the claim is not a refinement.
     public Optional<AbstractRun> beside(String property, Trace trace) {
         var model = tables.instance().model();
-        int place = model.claims().indexOf(model.claim(property).orElseThrow());
-        return claims.specificationRun(place, trace.states().stream().map(values::idsOf).toList());
+        int index = model.claims().indexOf(model.claim(property).orElseThrow());
+        return claims.specificationRun(index, trace.states().stream().map(values::idsOf).toList());
     }
 
     /// Returns true if the state satisfies every constraint.
@@ -161,9 +161,9 @@ public final class StateClaims {
 
     /// Returns the names of the constraints that prune the state.
     public List<String> leavingOut(GlobalState state) {
-        var at = Arrival.at(values.idsOf(state));
+        var arrival = Arrival.at(values.idsOf(state));
         return claims.constraints().stream()
-                .filter(constraint -> claims.breaks(constraint, at))
+                .filter(constraint -> claims.breaks(constraint, arrival))
                 .map(this::name)
                 .toList();
     }

@@ -32,7 +32,7 @@ final class SymmetryStrategy {
     private final Plan plan;
     private final Control control;
     private final Progress.Listener listener;
-    private final long began = System.nanoTime();
+    private final long startNanos = System.nanoTime();
 
     SymmetryStrategy(Instance instance, Plan plan, Control control, Progress.Listener listener) {
         this.instance = instance;
@@ -44,18 +44,19 @@ final class SymmetryStrategy {
     Report check() {
         var report =
                 switch (plan.symmetry()) {
-                    case OFF -> unreduced("Symmetry reduction is disabled.");
-                    case ON -> reduced();
-                    case AUTO -> asNeeded();
+                    case OFF -> searchUnreduced("Symmetry reduction is disabled.");
+                    case ON -> searchReduced();
+                    case AUTO -> searchWithAutomaticSymmetry();
                 };
-        var told =
-                UnboundedFields.said(declared() ? report : report.withSymmetry(SymmetryUse.NONE))
+        var finalReport =
+                UnboundedFields.addForecast(
+                                declaresSymmetry() ? report : report.withSymmetry(SymmetryUse.NONE))
                         .withPlan(plan);
-        listener.on(new Progress.Ended(told));
-        return told;
+        listener.on(new Progress.Ended(finalReport));
+        return finalReport;
     }
 
-    private boolean declared() {
+    private boolean declaresSymmetry() {
         return !instance.setup().symmetries().isEmpty();
     }
 
@@ -66,15 +67,15 @@ final class SymmetryStrategy {
                 && plan.storage().checkpoints().isEmpty();
     }
 
-    private Report asNeeded() {
-        if (!declared() || !canReduce() || plan.maxStates() <= plan.many()) {
-            return unreduced(
+    private Report searchWithAutomaticSymmetry() {
+        if (!declaresSymmetry() || !canReduce() || plan.maxStates() <= plan.many()) {
+            return searchUnreduced(
                     "The state limit is too low to need symmetry reduction, or the"
                             + " search options do not support it.");
         }
-        var small = search(plan.withSymmetry(Plan.Symmetry.OFF).withMaxStates(plan.many()));
-        if (!stoppedAtMany(small)) {
-            return small.withSymmetry(
+        var firstReport = search(plan.withSymmetry(Plan.Symmetry.OFF).withMaxStates(plan.many()));
+        if (!reachedStateLimit(firstReport)) {
+            return firstReport.withSymmetry(
                     new SymmetryUse(
                             false,
                             "Symmetry reduction is skipped for fewer than %,d states."
@@ -84,28 +85,32 @@ final class SymmetryStrategy {
         var reduced = search(plan.withSymmetry(Plan.Symmetry.ON));
         var later =
                 asymmetry(reduced)
-                        .map(wrong -> unreduced("The declared symmetry is wrong: " + wrong.what()))
+                        .map(mistake ->
+                                searchUnreduced(
+                                        "The declared symmetry is wrong: " + mistake.what()))
                         .orElse(reduced);
-        return further(small, later);
+        return deeperReport(firstReport, later);
     }
 
-    /// Prefers the first report if the restarted search stopped at a smaller depth.
-    private static Report further(Report first, Report later) {
+    /// Returns the report of the restarted search, unless that search stopped at a smaller
+    /// depth than the first one.
+    private static Report deeperReport(Report first, Report later) {
         if (later.verdict() instanceof Verdict.HoldsWithin(var limit, int depth, var _)
-                && first.verdict() instanceof Verdict.HoldsWithin(var _, int whole, var unreached)
-                && depth < whole) {
+                && first.verdict()
+                        instanceof Verdict.HoldsWithin(var _, int firstDepth, var unreached)
+                && depth < firstDepth) {
             var why =
                     later.symmetry().reduced()
                             ? "The search with symmetry reduction stopped at a smaller"
                                     + " depth, so the unreduced search is reported."
                             : later.symmetry().why();
-            return first.withVerdict(new Verdict.HoldsWithin(limit, whole, unreached))
+            return first.withVerdict(new Verdict.HoldsWithin(limit, firstDepth, unreached))
                     .withSymmetry(new SymmetryUse(false, why));
         }
         return later;
     }
 
-    private static boolean stoppedAtMany(Report report) {
+    private static boolean reachedStateLimit(Report report) {
         return report.verdict() instanceof Verdict.HoldsWithin(var limit, var _, var _)
                 && limit == Verdict.Limit.STATES;
     }
@@ -117,12 +122,12 @@ final class SymmetryStrategy {
                 : Optional.empty();
     }
 
-    private Report unreduced(String why) {
+    private Report searchUnreduced(String why) {
         return search(plan.withSymmetry(Plan.Symmetry.OFF))
                 .withSymmetry(new SymmetryUse(false, why));
     }
 
-    private Report reduced() {
+    private Report searchReduced() {
         var report = search(plan.withSymmetry(Plan.Symmetry.ON));
         return asymmetry(report).isEmpty()
                 ? report
@@ -130,14 +135,17 @@ final class SymmetryStrategy {
     }
 
     private Report search(Plan attempt) {
-        var left = plan.maxTime().minusNanos(System.nanoTime() - began);
-        var inTime = attempt.withMaxTime(left.toMillis() < 1 ? Duration.ofMillis(1) : left);
+        var remaining = plan.maxTime().minusNanos(System.nanoTime() - startNanos);
+        var timedPlan =
+                attempt.withMaxTime(remaining.toMillis() < 1 ? Duration.ofMillis(1) : remaining);
         var tables = new Tables(instance, plan.optimizations());
-        return Explorer.explore(tables, new Claims(tables), inTime, control, this::pass);
+        return Explorer.explore(
+                tables, new Claims(tables), timedPlan, control, this::forwardProgress);
     }
 
-    /// Forwards progress, except the end of an individual search.
-    private void pass(Progress progress) {
+    /// Forwards a progress event to the listener, unless it marks the end of an individual
+    /// search.
+    private void forwardProgress(Progress progress) {
         if (!(progress instanceof Progress.Ended)) {
             listener.on(progress);
         }

@@ -25,22 +25,22 @@ final class CheckProtocolExtension implements BeforeAllCallback, BeforeTestExecu
                 .ifPresent(ProtocolCheck::run);
     }
 
-    private static ProtocolCheck check(CheckProtocol wanted) {
-        var check = ProtocolCheck.of(wanted.value()).property(wanted.property());
-        for (var setting : wanted.set()) {
+    private static ProtocolCheck check(CheckProtocol annotation) {
+        var check = ProtocolCheck.of(annotation.value()).property(annotation.property());
+        for (var setting : annotation.set()) {
             check.set(setting);
         }
-        for (var network : wanted.network()) {
+        for (var network : annotation.network()) {
             check.network(network);
         }
-        for (var order : wanted.search()) {
+        for (var order : annotation.search()) {
             check.search(order);
         }
-        if (!wanted.variant().isEmpty()) {
-            check.variant(wanted.variant());
+        if (!annotation.variant().isEmpty()) {
+            check.variant(annotation.variant());
         }
-        if (!wanted.expect().isEmpty()) {
-            check.expect(wanted.expect());
+        if (!annotation.expect().isEmpty()) {
+            check.expect(annotation.expect());
         }
         return check;
     }

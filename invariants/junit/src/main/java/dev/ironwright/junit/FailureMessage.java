@@ -31,8 +31,9 @@ record FailureMessage(String spec, Loaded loaded, Report report) {
 
     private static final Path FOLDER = Path.of("target", "ironwright");
 
-    /// How many traces of a name were written: two tests may break one claim within other bounds.
-    private static final Map<String, Integer> WRITTEN = new ConcurrentHashMap<>();
+    /// The number of traces written under each name. Two tests may violate the same claim
+    /// with different bounds.
+    private static final Map<String, Integer> TRACES_WRITTEN = new ConcurrentHashMap<>();
 
     String text(Expectation expected) {
         var lines = new ArrayList<String>();
@@ -47,12 +48,12 @@ record FailureMessage(String spec, Loaded loaded, Report report) {
         lines.add(spec + (bounds.isEmpty() ? "" : "  " + bounds));
         lines.add("");
         lines.addAll(DocumentText.PLAIN.lines(Counterexamples.of(report, loaded.sources())));
-        lines.addAll(trace());
+        lines.addAll(saveTrace());
         return String.join("\n", lines).stripTrailing();
     }
 
-    /// Writes the trace, and says where it is.
-    private List<String> trace() {
+    /// Writes the counterexample to a file, and returns the lines that give its location.
+    private List<String> saveTrace() {
         return ItfTrace.counterexample(spec, loaded, report.instance(), report.verdict())
                 .map(trace -> {
                     var file = file();
@@ -69,11 +70,11 @@ record FailureMessage(String spec, Loaded loaded, Report report) {
 
     private Path file() {
         var name = (loaded.name() + "-" + Expectation.found(report.verdict())).replace(':', '-');
-        int number = WRITTEN.merge(name, 1, Integer::sum);
+        int number = TRACES_WRITTEN.merge(name, 1, Integer::sum);
         return FOLDER.resolve(name + (number == 1 ? "" : "-" + number) + ".itf.json");
     }
 
-    /// What keeps a protocol from being checked.
+    /// Returns the message for an error that prevents a protocol from being checked.
     static String of(ProtocolClass protocol, RuntimeException thrown) {
         var lines = new ArrayList<String>();
         switch (thrown) {

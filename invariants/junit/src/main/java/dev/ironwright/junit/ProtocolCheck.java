@@ -11,8 +11,8 @@ import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.invariants.report.Expectation;
 import dev.ironwright.invariants.report.ModelBounds;
 import dev.ironwright.invariants.report.Warnings;
-import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.loader.LoadException;
@@ -47,10 +47,11 @@ import java.util.concurrent.ConcurrentHashMap;
 /// are written to `target/ironwright`.
 public final class ProtocolCheck {
 
-    /// What was loaded, for the other tests of the run: most of a small check is compiling the model.
-    private static final Map<Wanted, Loaded> LOADED = new ConcurrentHashMap<>();
+    /// The loaded models, shared between tests because compiling dominates the time of a
+    /// small check.
+    private static final Map<CacheKey, Loaded> LOADED = new ConcurrentHashMap<>();
 
-    private record Wanted(ProtocolClass protocol, Optional<String> variant) {
+    private record CacheKey(ProtocolClass protocol, Optional<String> variant) {
 
         Loaded load() {
             return protocol.load(variant);
@@ -178,22 +179,22 @@ public final class ProtocolCheck {
             loaded = load();
             instance = instance(loaded);
         } catch (LoadException | MistakeException e) {
-            if (isOfModel(e) && expected.filter(it -> it.label().equals("error")).isPresent()) {
+            if (isModelError(e) && expected.filter(it -> it.label().equals("error")).isPresent()) {
                 return;
             }
             throw new AssertionFailedError(FailureMessage.of(protocol, e), e);
         }
-        var wanted =
+        var expectation =
                 expected.or(() -> loaded.variant().flatMap(Expectation::of))
                         .orElseGet(() -> Expectation.of("holds"));
-        wanted.checkAgainst(instance.model());
+        expectation.checkAgainst(instance.model());
         loaded.warnings().forEach(warning -> System.err.println(warning.render()));
         var selected =
                 order.map(plan::withOrder)
                         .orElseGet(() ->
                                 SearchOptions.of(Map.of()).forVariant(plan, loaded.variant()));
         var report = check(instance, selected);
-        if (!wanted.isMetBy(report.verdict())
+        if (!expectation.isMetBy(report.verdict())
                 && report.verdict() instanceof Verdict.Failed failed) {
             var wrapping = protocol.afterOverflow(loaded, failed.mistake());
             if (wrapping.isPresent()) {
@@ -204,10 +205,10 @@ public final class ProtocolCheck {
             }
         }
         Warnings.of(report).forEach(it -> System.err.println("Warning: " + it.text() + "."));
-        if (!wanted.isMetBy(report.verdict())) {
-            var message = new FailureMessage(spec(), loaded, report).text(wanted);
+        if (!expectation.isMetBy(report.verdict())) {
+            var message = new FailureMessage(spec(), loaded, report).text(expectation);
             throw new AssertionFailedError(
-                    message, wanted.toString(), Expectation.found(report.verdict()));
+                    message, expectation.toString(), Expectation.found(report.verdict()));
         }
         var bounds = new ModelBounds(instance).sentences();
         if (!bounds.isEmpty()) {
@@ -215,13 +216,13 @@ public final class ProtocolCheck {
         }
     }
 
-    /// True when something is wrong with the text of the model, not with how it was asked for.
-    private static boolean isOfModel(RuntimeException thrown) {
+    /// Returns whether the error is in the model's source, rather than in the test's request.
+    private static boolean isModelError(RuntimeException thrown) {
         return !(thrown instanceof LoadException load) || !load.diagnostics().isEmpty();
     }
 
     private Loaded load() {
-        return LOADED.computeIfAbsent(new Wanted(protocol, variant), Wanted::load);
+        return LOADED.computeIfAbsent(new CacheKey(protocol, variant), CacheKey::load);
     }
 
     private Instance instance(Loaded loaded) {

@@ -59,7 +59,8 @@ record SavedTrace(String spec, JsonObject trace) {
                 "  " + command.startingWith("ironwright"));
     }
 
-    /// Returns the class path with which the trace replays: none if possible, or else the test's.
+    /// Returns the class path with which the trace replays: an empty one if possible,
+    /// otherwise the test's. Returns nothing if neither works.
     private Optional<List<Path>> librariesForReplay(String model) {
         return Stream.of(List.<Path>of(), testClassPath())
                 .filter(libraries -> replays(model, libraries))
@@ -86,7 +87,7 @@ record SavedTrace(String spec, JsonObject trace) {
                 .toList();
     }
 
-    /// Every Windows shell accepts forward slashes, which need no quotes.
+    /// Converts a path to forward slashes, which every Windows shell accepts without quotes.
     private static String portable(String path) {
         return path.replace(File.separatorChar, '/');
     }

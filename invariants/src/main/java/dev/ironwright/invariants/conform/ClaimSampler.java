@@ -19,93 +19,97 @@ import java.util.function.Predicate;
 /// the elapsed time.
 final class ClaimSampler {
 
-    /// Tables are new after so many states: they would fill up otherwise.
-    private static final int ASKED_AT_ONCE = 2000;
+    /// The evaluator is replaced after this many states, because its tables only grow.
+    private static final int STATES_PER_EVALUATOR = 2000;
 
-    private final Duration longest;
-    private final long began = System.nanoTime();
+    private final Duration timeout;
+    private final long startNanos = System.nanoTime();
     private Instance instance;
     private StateClaims claims;
-    private int met;
-    private boolean lacked;
-    private long nanos;
-    private long asked;
-    private final Set<String> slow = new TreeSet<>();
+    private int knownClients;
+    private boolean hadEvictedPackets;
+    private long evaluationNanos;
+    private long checkedStates;
+    private final Set<String> slowClaims = new TreeSet<>();
 
-    /// @param longest what all claims of one state may take
-    ClaimSampler(Instance instance, Duration longest) {
-        this.longest = longest;
+    /// @param timeout the time limit for evaluating all claims in one state
+    ClaimSampler(Instance instance, Duration timeout) {
+        this.timeout = timeout;
         this.instance = instance;
         claims = new StateClaims(instance);
     }
 
     boolean isDue() {
-        return 2 * nanos <= System.nanoTime() - began;
+        return 2 * evaluationNanos <= System.nanoTime() - startNanos;
     }
 
-    /// The number of states that were asked of.
-    long asked() {
-        return asked;
+    /// Returns the number of states in which the claims were checked.
+    long checkedStates() {
+        return checkedStates;
     }
 
-    /// How many claims are asked.
+    /// Returns the number of state invariants to check.
     long claims() {
-        return instance.model().claims().stream().filter(ClaimSampler::isOfStates).count();
+        return instance.model().claims().stream().filter(ClaimSampler::isStateInvariant).count();
     }
 
-    /// True of a claim that says something of every state.
-    static boolean isOfStates(ClaimType claim) {
+    /// Returns whether a claim must hold in every state.
+    static boolean isStateInvariant(ClaimType claim) {
         return claim.is(Invariant.class) || claim.is(Witnessed.class);
     }
 
-    /// Asks all claims that did not take too long before.
+    /// Checks all claims that have not timed out before.
     ///
-    /// @throws SlowClaimException when one of them takes too long now: it is left out from then on
-    Optional<StateClaims.Violation> ask(SystemState state, KnownHosts everybody) {
+    /// @throws SlowClaimException if a claim times out; it is skipped from then on
+    Optional<StateClaims.Violation> check(SystemState state, KnownHosts knownHosts) {
         long start = System.nanoTime();
-        boolean lacks = state.forgets();
-        boolean another = everybody.others().size() != met || lacks != lacked;
-        if (another) {
-            met = everybody.others().size();
-            lacked = lacks;
-            instance = lacks ? withoutPackets(everybody.whole()) : everybody.whole();
+        boolean hasEvictedPackets = state.forgets();
+        boolean instanceChanged =
+                knownHosts.others().size() != knownClients
+                        || hasEvictedPackets != hadEvictedPackets;
+        if (instanceChanged) {
+            knownClients = knownHosts.others().size();
+            hadEvictedPackets = hasEvictedPackets;
+            instance = hasEvictedPackets ? withoutPackets(knownHosts.whole()) : knownHosts.whole();
         }
-        if (another || asked % ASKED_AT_ONCE == ASKED_AT_ONCE - 1) {
-            claims = quickClaims();
+        if (instanceChanged || checkedStates % STATES_PER_EVALUATOR == STATES_PER_EVALUATOR - 1) {
+            claims = evaluatorWithoutSlowClaims();
         }
         try {
-            var violation = claims.violation(state.value(everybody), longest);
-            asked++;
+            var violation = claims.violation(state.value(knownHosts), timeout);
+            checkedStates++;
             return violation;
         } catch (SlowClaimException e) {
-            slow.add(e.claim());
-            claims = quickClaims();
+            slowClaims.add(e.claim());
+            claims = evaluatorWithoutSlowClaims();
             throw e;
         } finally {
-            nanos += System.nanoTime() - start;
+            evaluationNanos += System.nanoTime() - start;
         }
     }
 
-    private StateClaims quickClaims() {
-        return new StateClaims(only(instance, claim -> !slow.contains(claim.name())));
+    private StateClaims evaluatorWithoutSlowClaims() {
+        return new StateClaims(
+                restrictClaims(instance, claim -> !slowClaims.contains(claim.name())));
     }
 
-    /// The claims that took too long, and are asked no more.
+    /// Returns the names of the claims that timed out and are no longer checked.
     List<String> slow() {
-        return List.copyOf(slow);
+        return List.copyOf(slowClaims);
     }
 
-    /// Without the claims that look for a packet: it may be one that was forgotten.
+    /// Removes the claims that read the network, because a packet that they need may have
+    /// been evicted.
     private static Instance withoutPackets(Instance whole) {
-        return only(whole, claim -> !looksForPackets(claim));
+        return restrictClaims(whole, claim -> !readsPackets(claim));
     }
 
-    private static Instance only(Instance whole, Predicate<ClaimType> claims) {
+    private static Instance restrictClaims(Instance whole, Predicate<ClaimType> claims) {
         return whole.claiming(
                 whole.model().claims().stream().filter(claims).map(ClaimType::name).toList());
     }
 
-    private static boolean looksForPackets(ClaimType claim) {
+    private static boolean readsPackets(ClaimType claim) {
         return claim.witness().filter(Component.Packets.class::isInstance).isPresent()
                 || claim.components().stream()
                         .anyMatch(component ->

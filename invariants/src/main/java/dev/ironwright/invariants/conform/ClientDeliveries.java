@@ -24,8 +24,8 @@ final class ClientDeliveries {
     /// For each request, the number of the server's steps that had sent packets before it.
     private final LinkedHashMap<Request, Long> delivered = new LinkedHashMap<>();
 
-    private final Map<HostId, Long> latest = new HashMap<>();
-    private long sends;
+    private final Map<HostId, Long> highestNumbers = new HashMap<>();
+    private long sendCount;
 
     /// @param capacity the maximum number of requests to retain
     ClientDeliveries(Setup setup, int capacity) {
@@ -42,34 +42,35 @@ final class ClientDeliveries {
         }
         var request =
                 new Request(
-                        packet.source(), numbered ? number((Record) packet.message()) : delivery);
-        if (delivered.put(request, sends) != null) {
+                        packet.source(),
+                        numbered ? sequenceNumber((Record) packet.message()) : delivery);
+        if (delivered.put(request, sendCount) != null) {
             throw difference(request, "twice, but the model's network never duplicates packets");
         }
-        long highest = latest.merge(request.client, request.number, Math::max);
+        long highest = highestNumbers.merge(request.client, request.number, Math::max);
         if (setup.network().ordered() && highest > request.number) {
             throw difference(
                     request, "after request " + highest + ", but the model's network is ordered");
         }
         if (delivered.size() > capacity) {
             var oldest = delivered.sequencedKeySet().removeFirst();
-            latest.remove(oldest.client, oldest.number);
+            highestNumbers.remove(oldest.client, oldest.number);
         }
     }
 
     /// Records that the server sent a packet, so all of its steps so far are durable.
     void sent() {
-        sends++;
+        sendCount++;
     }
 
     /// Discards the deliveries that a crash may have undone.
     void restart() {
-        delivered.values().removeIf(before -> before == sends);
-        latest.clear();
-        delivered.keySet().forEach(it -> latest.merge(it.client, it.number, Math::max));
+        delivered.values().removeIf(before -> before == sendCount);
+        highestNumbers.clear();
+        delivered.keySet().forEach(it -> highestNumbers.merge(it.client, it.number, Math::max));
     }
 
-    private static long number(Record request) {
+    private static long sequenceNumber(Record request) {
         for (var component : Records.components(request.getClass())) {
             if (Records.get(component, request) instanceof Number number) {
                 return number.longValue();

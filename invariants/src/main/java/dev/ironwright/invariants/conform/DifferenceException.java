@@ -9,19 +9,19 @@ final class DifferenceException extends Exception {
 
     private static final long serialVersionUID = 1;
 
-    /// What the host did instead.
+    /// The step that the host logged, if it could be decoded.
     @SuppressWarnings("serial") // never written
-    private final Optional<Did> did;
+    private final Optional<LoggedStep> loggedStep;
 
     /// A logged step and the host's state after it.
-    record Did(Step.Taken step, Object next) {}
+    record LoggedStep(Step.Taken step, Object next) {}
 
-    DifferenceException(String what, Optional<Did> did) {
-        super(what);
-        this.did = did;
+    DifferenceException(String message, Optional<LoggedStep> loggedStep) {
+        super(message);
+        this.loggedStep = loggedStep;
     }
 
-    Optional<Did> did() {
-        return did;
+    Optional<LoggedStep> loggedStep() {
+        return loggedStep;
     }
 }

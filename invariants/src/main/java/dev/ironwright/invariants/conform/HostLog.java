@@ -16,20 +16,21 @@ final class HostLog {
     final StepFile file;
     final List<Packet<?>> inbox = new ArrayList<>();
 
-    /// Where the host may begin again after it was killed: nothing that it sent since has left it.
-    final List<Object> unsaid = new ArrayList<>();
+    /// The states in which the host may restart after a crash: those since its last send.
+    final List<Object> restartStates = new ArrayList<>();
 
-    /// What the line at which the file is tells of, when that is a packet.
+    /// The packet that the current log line receives, if any.
     @Nullable Packet<?> received;
 
-    /// @param host its place in the model
+    /// @param host the index of the host in the model
     HostLog(int host, HostId name, StepFile file) {
         this.host = host;
         this.name = name;
         this.file = file;
     }
 
-    /// When the line at which the file is was written, by the host's clock: milliseconds since 1970, or 0.
+    /// Returns the timestamp of the current log line in milliseconds since the epoch, or 0 if
+    /// there is none.
     long time() {
         var line = file.line();
         return line != null && line.has("time") ? line.get("time").getAsLong() : 0;

@@ -24,7 +24,7 @@ record KnownHosts(Instance instance, Instance whole, ImmutableMap<HostId, Object
         return instance.indexOf(host) >= 0 || others.containsKey(host);
     }
 
-    /// With one more.
+    /// Returns a copy that also contains the given external client.
     ///
     /// @throws IllegalArgumentException when the model has no such role
     KnownHosts with(HostId host) {
@@ -42,14 +42,14 @@ record KnownHosts(Instance instance, Instance whole, ImmutableMap<HostId, Object
                 ImmutableMap.<HostId, Object>builder().putAll(others).put(host, state).build());
     }
 
-    /// All with their states.
+    /// Returns every known host with its state.
     ///
-    /// @param states those of the model's own hosts, in its order
+    /// @param states the states of the model's own hosts, in the model's order
     List<At<?>> at(List<Object> states) {
         return whole.hosts().stream()
                 .<At<?>>map(host -> {
-                    int own = instance.indexOf(host);
-                    return new At<>(host, own >= 0 ? states.get(own) : state(host));
+                    int index = instance.indexOf(host);
+                    return new At<>(host, index >= 0 ? states.get(index) : state(host));
                 })
                 .toList();
     }

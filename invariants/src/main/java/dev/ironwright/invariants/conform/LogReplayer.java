@@ -7,7 +7,7 @@ import com.google.gson.JsonObject;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.invariants.claims.SlowClaimException;
 import dev.ironwright.invariants.conform.ConformanceResult.Extent;
-import dev.ironwright.invariants.conform.RecentSteps.Past;
+import dev.ironwright.invariants.conform.RecentSteps.ReplayedStep;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Outcome;
@@ -40,19 +40,20 @@ public final class LogReplayer {
     private final Instance instance;
     private final Memory memory;
     private final StepReader reader;
-    private KnownHosts everybody;
-    private final List<HostLog> courses = new ArrayList<>();
+    private KnownHosts knownHosts;
+    private final List<HostLog> logs = new ArrayList<>();
     private final Map<HostId, ClientDeliveries> deliveries = new HashMap<>();
-    private final SystemState now;
-    private final SystemState begin;
-    private final Deque<Past> past = new ArrayDeque<>();
+    private final SystemState current;
+    private final SystemState oldestState;
+    private final Deque<ReplayedStep> recentSteps = new ArrayDeque<>();
     private final ClaimSampler claims;
-    private final boolean looksBack;
+    private final boolean readsInboxes;
     private long steps;
-    private boolean level;
+    private boolean caughtUp;
 
-    /// The place of the last step of which the claims were not asked; empty when they were.
-    private String unasked = "";
+    /// The location of the last replayed step if the claims have not been checked since,
+    /// otherwise empty.
+    private String uncheckedLocation = "";
 
     /// Limits on the history that a conformance check retains.
     ///
@@ -61,40 +62,40 @@ public final class LogReplayer {
     ///   without a send go undetected, and claims over all packets are skipped.
     public record Memory(int steps, int packets) {
 
-        /// All packets, and so many steps as a trace has at most.
+        /// Retains all packets, and as many steps as a trace may have.
         static final Memory WHOLE = new Memory(1000, Integer.MAX_VALUE);
     }
 
-    /// @param instance with the claims that are to be asked
-    /// @param files in which all hosts have written how they began
-    /// @throws UnreadableLogException when they do not belong to this model
+    /// @param instance the model instance, with the claims to check
+    /// @param files the logs, each positioned at its host's initial state
+    /// @throws UnreadableLogException if the logs do not belong to this model
     LogReplayer(Instance instance, List<StepFile> files, Memory memory) throws IOException {
         this.instance = instance;
         this.memory = memory;
-        everybody = new KnownHosts(instance);
+        knownHosts = new KnownHosts(instance);
         reader = new StepReader(instance);
         claims = new ClaimSampler(instance, Duration.ofSeconds(1));
-        looksBack =
+        readsInboxes =
                 instance.actions().stream().anyMatch(each -> each.action() instanceof ReadInbox);
         var states = new ArrayList<Object>();
         for (int host = 0; host < instance.hosts().size(); host++) {
             states.add(starts(instance, host).getFirst().next());
         }
-        now = new SystemState(instance, memory.packets, states, environment());
-        begin = now.copy();
+        current = new SystemState(instance, memory.packets, states, environment());
+        oldestState = current.copy();
         for (var file : files) {
             try {
-                enter(file);
+                addLog(file);
             } catch (IllegalArgumentException | NullPointerException | ClassCastException e) {
-                throw unreadable(file.place(), e);
+                throw unreadable(file.location(), e);
             }
         }
         for (int host = 0; host < instance.hosts().size(); host++) {
             if (!hasLog(instance.hosts().get(host))) {
-                start(host, starts(instance, host).getFirst());
+                initializeHost(host, starts(instance, host).getFirst());
             }
         }
-        courses.sort((one, other) -> Integer.compare(one.host, other.host));
+        logs.sort((one, other) -> Integer.compare(one.host, other.host));
     }
 
     private Optional<Environment> environment() {
@@ -103,11 +104,11 @@ public final class LogReplayer {
                 : Optional.empty();
     }
 
-    /// The states in which a host may begin.
+    /// Returns the initial states of a host, with the packets that it sends initially.
     static List<? extends Outcome.Move<?>> starts(Instance instance, int host) {
         return switch (instance.role(host).start().apply(instance.local(host))) {
             case Outcome.Move<?> move -> List.of(move);
-            case Outcome.OneOf<?>(var several) -> several;
+            case Outcome.OneOf<?>(var moves) -> moves;
             case Outcome.Skip<?> _, Outcome.Stay<?> _ ->
                     throw new UnreadableLogException(
                             "the model defines no initial state for host "
@@ -115,110 +116,116 @@ public final class LogReplayer {
         };
     }
 
-    /// Follows what the hosts have written by now.
+    /// Replays the lines that the hosts have written so far.
     ///
-    /// @param most so many lines at most
-    /// @return what is wrong; then nothing more can be followed
-    /// @throws UnreadableLogException when a line is none of this model
-    public Optional<ConformanceResult> follow(long most) throws IOException {
-        readOn();
-        for (long line = 0; line < most; line++) {
-            var course = next();
-            level = course == null;
-            if (course == null) {
-                var wrong = blocked();
-                boolean asks = wrong.isEmpty() && !unasked.isEmpty() && claims.isDue();
-                return asks ? ask() : wrong;
+    /// @param maxLines the maximum number of lines to replay
+    /// @return the first difference or violation, after which the replay cannot continue
+    /// @throws UnreadableLogException if a line does not match the model
+    public Optional<ConformanceResult> follow(long maxLines) throws IOException {
+        readNewLines();
+        for (long line = 0; line < maxLines; line++) {
+            var log = nextReplayableLog();
+            caughtUp = log == null;
+            if (log == null) {
+                var failure = reportUnsentPacket();
+                boolean shouldCheck =
+                        failure.isEmpty() && !uncheckedLocation.isEmpty() && claims.isDue();
+                return shouldCheck ? checkClaims() : failure;
             }
-            var wrong = follow(course);
-            if (wrong.isPresent()) {
-                return wrong;
+            var failure = follow(log);
+            if (failure.isPresent()) {
+                return failure;
             }
         }
         return Optional.empty();
     }
 
-    /// Follows all logs to their ends, or to the first difference.
+    /// Replays all logs to their ends, or to the first difference.
     ConformanceResult follow() throws IOException {
-        var wrong = follow(Long.MAX_VALUE);
-        while (wrong.isEmpty() && !unasked.isEmpty()) {
-            wrong = ask();
+        var failure = follow(Long.MAX_VALUE);
+        while (failure.isEmpty() && !uncheckedLocation.isEmpty()) {
+            failure = checkClaims();
         }
-        if (wrong.isEmpty() && steps == 0) {
+        if (failure.isEmpty() && steps == 0) {
             throw new UnreadableLogException(
                     "the logs contain no steps, so nothing was checked. Run the hosts until they"
                             + " take a step.");
         }
-        return wrong.orElseGet(() -> new ConformanceResult.Agrees(extent()));
+        return failure.orElseGet(() -> new ConformanceResult.Agrees(extent()));
     }
 
-    private Optional<ConformanceResult> follow(HostLog course) throws IOException {
-        var line = Objects.requireNonNull(course.file.line());
-        var place = course.file.place();
+    private Optional<ConformanceResult> follow(HostLog log) throws IOException {
+        var line = Objects.requireNonNull(log.file.line());
+        var location = log.file.location();
         try {
-            take(course, line);
+            replayLine(log, line);
         } catch (DifferenceException e) {
             return Optional.of(
                     new ConformanceResult.Differs(
-                            extent(), place, String.valueOf(e.getMessage()), way(course, e)));
+                            extent(),
+                            location,
+                            String.valueOf(e.getMessage()),
+                            stepsEndingIn(log, e)));
         } catch (IllegalArgumentException | NullPointerException | ClassCastException e) {
-            throw unreadable(place, e);
+            throw unreadable(location, e);
         }
-        course.file.advance();
+        log.file.advance();
         if (line.has("action")) {
-            unasked = place;
+            uncheckedLocation = location;
         }
-        return line.has("action") && claims.isDue() ? ask() : Optional.empty();
+        return line.has("action") && claims.isDue() ? checkClaims() : Optional.empty();
     }
 
-    private static UnreadableLogException unreadable(String place, RuntimeException cause) {
+    private static UnreadableLogException unreadable(String location, RuntimeException cause) {
         return new UnreadableLogException(
-                place + ": the log entry does not match the model: " + cause.getMessage());
+                location + ": the log entry does not match the model: " + cause.getMessage());
     }
 
-    /// How much was followed by now.
+    /// Returns the coverage of the replay so far.
     public Extent extent() {
-        return new Extent(courses.size(), steps, claims.asked(), claims.slow());
+        return new Extent(logs.size(), steps, claims.checkedStates(), claims.slow());
     }
 
-    /// How many claims it asks.
+    /// Returns the number of claims that are checked.
     public long claims() {
         return claims.claims();
     }
 
-    /// When the last step was taken, by its host's clock: milliseconds since 1970, or 0 before any.
+    /// Returns the timestamp of the last replayed step in milliseconds since the epoch, or 0
+    /// if there is none.
     public long time() {
-        var last = past.peekLast();
+        var last = recentSteps.peekLast();
         return last == null ? 0 : last.time();
     }
 
-    /// True when nothing was left that could be followed.
+    /// Returns whether the replay has caught up with the logs.
     public boolean isLevel() {
-        return level;
+        return caughtUp;
     }
 
-    /// True once more packets were sent than it remembers.
+    /// Returns whether a packet has been evicted because of the memory limit.
     public boolean forgets() {
-        return now.forgets();
+        return current.forgets();
     }
 
-    /// The last steps, which stay as they are while this goes on.
+    /// Returns an immutable snapshot of the most recent steps.
     public RecentSteps recent() {
         return recent(Optional.empty());
     }
 
-    private RecentSteps recent(Optional<Past> more) {
-        var all = new ArrayList<>(past);
+    private RecentSteps recent(Optional<ReplayedStep> more) {
+        var all = new ArrayList<>(recentSteps);
         more.ifPresent(all::add);
-        var logged = courses.stream().map(course -> course.host).collect(toImmutableSet());
-        return new RecentSteps(everybody, logged, begin.copy(), all, steps - past.size());
+        var logged = logs.stream().map(log -> log.host).collect(toImmutableSet());
+        return new RecentSteps(
+                knownHosts, logged, oldestState.copy(), all, steps - recentSteps.size());
     }
 
-    private void enter(StepFile file) throws IOException {
+    private void addLog(StepFile file) throws IOException {
         var line = file.line();
         if (line == null || !line.has("state")) {
             throw new UnreadableLogException(
-                    file.place()
+                    file.location()
                             + ": the log does not begin with the host's initial state. Use the"
                             + " complete log file.");
         }
@@ -228,198 +235,206 @@ public final class LogReplayer {
             throw new UnreadableLogException(
                     ("%s: the logged host %s is not among the model's hosts %s. Check"
                                     + " the model and its bounds.")
-                            .formatted(file.place(), name, instance.hosts()));
+                            .formatted(file.location(), name, instance.hosts()));
         }
         var start =
                 starts(instance, host).stream()
-                        .filter(move -> reader.isAt(name, move.next(), line))
+                        .filter(move -> reader.matchesLoggedState(name, move.next(), line))
                         .findFirst()
                         .orElseThrow(() ->
                                 new UnreadableLogException(
                                         ("%s: the logged initial state %s differs from the model's,"
                                                         + " %s. Check the model and its bounds.")
                                                 .formatted(
-                                                        file.place(),
+                                                        file.location(),
                                                         line.get("state"),
                                                         starts(instance, host).getFirst().next())));
-        start(host, start);
-        var course = new HostLog(host, name, file);
-        course.unsaid.add(start.next());
-        courses.add(course);
+        initializeHost(host, start);
+        var log = new HostLog(host, name, file);
+        log.restartStates.add(start.next());
+        logs.add(log);
         file.advance();
     }
 
-    private void start(int host, Outcome.Move<?> start) {
+    private void initializeHost(int host, Outcome.Move<?> start) {
         var self = instance.hosts().get(host);
-        for (var state : List.of(now, begin)) {
+        for (var state : List.of(current, oldestState)) {
             state.put(host, start.next());
             start.sent().forEach(s -> state.send(new Packet<>(self, s.to(), s.message())));
         }
     }
 
     private boolean hasLog(HostId host) {
-        return courses.stream().anyMatch(course -> course.name.equals(host));
+        return logs.stream().anyMatch(log -> log.name.equals(host));
     }
 
-    /// The host whose next line can be followed now and is the earliest; null when there is none.
-    private @Nullable HostLog next() throws IOException {
-        var first = earliest();
-        // A line that tells of a packet was written after the line of its sender.
-        while (first == null && readOn()) {
-            first = earliest();
+    /// Returns the log whose current line is the earliest that can be replayed, or null if
+    /// there is none. Reads newly written lines if necessary.
+    private @Nullable HostLog nextReplayableLog() throws IOException {
+        var first = earliestReplayableLog();
+        // A send is logged before its receive, so the missing send may be in unread lines.
+        while (first == null && readNewLines()) {
+            first = earliestReplayableLog();
         }
-        return first == null && now.forgets() ? waiting().findFirst().orElse(null) : first;
+        return first == null && current.forgets()
+                ? logsWithPendingLine().findFirst().orElse(null)
+                : first;
     }
 
-    /// Reads what was written since the ends of files were reached; false when it is nothing.
-    private boolean readOn() throws IOException {
+    /// Reads the next line of each log that had reached its end, and returns whether any has
+    /// one.
+    private boolean readNewLines() throws IOException {
         boolean more = false;
-        for (var course : courses) {
-            if (course.file.line() == null) {
-                course.file.advance();
-                more |= course.file.line() != null;
+        for (var log : logs) {
+            if (log.file.line() == null) {
+                log.file.advance();
+                more |= log.file.line() != null;
             }
         }
         return more;
     }
 
-    private Stream<HostLog> waiting() {
-        return courses.stream().filter(course -> course.file.line() != null);
+    private Stream<HostLog> logsWithPendingLine() {
+        return logs.stream().filter(log -> log.file.line() != null);
     }
 
-    /// The same among the lines that were read.
-    private @Nullable HostLog earliest() {
+    /// Returns the log whose current line is the earliest that can be replayed, without
+    /// reading more lines, or null if there is none.
+    private @Nullable HostLog earliestReplayableLog() {
         HostLog first = null;
         long time = 0;
-        for (var course : courses) {
-            var line = course.file.line();
-            if (line != null && isPossible(course, line)) {
-                long its = course.time();
-                if (first == null || its < time) {
-                    first = course;
-                    time = its;
+        for (var log : logs) {
+            var line = log.file.line();
+            if (line != null && isReplayable(log, line)) {
+                long logTime = log.time();
+                if (first == null || logTime < time) {
+                    first = log;
+                    time = logTime;
                 }
             }
         }
         return first;
     }
 
-    /// False while the packet that is received was not sent yet. Nobody knows what hosts without a log
-    /// send.
-    private boolean isPossible(HostLog course, JsonObject line) {
-        var letter = line.has("received") ? line.get("received") : line.get("kept");
-        if (letter == null) {
-            course.received = null;
+    /// Returns false if the line receives a packet that has not been sent yet. Packets from
+    /// hosts without a log are always accepted, because their sends are unknown.
+    private boolean isReplayable(HostLog log, JsonObject line) {
+        var packetJson = line.has("received") ? line.get("received") : line.get("kept");
+        if (packetJson == null) {
+            log.received = null;
             return true;
         }
-        if (course.received == null) {
-            course.received = reader.packet(course.name, letter.getAsJsonObject());
+        if (log.received == null) {
+            log.received = reader.packet(log.name, packetJson.getAsJsonObject());
         }
-        var packet = course.received;
-        return now.holds(packet) || !hasLog(packet.source());
+        var packet = log.received;
+        return current.holds(packet) || !hasLog(packet.source());
     }
 
-    /// The line that waited longest is the cause; others may wait for what follows from it.
-    private Optional<ConformanceResult> blocked() {
-        return waiting()
+    /// Reports the earliest line that receives a packet that was never sent. Later lines may
+    /// be blocked only as a consequence.
+    private Optional<ConformanceResult> reportUnsentPacket() {
+        return logsWithPendingLine()
                 .min(Comparator.comparingLong(HostLog::time))
-                .map(course ->
+                .map(log ->
                         new ConformanceResult.Differs(
                                 extent(),
-                                course.file.place(),
-                                "a packet was received but never sent: " + course.received,
+                                log.file.location(),
+                                "a packet was received but never sent: " + log.received,
                                 recent()));
     }
 
-    private void take(HostLog course, JsonObject line) throws DifferenceException {
+    private void replayLine(HostLog log, JsonObject line) throws DifferenceException {
         var clients =
                 deliveries.computeIfAbsent(
-                        course.name, _ -> new ClientDeliveries(instance.setup(), memory.packets));
+                        log.name, _ -> new ClientDeliveries(instance.setup(), memory.packets));
         if (line.has("state")) {
             clients.restart();
-            beginAgain(course, line);
+            replayRestart(log, line);
             return;
         }
-        var received = Optional.<Packet<?>>ofNullable(course.received);
-        course.received = null;
+        var received = Optional.<Packet<?>>ofNullable(log.received);
+        log.received = null;
         if (received.isPresent() && !hasLog(received.get().source())) {
             clients.receive(
                     received.get(), line.has("delivery") ? line.get("delivery").getAsLong() : 0);
         }
-        received.ifPresent(packet -> arrive(course, packet));
+        received.ifPresent(packet -> deliver(log, packet));
         if (line.has("kept")) {
             return;
         }
-        var state = now.state(course.host);
-        var did = reader.step(course.host, state, line, received, course.inbox);
-        did.step().sent().forEach(packet -> meet(packet.destination()));
-        remember(past(course, did));
-        now.take(course.host, did.step(), did.next());
-        if (!did.step().sent().isEmpty()) {
-            course.unsaid.clear();
+        var state = current.state(log.host);
+        var loggedStep = reader.step(log.host, state, line, received, log.inbox);
+        loggedStep.step().sent().forEach(packet -> registerHost(packet.destination()));
+        retain(recentStep(log, loggedStep));
+        current.take(log.host, loggedStep.step(), loggedStep.next());
+        if (!loggedStep.step().sent().isEmpty()) {
+            log.restartStates.clear();
             clients.sent();
         }
-        course.unsaid.add(did.next());
+        log.restartStates.add(loggedStep.next());
         steps++;
     }
 
-    private void arrive(HostLog course, Packet<?> packet) {
-        meet(packet.source());
-        if (!now.holds(packet)) {
-            now.send(packet);
+    private void deliver(HostLog log, Packet<?> packet) {
+        registerHost(packet.source());
+        if (!current.holds(packet)) {
+            current.send(packet);
         }
-        if (looksBack) {
-            course.inbox.add(packet);
-        }
-    }
-
-    private void meet(HostId host) {
-        if (!everybody.knows(host)) {
-            everybody = everybody.with(host);
+        if (readsInboxes) {
+            log.inbox.add(packet);
         }
     }
 
-    private void beginAgain(HostLog course, JsonObject line) throws DifferenceException {
+    private void registerHost(HostId host) {
+        if (!knownHosts.knows(host)) {
+            knownHosts = knownHosts.with(host);
+        }
+    }
+
+    private void replayRestart(HostLog log, JsonObject line) throws DifferenceException {
         var state =
-                course.unsaid.reversed().stream()
-                        .filter(each -> reader.isAt(course.name, each, line))
+                log.restartStates.reversed().stream()
+                        .filter(each -> reader.matchesLoggedState(log.name, each, line))
                         .findFirst();
         if (state.isEmpty()) {
             throw new DifferenceException(
                     ("the host restarted in a different state; its state before the"
                                     + " restart was %s")
-                            .formatted(now.state(course.host)),
+                            .formatted(current.state(log.host)),
                     Optional.empty());
         }
-        now.put(course.host, state.get());
+        current.put(log.host, state.get());
     }
 
-    private static Past past(HostLog course, DifferenceException.Did did) {
-        return new Past(course.host, did.step(), did.next(), course.time());
+    private static ReplayedStep recentStep(HostLog log, DifferenceException.LoggedStep loggedStep) {
+        return new ReplayedStep(log.host, loggedStep.step(), loggedStep.next(), log.time());
     }
 
-    private void remember(Past step) {
-        past.add(step);
-        if (past.size() > memory.steps) {
-            begin.take(past.remove());
+    private void retain(ReplayedStep step) {
+        recentSteps.add(step);
+        if (recentSteps.size() > memory.steps) {
+            oldestState.take(recentSteps.remove());
         }
     }
 
-    /// Asks the claims of the present state; it stays unasked when they take too long.
-    private Optional<ConformanceResult> ask() {
+    /// Checks the claims in the current state. If a claim times out, the state remains marked
+    /// as unchecked.
+    private Optional<ConformanceResult> checkClaims() {
         try {
-            var violation = claims.ask(now, everybody);
-            var place = unasked;
-            unasked = "";
+            var violation = claims.check(current, knownHosts);
+            var location = uncheckedLocation;
+            uncheckedLocation = "";
             return violation.map(
-                    it -> new ConformanceResult.Violated(extent(), place, it, recent()));
+                    it -> new ConformanceResult.Violated(extent(), location, it, recent()));
         } catch (SlowClaimException _) {
             return Optional.empty();
         }
     }
 
-    /// The last steps, and what the host did.
-    private RecentSteps way(HostLog course, DifferenceException differenceException) {
-        return recent(differenceException.did().map(did -> past(course, did)));
+    /// Returns the recent steps, followed by the step that the model rejected.
+    private RecentSteps stepsEndingIn(HostLog log, DifferenceException differenceException) {
+        return recent(
+                differenceException.loggedStep().map(loggedStep -> recentStep(log, loggedStep)));
     }
 }

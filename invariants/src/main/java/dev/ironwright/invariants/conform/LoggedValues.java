@@ -35,24 +35,24 @@ import java.util.stream.StreamSupport;
 /// Decodes model values from the JSON that the runtime's `StepValues` writes to step logs.
 final class LoggedValues {
 
-    /// The name of a record's type.
-    private static final String TYPE = "#";
+    /// The JSON key that holds the name of a record's type.
+    private static final String TYPE_KEY = "#";
 
-    private final Map<Class<?>, Shape> shapes = new HashMap<>();
+    private final Map<Class<?>, RecordShape> shapes = new HashMap<>();
 
     /// The cached constructor and components of a record type.
-    private record Shape(Constructor<?> constructor, List<Part> parts) {}
+    private record RecordShape(Constructor<?> constructor, List<Part> parts) {}
 
     private record Part(String name, TypeToken<?> type, boolean added) {}
 
-    /// The value of a component.
+    /// Decodes the value of a record component.
     Object of(JsonElement json, RecordComponent component) {
         return of(json, TypeToken.of(component.getGenericType()));
     }
 
-    /// The value of this type.
+    /// Decodes a value of the given type.
     ///
-    /// @throws IllegalArgumentException when it is no such value
+    /// @throws IllegalArgumentException if the JSON is not a value of that type
     Object of(JsonElement json, TypeToken<?> type) {
         var raw = type.wrap().getRawType();
         if (raw == HostId.class) {
@@ -62,18 +62,18 @@ final class LoggedValues {
             return constant(json.getAsString(), raw);
         }
         if (raw == Optional.class) {
-            return all(json, type, Optional.class).findFirst();
+            return elements(json, type, Optional.class).findFirst();
         }
         if (Map.class.isAssignableFrom(raw)) {
             return map(json.getAsJsonArray(), type);
         }
         if (Collection.class.isAssignableFrom(raw)) {
-            return collection(all(json, type, Iterable.class).toList(), raw);
+            return collection(elements(json, type, Iterable.class).toList(), raw);
         }
-        return json.isJsonObject() ? record(json, type) : plain(json, raw);
+        return json.isJsonObject() ? record(json, type) : scalar(json, raw);
     }
 
-    private static Object plain(JsonElement json, Class<?> type) {
+    private static Object scalar(JsonElement json, Class<?> type) {
         if (type == Integer.class) {
             return json.getAsInt();
         }
@@ -119,7 +119,7 @@ final class LoggedValues {
                                         .formatted(type.getSimpleName(), name)));
     }
 
-    private Stream<Object> all(JsonElement json, TypeToken<?> type, Class<?> container) {
+    private Stream<Object> elements(JsonElement json, TypeToken<?> type, Class<?> container) {
         var element = type.resolveType(container.getTypeParameters()[0]);
         return StreamSupport.stream(json.getAsJsonArray().spliterator(), false)
                 .map(each -> of(each, element));
@@ -161,10 +161,10 @@ final class LoggedValues {
 
     private Object record(JsonElement json, TypeToken<?> declared) {
         var object = json.getAsJsonObject();
-        var name = object.get(TYPE).getAsString();
+        var name = object.get(TYPE_KEY).getAsString();
         var type =
-                kind(declared.getRawType(), name)
-                        .orElseThrow(() -> unknown(json, declared.getRawType(), name));
+                recordNamed(declared.getRawType(), name)
+                        .orElseThrow(() -> unknownRecord(json, declared.getRawType(), name));
         var shape = shapes.computeIfAbsent(type, _ -> shape(type, declared));
         var components =
                 shape.parts.stream()
@@ -172,13 +172,15 @@ final class LoggedValues {
                                 part.added && !object.has(part.name)
                                         ? Map.of()
                                         : of(
-                                                present(object.get(part.name), part.name, name),
+                                                requireComponent(
+                                                        object.get(part.name), part.name, name),
                                                 part.type))
                         .toArray();
         return Records.construct(shape.constructor, components);
     }
 
-    private static IllegalArgumentException unknown(JsonElement json, Class<?> type, String name) {
+    private static IllegalArgumentException unknownRecord(
+            JsonElement json, Class<?> type, String name) {
         return type.isInterface() && !type.isSealed()
                 ? new IllegalArgumentException(
                         ("the hosts ran a %s that is not in the model; supply it with"
@@ -187,7 +189,7 @@ final class LoggedValues {
                 : unreadable(json, type);
     }
 
-    private static JsonElement present(JsonElement json, String component, String type) {
+    private static JsonElement requireComponent(JsonElement json, String component, String type) {
         if (json == null) {
             throw new IllegalArgumentException(
                     "the logged %s record lacks the component %s".formatted(type, component));
@@ -195,20 +197,20 @@ final class LoggedValues {
         return json;
     }
 
-    /// The record of this name that is a value of a type.
-    static Optional<Class<?>> kind(Class<?> type, String name) {
+    /// Returns the record class with the given simple name that is, or implements, the type.
+    static Optional<Class<?>> recordNamed(Class<?> type, String name) {
         if (type.isRecord()) {
             return type.getSimpleName().equals(name) ? Optional.of(type) : Optional.empty();
         }
-        var kinds =
+        var subtypes =
                 type.isSealed()
                         ? Arrays.stream(type.getPermittedSubclasses())
                         : ServiceLoader.load(type, type.getClassLoader()).stream()
                                 .map(ServiceLoader.Provider::type);
-        return kinds.flatMap(each -> kind(each, name).stream()).findFirst();
+        return subtypes.flatMap(each -> recordNamed(each, name).stream()).findFirst();
     }
 
-    private static Shape shape(Class<?> type, TypeToken<?> declared) {
+    private static RecordShape shape(Class<?> type, TypeToken<?> declared) {
         var token = declared.getRawType() == type ? declared : TypeToken.of(type);
         var parts =
                 Records.components(type).stream()
@@ -218,6 +220,6 @@ final class LoggedValues {
                                         token.resolveType(each.getGenericType()),
                                         each.isAnnotationPresent(Added.class)))
                         .toList();
-        return new Shape(Records.constructor(type), parts);
+        return new RecordShape(Records.constructor(type), parts);
     }
 }

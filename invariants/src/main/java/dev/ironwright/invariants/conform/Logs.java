@@ -29,26 +29,28 @@ import java.util.stream.StreamSupport;
 public final class Logs implements Closeable {
 
     private final List<StepFile> files = new ArrayList<>();
-    private final JsonObject first;
+    private final JsonObject header;
 
-    /// The logs of hosts that have ended.
+    /// Opens the logs of hosts that have stopped.
     ///
-    /// @param ending what the names of the files end with
-    /// @throws UnreadableLogException when there are none, or not of one system
-    public Logs(Path folder, String ending) throws IOException {
-        this(files(folder, ending), false);
+    /// @param suffix the suffix of the log files' names
+    /// @throws UnreadableLogException if there are no logs, or they come from different
+    ///   systems
+    public Logs(Path folder, String suffix) throws IOException {
+        this(files(folder, suffix), false);
         if (files.isEmpty()) {
             throw new UnreadableLogException(
                     "no step logs found in %s; specify a directory that contains *%s files"
-                            .formatted(folder, ending));
+                            .formatted(folder, suffix));
         }
     }
 
-    /// The logs of hosts that run; empty until so many have written how they began.
+    /// Opens the logs of running hosts. Returns empty until the given number of hosts have
+    /// logged their initial states.
     ///
-    /// @throws UnreadableLogException when they are not of one system
-    public static Optional<Logs> growing(Path folder, String ending, int hosts) throws IOException {
-        var paths = Files.isDirectory(folder) ? files(folder, ending) : List.<Path>of();
+    /// @throws UnreadableLogException if the logs come from different systems
+    public static Optional<Logs> growing(Path folder, String suffix, int hosts) throws IOException {
+        var paths = Files.isDirectory(folder) ? files(folder, suffix) : List.<Path>of();
         if (paths.size() < hosts) {
             return Optional.empty();
         }
@@ -60,9 +62,9 @@ public final class Logs implements Closeable {
         return Optional.empty();
     }
 
-    private static List<Path> files(Path folder, String ending) throws IOException {
+    private static List<Path> files(Path folder, String suffix) throws IOException {
         try (var names = Files.list(folder)) {
-            return names.filter(it -> it.toString().endsWith(ending)).sorted().toList();
+            return names.filter(it -> it.toString().endsWith(suffix)).sorted().toList();
         }
     }
 
@@ -72,69 +74,70 @@ public final class Logs implements Closeable {
                 files.add(new StepFile(path, growing));
             }
             files.removeIf(file -> file.line() == null);
-            first = first();
+            header = commonHeader();
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
         }
     }
 
-    /// The line with which the first host began; empty without any.
-    private JsonObject first() {
-        var begins = files.stream().map(file -> Objects.requireNonNull(file.line())).toList();
-        for (int i = 0; i < begins.size(); i++) {
+    /// Returns the first line of the first log, after checking that all logs name the same
+    /// protocol and bounds. Returns an empty object if there are no logs.
+    private JsonObject commonHeader() {
+        var headers = files.stream().map(file -> Objects.requireNonNull(file.line())).toList();
+        for (int i = 0; i < headers.size(); i++) {
             for (var key : List.of("protocol", "bounds")) {
-                var one = begins.getFirst().get(key);
-                if (one == null || !one.equals(begins.get(i).get(key))) {
+                var expected = headers.getFirst().get(key);
+                if (expected == null || !expected.equals(headers.get(i).get(key))) {
                     throw new UnreadableLogException(
                             ("%s: this log and %s are from different systems (\"%s\""
                                             + " is %s here). Use the logs of a single run.")
                                     .formatted(
-                                            files.get(i).place(),
-                                            files.getFirst().place(),
+                                            files.get(i).location(),
+                                            files.getFirst().location(),
                                             key,
-                                            begins.get(i).get(key)));
+                                            headers.get(i).get(key)));
                 }
             }
         }
-        return begins.isEmpty() ? new JsonObject() : begins.getFirst();
+        return headers.isEmpty() ? new JsonObject() : headers.getFirst();
     }
 
     /// The name of the protocol that the hosts run.
     public String protocol() {
-        return first.get("protocol").getAsString();
+        return header.get("protocol").getAsString();
     }
 
-    /// How many hosts have written one.
+    /// Returns the number of hosts that have written a log.
     public int hosts() {
         return files.size();
     }
 
-    /// Its bounds, as on the command line.
+    /// Returns the logged bounds in command-line syntax.
     public Map<String, String> settings() {
         var settings = new LinkedHashMap<String, String>();
-        first.getAsJsonObject("bounds").entrySet().stream()
+        header.getAsJsonObject("bounds").entrySet().stream()
                 .filter(bound -> !bound.getKey().equals("#"))
                 .forEach(bound -> settings.put(bound.getKey(), setting(bound.getValue())));
         return settings;
     }
 
-    /// The bounds that say how many hosts there are, where the logs do not tell them: each is the one
-    /// that makes as many as wrote a log.
+    /// Infers the bounds that set the numbers of hosts and are missing from the logs. For
+    /// each role, selects a bound that yields as many hosts as have written a log.
     ///
     /// @param known the settings so far
     public Map<String, String> counts(Model model, Map<String, String> known) {
         var counts = new LinkedHashMap<String, String>();
-        for (var role : roles().entrySet()) {
+        for (var role : hostsPerRole().entrySet()) {
             var settings = new LinkedHashMap<>(known);
             settings.putAll(counts);
             if (hosts(model, settings, role.getKey()) == role.getValue()) {
                 continue;
             }
             for (var bound : model.bounds().bounds()) {
-                var more = new LinkedHashMap<>(settings);
-                if (more.putIfAbsent(bound.name(), "" + role.getValue()) == null
-                        && hosts(model, more, role.getKey()) == role.getValue()) {
+                var candidate = new LinkedHashMap<>(settings);
+                if (candidate.putIfAbsent(bound.name(), "" + role.getValue()) == null
+                        && hosts(model, candidate, role.getKey()) == role.getValue()) {
                     counts.put(bound.name(), "" + role.getValue());
                     break;
                 }
@@ -143,8 +146,9 @@ public final class Logs implements Closeable {
         return counts;
     }
 
-    /// How many hosts of each role there are at least: one that was stopped early has written nothing.
-    private Map<String, Long> roles() {
+    /// Returns a lower bound on the number of hosts of each role, from the highest logged
+    /// index. A host that was stopped early may have no log.
+    private Map<String, Long> hostsPerRole() {
         return files.stream()
                 .map(file -> Objects.requireNonNull(file.line()).get("host").getAsString())
                 .map(LoggedValues::host)
@@ -168,15 +172,15 @@ public final class Logs implements Closeable {
                 : value.getAsString();
     }
 
-    /// The claims about states that can be asked. Those about hosts that write no log, such as clients,
-    /// and about what ghost variables have seen of them, cannot; nor can those about all of more values
-    /// than can be listed, such as the slots of a running system.
-    public List<String> askable(Instance instance) {
+    /// Returns the state invariants that can be checked from the logs. This excludes claims
+    /// that read hosts without a log (such as clients) or ghost variables that observe them,
+    /// and claims that quantify over a domain that cannot be enumerated (such as log slots).
+    public List<String> checkableClaims(Instance instance) {
         var logged =
                 files.stream()
                         .map(file -> Objects.requireNonNull(file.line()).get("host").getAsString())
                         .collect(Collectors.toSet());
-        var silent =
+        var unloggedRoles =
                 instance.setup().roles().stream()
                         .filter(role ->
                                 instance.hosts().stream()
@@ -185,19 +189,20 @@ public final class Logs implements Closeable {
                         .<Class<?>>map(role -> role.state())
                         .toList();
         return instance.model().claims().stream()
-                .filter(ClaimSampler::isOfStates)
-                .filter(claim -> isAskable(instance, claim, silent))
+                .filter(ClaimSampler::isStateInvariant)
+                .filter(claim -> isCheckable(instance, claim, unloggedRoles))
                 .map(ClaimType::name)
                 .toList();
     }
 
-    private static boolean isAskable(Instance instance, ClaimType claim, List<Class<?>> silent) {
+    private static boolean isCheckable(
+            Instance instance, ClaimType claim, List<Class<?>> unloggedRoles) {
         return Stream.concat(claim.components().stream(), claim.witness().stream())
                 .allMatch(component ->
                         switch (component) {
-                            case Component.Hosts(var state) -> !silent.contains(state);
-                            case Component.AllHosts(var state) -> !silent.contains(state);
-                            case Component.GhostVariables _ -> silent.isEmpty();
+                            case Component.Hosts(var state) -> !unloggedRoles.contains(state);
+                            case Component.AllHosts(var state) -> !unloggedRoles.contains(state);
+                            case Component.GhostVariables _ -> unloggedRoles.isEmpty();
                             case Component.Changes _,
                                     Component.Abstraction _,
                                     Component.TheEnvironment _,
@@ -223,18 +228,18 @@ public final class Logs implements Closeable {
         }
     }
 
-    /// Follows the hosts through the model to the ends of their logs.
+    /// Replays the logs in the model to their ends.
     ///
-    /// @param instance with the claims to be asked
-    /// @throws UnreadableLogException when a line is none of this model
+    /// @param instance the model instance, with the claims to check
+    /// @throws UnreadableLogException if a line does not match the model
     public ConformanceResult follow(Instance instance) throws IOException {
         return new LogReplayer(instance, files, LogReplayer.Memory.WHOLE).follow();
     }
 
-    /// Follows hosts that go on.
+    /// Returns a replayer for the logs of hosts that are still running.
     ///
-    /// @param instance with the claims to be asked
-    /// @throws UnreadableLogException when the hosts are none of this model
+    /// @param instance the model instance, with the claims to check
+    /// @throws UnreadableLogException if the logged hosts do not belong to the model
     public LogReplayer follower(Instance instance, LogReplayer.Memory memory) throws IOException {
         return new LogReplayer(instance, files, memory);
     }

@@ -20,71 +20,72 @@ import java.util.Set;
 /// traces can be reconstructed.
 public final class RecentSteps {
 
-    private final KnownHosts everybody;
-    private final Set<Integer> logged;
-    private final SystemState begin;
-    private final List<Past> steps;
-    private final long leftOut;
+    private final KnownHosts knownHosts;
+    private final Set<Integer> loggedHosts;
+    private final SystemState initialState;
+    private final List<ReplayedStep> steps;
+    private final long earlierSteps;
 
     /// A replayed step of a host, and the host's state after it.
     ///
     /// @param time the host's timestamp, in milliseconds since the epoch
-    record Past(int host, Step.Taken step, Object next, long time) {}
+    record ReplayedStep(int host, Step.Taken step, Object next, long time) {}
 
-    /// @param logged the places of the hosts that write a log
-    /// @param begin the state before the first of the steps; nobody changes it any more
-    /// @param leftOut how many steps came before them
+    /// @param loggedHosts the indices of the hosts that write a log
+    /// @param initialState the state before the first step, which must not be modified afterwards
+    /// @param earlierSteps the number of earlier steps that are not included
     RecentSteps(
-            KnownHosts everybody,
-            Set<Integer> logged,
-            SystemState begin,
-            List<Past> steps,
-            long leftOut) {
-        this.everybody = everybody;
-        this.logged = ImmutableSet.copyOf(logged);
-        this.begin = begin;
+            KnownHosts knownHosts,
+            Set<Integer> loggedHosts,
+            SystemState initialState,
+            List<ReplayedStep> steps,
+            long earlierSteps) {
+        this.knownHosts = knownHosts;
+        this.loggedHosts = ImmutableSet.copyOf(loggedHosts);
+        this.initialState = initialState;
         this.steps = List.copyOf(steps);
-        this.leftOut = leftOut;
+        this.earlierSteps = earlierSteps;
     }
 
-    /// The model with all hosts that are in these states.
+    /// Returns the model instance, extended with the external clients.
     public Instance instance() {
-        return everybody.whole();
+        return knownHosts.whole();
     }
 
     public int size() {
         return steps.size();
     }
 
-    /// How many steps came before these.
+    /// Returns the number of earlier steps that are not included.
     public long leftOut() {
-        return leftOut;
+        return earlierSteps;
     }
 
-    /// When a step was taken, by its host's clock: milliseconds since 1970.
+    /// Returns the timestamp of a step, in milliseconds since the epoch.
     ///
-    /// @param step its number in these, from 1
+    /// @param step the one-based position of the step
     public long time(int step) {
         return steps.get(step - 1).time;
     }
 
-    /// What a step was.
+    /// Returns a step.
     ///
-    /// @param step its number in these, from 1
+    /// @param step the one-based position of the step
     public Step.Taken step(int step) {
         return steps.get(step - 1).step;
     }
 
-    /// Some of the steps with the states of the hosts that write a log. Of the network there is only what
-    /// the first state lacks to let them happen, each packet once, so that it can be drawn often.
+    /// Returns a trace of selected steps, which is cheap enough to draw often. Its states
+    /// contain only the hosts that write a log. Only the first state has packets: those that
+    /// the steps receive but do not send.
     ///
-    /// @param shown the numbers of the steps, from 1, in order
-    public Trace outline(List<Integer> shown) {
-        var states = new ArrayList<>(begin.states());
-        var first = state(states, received(shown));
+    /// @param stepNumbers the numbers of the steps, from 1, in order
+    public Trace outline(List<Integer> stepNumbers) {
+        var states = new ArrayList<>(initialState.states());
+        var first = state(states, receivedButNotSent(stepNumbers));
         var transitions = new ArrayList<Transition>();
         int done = 0;
-        for (int number : shown) {
+        for (int number : stepNumbers) {
             steps.subList(done, number).forEach(each -> states.set(each.host, each.next));
             done = number;
             transitions.add(new Transition(step(number), state(states, List.of())));
@@ -93,9 +94,9 @@ public final class RecentSteps {
     }
 
     private GlobalState state(List<Object> states, List<Packet<?>> network) {
-        var hosts = everybody.instance().hosts();
+        var hosts = knownHosts.instance().hosts();
         return new GlobalState(
-                logged.stream()
+                loggedHosts.stream()
                         .<At<?>>map(host -> new At<>(hosts.get(host), states.get(host)))
                         .toList(),
                 network,
@@ -103,35 +104,36 @@ public final class RecentSteps {
                 Optional.empty());
     }
 
-    /// The packets that these steps received, but none of them sent.
-    private List<Packet<?>> received(List<Integer> shown) {
+    /// Returns the packets that the given steps receive but do not send.
+    private List<Packet<?>> receivedButNotSent(List<Integer> stepNumbers) {
         var sent = HashMultiset.<Packet<?>>create();
-        var others = new ArrayList<Packet<?>>();
-        for (int number : shown) {
-            step(number).received().filter(packet -> !sent.remove(packet)).ifPresent(others::add);
+        var unsent = new ArrayList<Packet<?>>();
+        for (int number : stepNumbers) {
+            step(number).received().filter(packet -> !sent.remove(packet)).ifPresent(unsent::add);
             sent.addAll(step(number).sent());
         }
-        return others;
+        return unsent;
     }
 
-    /// All steps with the whole states.
+    /// Returns a trace of all steps, with complete states.
     public Trace trace() {
         return to(steps.size(), steps.size());
     }
 
-    /// The way to a moment.
+    /// Returns a trace that ends at the given step.
     ///
-    /// @param last the number of its step, from 1; 0 is the state before all
-    /// @param most so many steps before it at most
-    public Trace to(int last, int most) {
-        var state = begin.copy();
-        int first = Math.max(0, last - most);
+    /// @param last the one-based position of the step; 0 selects the state before the first
+    ///   step
+    /// @param maxSteps the maximum number of steps in the trace
+    public Trace to(int last, int maxSteps) {
+        var state = initialState.copy();
+        int first = Math.max(0, last - maxSteps);
         steps.subList(0, first).forEach(state::take);
-        var before = state.value(everybody);
+        var before = state.value(knownHosts);
         var transitions = new ArrayList<Transition>();
         for (var each : steps.subList(first, last)) {
             state.take(each);
-            transitions.add(new Transition(each.step, state.value(everybody)));
+            transitions.add(new Transition(each.step, state.value(knownHosts)));
         }
         return new Trace(before, transitions);
     }

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 /// only at the end of the file or before a restart.
 final class StepFile implements Closeable {
 
-    private static final int AT_ONCE = 1 << 16;
+    private static final int BUFFER_SIZE = 1 << 16;
 
     /// A log may have any length, but each line is parsed in memory.
     private static final int MAX_LINE_MIB = 128;
@@ -27,16 +27,17 @@ final class StepFile implements Closeable {
     private final Path path;
     private final boolean growing;
     private final InputStream in;
-    private final byte[] bytes = new byte[AT_ONCE];
-    private final ByteArrayOutputStream begun = new ByteArrayOutputStream();
-    private int from;
-    private int to;
-    private int number;
+    private final byte[] bytes = new byte[BUFFER_SIZE];
+    private final ByteArrayOutputStream partialLine = new ByteArrayOutputStream();
+    private int bufferStart;
+    private int bufferEnd;
+    private int lineNumber;
     private boolean terminated;
-    private String damage = "";
-    private @Nullable JsonObject next;
+    private String pendingError = "";
+    private @Nullable JsonObject currentLine;
 
-    /// @param growing true while the host runs: then the last line may have no end yet
+    /// @param growing whether the host is still running, so that the last line may be
+    ///   incomplete
     /// @throws IOException when the file cannot be read
     StepFile(Path path, boolean growing) throws IOException {
         this.path = path;
@@ -45,46 +46,48 @@ final class StepFile implements Closeable {
         advance();
     }
 
-    /// The line at which the reader is; null after the last that there is by now.
+    /// Returns the current line, or null if all lines written so far have been read.
     @Nullable JsonObject line() {
-        return next;
+        return currentLine;
     }
 
-    /// Where that line is, such as `steps/replica0.steps.jsonl:17`.
-    String place() {
-        return path + ":" + number;
+    /// Returns the location of the current line, such as `steps/replica0.steps.jsonl:17`.
+    String location() {
+        return path + ":" + lineNumber;
     }
 
-    /// Goes on to the next line.
+    /// Advances to the next line.
     ///
-    /// @throws UnreadableLogException when it is no step
+    /// @throws UnreadableLogException if the line is malformed
     void advance() throws IOException {
-        next = null;
-        for (var text = text(); next == null && text != null; text = next == null ? text() : null) {
-            number++;
+        currentLine = null;
+        for (var text = readLine();
+                currentLine == null && text != null;
+                text = currentLine == null ? readLine() : null) {
+            lineNumber++;
             if (text.isBlank()) {
                 continue;
             }
             var line = parse(text);
-            // A host that was killed while it wrote begins again in a new line.
-            if (!damage.isEmpty() && (line == null || !line.has("state"))) {
-                throw new UnreadableLogException(damage);
+            // A host that was killed while writing logs its restart on a new line.
+            if (!pendingError.isEmpty() && (line == null || !line.has("state"))) {
+                throw new UnreadableLogException(pendingError);
             }
             if (line == null) {
-                damage =
-                        place()
+                pendingError =
+                        location()
                                 + ": malformed log entry; expected a JSON object, but found "
                                 + InputText.excerpt(text);
                 if (!isTruncated(text)) {
-                    throw new UnreadableLogException(damage);
+                    throw new UnreadableLogException(pendingError);
                 }
             } else {
-                damage = "";
-                next = line;
+                pendingError = "";
+                currentLine = line;
             }
         }
-        if (!damage.isEmpty() && terminated && !growing) {
-            throw new UnreadableLogException(damage);
+        if (!pendingError.isEmpty() && terminated && !growing) {
+            throw new UnreadableLogException(pendingError);
         }
     }
 
@@ -93,8 +96,8 @@ final class StepFile implements Closeable {
         int depth = 0;
         boolean quoted = false;
         boolean escaped = false;
-        for (int at = 0; at < text.length(); at++) {
-            char c = text.charAt(at);
+        for (int index = 0; index < text.length(); index++) {
+            char c = text.charAt(index);
             if (c == '"' && !escaped) {
                 quoted = !quoted;
             } else if (!quoted && (c == '{' || c == '}')) {
@@ -112,44 +115,44 @@ final class StepFile implements Closeable {
         try {
             return InputText.json(text).getAsJsonObject();
         } catch (InputText.TooDeepException e) {
-            throw new UnreadableLogException(place() + ": " + e.getMessage());
+            throw new UnreadableLogException(location() + ": " + e.getMessage());
         } catch (JsonParseException | IllegalStateException _) {
             return null;
         }
     }
 
-    private @Nullable String text() throws IOException {
+    private @Nullable String readLine() throws IOException {
         while (true) {
-            for (int at = from; at < to; at++) {
-                if (bytes[at] == '\n') {
-                    append(at);
-                    from = at + 1;
+            for (int index = bufferStart; index < bufferEnd; index++) {
+                if (bytes[index] == '\n') {
+                    append(index);
+                    bufferStart = index + 1;
                     terminated = true;
-                    return whole();
+                    return takeLine();
                 }
             }
-            append(to);
-            from = 0;
-            to = Math.max(0, in.read(bytes));
-            if (to == 0) {
-                terminated &= begun.size() == 0;
-                return growing || begun.size() == 0 ? null : whole();
+            append(bufferEnd);
+            bufferStart = 0;
+            bufferEnd = Math.max(0, in.read(bytes));
+            if (bufferEnd == 0) {
+                terminated &= partialLine.size() == 0;
+                return growing || partialLine.size() == 0 ? null : takeLine();
             }
         }
     }
 
     private void append(int end) {
-        if (begun.size() + end - from > MAX_LINE_MIB << 20) {
+        if (partialLine.size() + end - bufferStart > MAX_LINE_MIB << 20) {
             throw new UnreadableLogException(
                     "%s:%d: the line exceeds the limit of %d MiB; check that the file is a step log"
-                            .formatted(path, number + 1, MAX_LINE_MIB));
+                            .formatted(path, lineNumber + 1, MAX_LINE_MIB));
         }
-        begun.write(bytes, from, end - from);
+        partialLine.write(bytes, bufferStart, end - bufferStart);
     }
 
-    private String whole() {
-        var text = begun.toString(StandardCharsets.UTF_8);
-        begun.reset();
+    private String takeLine() {
+        var text = partialLine.toString(StandardCharsets.UTF_8);
+        partialLine.reset();
         return text;
     }
 

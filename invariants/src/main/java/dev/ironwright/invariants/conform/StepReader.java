@@ -7,7 +7,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Step;
-import dev.ironwright.invariants.conform.DifferenceException.Did;
+import dev.ironwright.invariants.conform.DifferenceException.LoggedStep;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.HostId;
@@ -44,43 +44,44 @@ final class StepReader {
     private final LoggedValues values = new LoggedValues();
     private final Map<String, Action<?>> actions = new HashMap<>();
 
-    /// The fields that hosts tell of. What only claims read is not generated.
-    private final Map<HostId, Set<String>> told = new HashMap<>();
+    /// The fields that each host logs. Fields that only claims read are absent from generated
+    /// code.
+    private final Map<HostId, Set<String>> loggedFields = new HashMap<>();
 
     StepReader(Instance instance) {
         this.instance = instance;
     }
 
-    /// True when a host begins in this state, as its line says.
-    boolean isAt(HostId host, Object state, JsonObject line) {
+    /// Returns whether a state matches the one that a start or restart line records.
+    boolean matchesLoggedState(HostId host, Object state, JsonObject line) {
         var fields = line.getAsJsonObject("state");
-        told.put(host, fields.keySet());
-        var logged = next(state, fields);
-        return state.equals(logged) || field(host, state, logged).isEmpty();
+        loggedFields.put(host, fields.keySet());
+        var logged = withLoggedFields(state, fields);
+        return state.equals(logged) || firstDifferingField(host, state, logged).isEmpty();
     }
 
-    /// The packet that a line says was received.
-    Packet<?> packet(HostId self, JsonObject letter) {
-        var json = letter.getAsJsonObject("message");
+    /// Decodes the packet that a line records as received.
+    Packet<?> packet(HostId self, JsonObject packetJson) {
+        var json = packetJson.getAsJsonObject("message");
         var name = json.get("#").getAsString();
         var message =
                 instance.model().actions().stream()
                         .flatMap(action -> action.message().stream())
-                        .flatMap(type -> LoggedValues.kind(type, name).stream())
+                        .flatMap(type -> LoggedValues.recordNamed(type, name).stream())
                         .findFirst()
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
                                         "no action of the model receives the message type "
                                                 + name));
-        var source = LoggedValues.host(letter.get("host").getAsString());
+        var source = LoggedValues.host(packetJson.get("host").getAsString());
         return new Packet<>(source, self, (Message) values.of(json, TypeToken.of(message)));
     }
 
-    /// The step of the model that does what the line says.
+    /// Returns the step of the model that matches a log line.
     ///
-    /// @param inbox what the host was ever sent
-    /// @throws DifferenceException when the model does something else
-    Did step(
+    /// @param inbox all packets that were ever sent to the host
+    /// @throws DifferenceException if the model has no matching step
+    LoggedStep step(
             int host,
             Object state,
             JsonObject line,
@@ -89,17 +90,17 @@ final class StepReader {
             throws DifferenceException {
         var self = instance.hosts().get(host);
         var action = action(line);
-        var outcome = ask(action, host, state, received, inbox);
-        var logged = next(state, line.getAsJsonObject("changed"));
+        var outcome = evaluate(action, host, state, received, inbox);
+        var logged = withLoggedFields(state, line.getAsJsonObject("changed"));
         var moves =
                 switch (outcome) {
                     case Outcome.Skip<?>(var reason) ->
                             throw new DifferenceException(
                                     "the logged action is disabled in the model: " + reason,
-                                    did(self, action, received, List.of(), logged));
+                                    loggedStep(self, action, received, List.of(), logged));
                     case Outcome.Stay<?> _ -> List.of(Outcome.to(state));
                     case Outcome.Move<?> move -> List.of(move);
-                    case Outcome.OneOf<?>(var several) -> several;
+                    case Outcome.OneOf<?>(var alternatives) -> alternatives;
                 };
         Optional<String> difference =
                 Optional.of("the logged action has no possible outcome in the model");
@@ -110,63 +111,66 @@ final class StepReader {
             var step = new Step.Taken(self, action, received, sent.toList());
             difference = difference(step, line.getAsJsonArray("sent"), move.next(), logged);
             if (difference.isEmpty()) {
-                return new Did(step, move.next());
+                return new LoggedStep(step, move.next());
             }
         }
         var sent = moves.isEmpty() ? List.<Outcome.Send>of() : moves.getLast().sent();
         var packets = sent.stream().<Packet<?>>map(s -> new Packet<>(self, s.to(), s.message()));
         throw new DifferenceException(
-                difference.orElseThrow(), did(self, action, received, packets.toList(), logged));
+                difference.orElseThrow(),
+                loggedStep(self, action, received, packets.toList(), logged));
     }
 
-    private static Optional<Did> did(
+    private static Optional<LoggedStep> loggedStep(
             HostId self,
             Action<?> action,
             Optional<Packet<?>> received,
             List<Packet<?>> sent,
             Object next) {
-        return Optional.of(new Did(new Step.Taken(self, action, received, sent), next));
+        return Optional.of(new LoggedStep(new Step.Taken(self, action, received, sent), next));
     }
 
     private Optional<String> difference(
             Step.Taken step, JsonArray logged, Object next, Object loggedNext) {
-        var field = field(step.host(), next, loggedNext);
+        var field = firstDifferingField(step.host(), next, loggedNext);
         if (field.isPresent()) {
             return field;
         }
         var sent = step.sent();
-        var letters = new ArrayList<Packet<?>>();
+        var matched = new ArrayList<Packet<?>>();
         for (var each : logged) {
-            var letter = each.getAsJsonObject();
-            var to = LoggedValues.host(letter.get("host").getAsString());
+            var packetJson = each.getAsJsonObject();
+            var to = LoggedValues.host(packetJson.get("host").getAsString());
             sent.stream()
                     .filter(packet -> packet.destination().equals(to))
-                    .filter(packet -> says(packet.message(), letter.getAsJsonObject("message")))
+                    .filter(packet ->
+                            matchesJson(packet.message(), packetJson.getAsJsonObject("message")))
                     .findFirst()
-                    .ifPresent(letters::add);
+                    .ifPresent(matched::add);
         }
         boolean isSame =
-                letters.size() == logged.size()
+                matched.size() == logged.size()
                         && (instance.setup().network().ordered()
-                                ? letters.equals(sent)
-                                : HashMultiset.create(letters).equals(HashMultiset.create(sent)));
+                                ? matched.equals(sent)
+                                : HashMultiset.create(matched).equals(HashMultiset.create(sent)));
         return isSame
                 ? Optional.empty()
                 : Optional.of("the model sends %s, but the host sent %s".formatted(sent, logged));
     }
 
-    private boolean says(Message message, JsonObject json) {
+    private boolean matchesJson(Message message, JsonObject json) {
         var type = message.getClass();
         return type.getSimpleName().equals(json.get("#").getAsString())
                 && message.equals(values.of(json, TypeToken.of(type)));
     }
 
-    /// The first field in which the host is not as the model says.
-    private Optional<String> field(HostId host, Object next, Object logged) {
+    /// Describes the first logged field in which the host's state differs from the model's,
+    /// if any.
+    private Optional<String> firstDifferingField(HostId host, Object next, Object logged) {
         if (next.equals(logged)) {
             return Optional.empty();
         }
-        var names = told.getOrDefault(host, Set.of());
+        var names = loggedFields.getOrDefault(host, Set.of());
         if (next.getClass() != logged.getClass() || !next.getClass().isRecord()) {
             return Optional.of(
                     "the state is %s in the model, and %s in the host".formatted(next, logged));
@@ -183,15 +187,16 @@ final class StepReader {
         return Optional.empty();
     }
 
-    /// A state with the fields that a line tells of. What the model has besides is as it was.
-    Object next(Object state, JsonObject changed) {
+    /// Returns a copy of a state with the logged field values. Other fields keep their
+    /// values.
+    Object withLoggedFields(Object state, JsonObject changed) {
         if (changed.isEmpty()) {
             return state;
         }
         var type = state.getClass();
         var names = new ArrayList<>(changed.keySet());
         names.remove("#");
-        if (type.isRecord() && has(type, names.getFirst())) {
+        if (type.isRecord() && hasComponent(type, names.getFirst())) {
             var components = new ArrayList<Object>();
             for (var component : Records.components(type)) {
                 var json = changed.get(component.getName());
@@ -211,7 +216,7 @@ final class StepReader {
                 .orElseThrow();
     }
 
-    private static boolean has(Class<?> type, String component) {
+    private static boolean hasComponent(Class<?> type, String component) {
         for (var each : Records.components(type)) {
             if (each.getName().equals(component)) {
                 return true;
@@ -246,7 +251,7 @@ final class StepReader {
         return Records.construct(type.record(), components.toArray());
     }
 
-    /// The bounds, or the parameters in them, for a component of that type.
+    /// Returns the model's bounds or their parameter record, if either has the given type.
     private Optional<Object> bounds(Class<?> type) {
         return Stream.of(instance.bounds(), BoundsType.configured(instance.bounds()))
                 .filter(type::isInstance)
@@ -256,17 +261,17 @@ final class StepReader {
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private Outcome<?> ask(
+    private Outcome<?> evaluate(
             Action<?> action,
             int host,
             Object state,
             Optional<Packet<?>> received,
             List<Packet<?>> inbox) {
-        var at = instance.local(host);
+        var local = instance.local(host);
         return switch (action) {
-            case HostAction each -> each.step(state, at);
-            case Receive each -> each.step(state, (Packet) received.orElseThrow(), at);
-            case ReadInbox each -> each.step(state, inbox(each, host, inbox), at);
+            case HostAction each -> each.step(state, local);
+            case Receive each -> each.step(state, (Packet) received.orElseThrow(), local);
+            case ReadInbox each -> each.step(state, inbox(each, host, inbox), local);
             case PairAction _, HostSharedAction _, SharedAction _, ReadHosts _ ->
                     throw new IllegalArgumentException(
                             "running hosts communicate only by packets, but shared"

@@ -2,7 +2,7 @@ package dev.ironwright.invariants.conform;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
-import dev.ironwright.invariants.conform.RecentSteps.Past;
+import dev.ironwright.invariants.conform.RecentSteps.ReplayedStep;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.Packet;
@@ -19,20 +19,23 @@ import java.util.Optional;
 final class SystemState {
 
     private final Instance instance;
-    private final int most;
+    private final int maxPackets;
     private final List<Object> states;
     private final Map<Packet<?>, Integer> network;
     private final Optional<Environment> environment;
     private Optional<Ghost<?>> ghost;
-    private boolean forgetful;
+    private boolean evictedPacket;
 
-    /// @param most how many packets the network remembers: beyond that, it forgets the oldest
-    /// @param states of all hosts, in the order of the setup
+    /// @param maxPackets the maximum number of packets to retain; beyond it, the oldest is evicted
+    /// @param states the states of all hosts, in the order of the setup
     SystemState(
-            Instance instance, int most, List<Object> states, Optional<Environment> environment) {
+            Instance instance,
+            int maxPackets,
+            List<Object> states,
+            Optional<Environment> environment) {
         this(
                 instance,
-                most,
+                maxPackets,
                 new ArrayList<>(states),
                 new LinkedHashMap<>(),
                 environment,
@@ -41,13 +44,13 @@ final class SystemState {
 
     private SystemState(
             Instance instance,
-            int most,
+            int maxPackets,
             List<Object> states,
             Map<Packet<?>, Integer> network,
             Optional<Environment> environment,
             Optional<Ghost<?>> ghost) {
         this.instance = instance;
-        this.most = most;
+        this.maxPackets = maxPackets;
         this.states = states;
         this.network = network;
         this.environment = environment;
@@ -57,7 +60,7 @@ final class SystemState {
     SystemState copy() {
         return new SystemState(
                 instance,
-                most,
+                maxPackets,
                 new ArrayList<>(states),
                 new LinkedHashMap<>(network),
                 environment,
@@ -68,36 +71,36 @@ final class SystemState {
         return states.get(host);
     }
 
-    /// The host has another state, by no step.
+    /// Replaces the state of a host without taking a step.
     void put(int host, Object state) {
         states.set(host, state);
     }
 
     void send(Packet<?> packet) {
         network.merge(packet, 1, (old, more) -> consumes() ? old + more : 1);
-        if (network.size() > most) {
+        if (network.size() > maxPackets) {
             var oldest = network.keySet().iterator();
             oldest.next();
             oldest.remove();
-            forgetful = true;
+            evictedPacket = true;
         }
     }
 
-    /// True when a packet is received once for each time that it is sent.
+    /// Returns whether the network is non-duplicating, so that a receive removes the packet.
     boolean consumes() {
         return instance.setup().network().consumes();
     }
 
-    /// True once the network has forgotten a packet.
+    /// Returns whether a packet has been evicted.
     boolean forgets() {
-        return forgetful;
+        return evictedPacket;
     }
 
     boolean holds(Packet<?> packet) {
         return network.containsKey(packet);
     }
 
-    /// A host takes a step to this state.
+    /// Applies a step that takes a host to the given state.
     void take(int host, Step.Taken step, Object next) {
         states.set(host, next);
         if (consumes()) {
@@ -105,30 +108,32 @@ final class SystemState {
                     .ifPresent(it -> network.computeIfPresent(it, (_, n) -> n == 1 ? null : n - 1));
         }
         step.sent().forEach(this::send);
-        ghost = ghost.map(it -> after(it, step));
+        ghost = ghost.map(it -> updateGhost(it, step));
     }
 
-    /// The same for a step that was remembered. What it receives may have been forgotten.
-    void take(Past past) {
+    /// Applies a retained step, whose received packet may have been evicted since.
+    void take(ReplayedStep past) {
         past.step().received().filter(packet -> !holds(packet)).ifPresent(this::send);
         take(past.host(), past.step(), past.next());
     }
 
-    private Ghost<?> after(Ghost<?> watching, Step.Taken step) {
-        var seen = new Ghost.HostStep(step.host(), step.action(), step.received(), step.sent());
-        return instance.setup().ghost().orElseThrow().sees(seen) ? watching.after(seen) : watching;
+    private Ghost<?> updateGhost(Ghost<?> current, Step.Taken step) {
+        var observed = new Ghost.HostStep(step.host(), step.action(), step.received(), step.sent());
+        return instance.setup().ghost().orElseThrow().sees(observed)
+                ? current.after(observed)
+                : current;
     }
 
-    /// The states of the model's own hosts, in its order.
+    /// Returns the states of the model's own hosts, in the model's order.
     List<Object> states() {
         return List.copyOf(states);
     }
 
-    GlobalState value(KnownHosts everybody) {
+    GlobalState value(KnownHosts knownHosts) {
         var packets = new ArrayList<Packet<?>>();
         network.forEach((packet, copies) -> packets.addAll(Collections.nCopies(copies, packet)));
         return new GlobalState(
-                everybody.at(states),
+                knownHosts.at(states),
                 packets,
                 Optional.empty(),
                 ghost.map(Object.class::cast),

@@ -12,9 +12,9 @@ final class HyperLogLog {
 
     private final AtomicIntegerArray registers = new AtomicIntegerArray(REGISTERS);
 
-    /// @param word a uniformly distributed hash
-    void add(long word) {
-        raise((int) (word >>> 64 - BITS), Long.numberOfLeadingZeros(word << BITS | 1L) + 1);
+    /// @param hash a uniformly distributed hash
+    void add(long hash) {
+        raise((int) (hash >>> 64 - BITS), Long.numberOfLeadingZeros(hash << BITS | 1L) + 1);
     }
 
     /// Merges another sketch into this one.
@@ -37,8 +37,8 @@ final class HyperLogLog {
             sum += Math.scalb(1.0, -registers.get(i));
             empty += registers.get(i) == 0 ? 1 : 0;
         }
-        double many = BIAS * REGISTERS * REGISTERS / sum;
-        boolean few = many < 2.5 * REGISTERS && empty > 0;
-        return few ? REGISTERS * Math.log((double) REGISTERS / empty) : many;
+        double rawEstimate = BIAS * REGISTERS * REGISTERS / sum;
+        boolean isSmallRange = rawEstimate < 2.5 * REGISTERS && empty > 0;
+        return isSmallRange ? REGISTERS * Math.log((double) REGISTERS / empty) : rawEstimate;
     }
 }

@@ -26,57 +26,58 @@ final class SlotHashes {
 
     private final Tables tables;
     private final int slot;
-    private final ToIntFunction<String> places;
-    private final Map<Object, Integer> words = new HashMap<>();
-    private volatile @Nullable Share[] shares = new Share[16];
+    private final ToIntFunction<String> partIndex;
+    private final Map<Object, Integer> valueIds = new HashMap<>();
+    private volatile @Nullable ValueHash[] hashes = new ValueHash[16];
 
     /// The hash of one value, and how it changes when each field or message type is omitted.
     ///
     /// @param parts the indices of the value's fields or message types
     /// @param differences for each of them, the amount to add to the hash to omit it
-    record Share(long word, ImmutableIntArray parts, ImmutableLongArray differences) {}
+    record ValueHash(long hash, ImmutableIntArray parts, ImmutableLongArray differences) {}
 
-    /// @param places gives each part a place, by its name
-    SlotHashes(Tables tables, int slot, ToIntFunction<String> places) {
+    /// @param partIndex returns the index of a field or message type, given its name
+    SlotHashes(Tables tables, int slot, ToIntFunction<String> partIndex) {
         this.tables = tables;
         this.slot = slot;
-        this.places = places;
+        this.partIndex = partIndex;
     }
 
-    Share share(int id) {
-        var known = shares;
-        if (id < known.length) {
-            var share = known[id];
-            if (share != null) {
-                return share;
+    ValueHash hashOf(int id) {
+        var cached = hashes;
+        if (id < cached.length) {
+            var valueHash = cached[id];
+            if (valueHash != null) {
+                return valueHash;
             }
         }
-        return learn(id);
+        return computeHash(id);
     }
 
-    private synchronized Share learn(int id) {
+    private synchronized ValueHash computeHash(int id) {
         var value = value(id);
-        long word = word(value);
+        long hash = hash(value);
         var parts = ImmutableIntArray.builder();
         var differences = ImmutableLongArray.builder();
-        without(value)
-                .forEach((name, rest) -> {
-                    parts.add(places.applyAsInt(name));
-                    differences.add(word(rest) - word);
+        withEachPartOmitted(value)
+                .forEach((name, remainder) -> {
+                    parts.add(partIndex.applyAsInt(name));
+                    differences.add(hash(remainder) - hash);
                 });
-        var share = new Share(word, parts.build(), differences.build());
-        var all = id < shares.length ? shares : Arrays.copyOf(shares, 2 * id + 1);
-        all[id] = share;
-        shares = all;
-        return share;
+        var valueHash = new ValueHash(hash, parts.build(), differences.build());
+        var all = id < hashes.length ? hashes : Arrays.copyOf(hashes, 2 * id + 1);
+        all[id] = valueHash;
+        hashes = all;
+        return valueHash;
     }
 
-    /// A word for a value, or for what is left of one; 0 for no packets, as where there is no channel.
-    private long word(Object value) {
+    /// Returns the hash of a value, which may have a part omitted. An empty packet list
+    /// hashes to 0, like a channel that does not exist yet.
+    private long hash(Object value) {
         if (value.equals(List.of())) {
             return 0;
         }
-        int id = words.computeIfAbsent(value, _ -> words.size() + 1);
+        int id = valueIds.computeIfAbsent(value, _ -> valueIds.size() + 1);
         return StableHash.mix(((long) slot << 32) + id);
     }
 
@@ -98,8 +99,9 @@ final class SlotHashes {
         return tables.environment(id);
     }
 
-    /// What is left of a value without each of its parts, by the part's name.
-    private Map<String, Object> without(Object value) {
+    /// Maps the name of each field or message type of a value to the value with that part
+    /// omitted.
+    private Map<String, Object> withEachPartOmitted(Object value) {
         if (slot >= tables.firstChannelSlot()) {
             return withoutTypes((List<?>) value);
         }
@@ -118,15 +120,16 @@ final class SlotHashes {
         var values = Arrays.stream(components).map(each -> Records.get(each, value)).toList();
         var all = new HashMap<String, Object>();
         for (int i = 0; i < components.length; i++) {
-            var rest = new ArrayList<>(values);
-            rest.remove(i);
+            var remainder = new ArrayList<>(values);
+            remainder.remove(i);
             var name = type.getSimpleName() + "." + components[i].getName();
-            all.put(name, Map.of(name, rest));
+            all.put(name, Map.of(name, remainder));
         }
         return all;
     }
 
-    /// A content without a type of message is a content, and may be there as it is.
+    /// Maps each message type in a channel to the channel's remaining packets. The result
+    /// hashes like a channel that really has only those packets.
     private static Map<String, Object> withoutTypes(List<?> packets) {
         var all = new HashMap<String, Object>();
         for (var packet : packets) {

@@ -16,69 +16,70 @@ public final class StateCountFactors {
 
     private final Tables tables;
     private final AtomicReferenceArray<SlotHashes> slots;
-    private final Map<String, Integer> places = new LinkedHashMap<>();
-    private final HyperLogLog whole = new HyperLogLog();
-    private volatile List<HyperLogLog> without = List.of();
+    private final Map<String, Integer> partIndices = new LinkedHashMap<>();
+    private final HyperLogLog allStates = new HyperLogLog();
+    private volatile List<HyperLogLog> statesWithoutPart = List.of();
 
     public StateCountFactors(Tables tables) {
         this.tables = tables;
         slots = new AtomicReferenceArray<>(tables.width());
     }
 
-    /// Counts one more state that was found.
+    /// Counts a newly found state.
     public void add(int[] state) {
-        var shares = new SlotHashes.Share[tables.slots()];
-        long word = 0;
-        for (int slot = 0; slot < shares.length; slot++) {
-            shares[slot] = breakdown(slot).share(state[slot]);
-            word += shares[slot].word();
+        var hashes = new SlotHashes.ValueHash[tables.slots()];
+        long hash = 0;
+        for (int slot = 0; slot < hashes.length; slot++) {
+            hashes[slot] = hashesOf(slot).hashOf(state[slot]);
+            hash += hashes[slot].hash();
         }
-        var parts = without;
-        var left = new long[parts.size()];
-        for (var share : shares) {
-            for (int i = 0; i < share.parts().length(); i++) {
-                left[share.parts().get(i)] += share.differences().get(i);
+        var parts = statesWithoutPart;
+        var differences = new long[parts.size()];
+        for (var valueHash : hashes) {
+            for (int i = 0; i < valueHash.parts().length(); i++) {
+                differences[valueHash.parts().get(i)] += valueHash.differences().get(i);
             }
         }
-        for (int part = 0; part < left.length; part++) {
-            parts.get(part).add(StableHash.mix(word + left[part]));
+        for (int part = 0; part < differences.length; part++) {
+            parts.get(part).add(StableHash.mix(hash + differences[part]));
         }
-        whole.add(StableHash.mix(word));
+        allStates.add(StableHash.mix(hash));
     }
 
-    private SlotHashes breakdown(int slot) {
+    private SlotHashes hashesOf(int slot) {
         var known = slots.get(slot);
         if (known != null) {
             return known;
         }
-        slots.compareAndSet(slot, null, new SlotHashes(tables, slot, this::place));
+        slots.compareAndSet(slot, null, new SlotHashes(tables, slot, this::indexOf));
         return slots.get(slot);
     }
 
-    /// The place of a part. In the states before it was met, nothing has to be thought away.
-    private int place(String part) {
-        synchronized (places) {
-            var known = places.get(part);
+    /// Returns the index of a field or message type, registering it if it is new. Earlier
+    /// states did not contain it, so its sketch starts as a copy of the overall sketch.
+    private int indexOf(String part) {
+        synchronized (partIndices) {
+            var known = partIndices.get(part);
             if (known != null) {
                 return known;
             }
             var sketch = new HyperLogLog();
-            sketch.addAll(whole);
-            var more = new ArrayList<>(without);
-            more.add(sketch);
-            without = List.copyOf(more);
-            places.put(part, more.size() - 1);
-            return more.size() - 1;
+            sketch.addAll(allStates);
+            var extended = new ArrayList<>(statesWithoutPart);
+            extended.add(sketch);
+            statesWithoutPart = List.copyOf(extended);
+            partIndices.put(part, extended.size() - 1);
+            return extended.size() - 1;
         }
     }
 
-    /// By how much each part multiplies the states, at least 1.
+    /// Returns the factor, at least 1, by which each part multiplies the number of states.
     public Map<String, Double> factors() {
         var factors = new TreeMap<String, Double>();
-        synchronized (places) {
-            double states = whole.distinct();
-            places.forEach((part, place) -> {
-                double factor = states / Math.max(1, without.get(place).distinct());
+        synchronized (partIndices) {
+            double states = allStates.distinct();
+            partIndices.forEach((part, index) -> {
+                double factor = states / Math.max(1, statesWithoutPart.get(index).distinct());
                 factors.put(part, Math.max(1, factor));
             });
         }

@@ -54,7 +54,7 @@ public record SymbolicTrial(Census census, boolean conclusive) {
     /// search's time, but two to ten seconds.
     public static Optional<SymbolicTrial> after(Report report, Control control) {
         var explicit = report.census();
-        boolean wanted =
+        boolean worthTrying =
                 report.verdict() instanceof Verdict.HoldsWithin within
                         && RESOURCES.contains(within.limit())
                         && explicit.symbolic().isEmpty()
@@ -63,7 +63,7 @@ public record SymbolicTrial(Census census, boolean conclusive) {
         var time =
                 Comparators.max(
                         MIN_TRIAL, Comparators.min(MAX_TRIAL, explicit.elapsed().dividedBy(5)));
-        return wanted
+        return worthTrying
                 ? run(report.instance(), report.plan().withMaxTime(time), explicit, control)
                 : Optional.empty();
     }
@@ -96,7 +96,7 @@ public record SymbolicTrial(Census census, boolean conclusive) {
                             new Claims(tables),
                             symbolic,
                             control,
-                            it -> record(it, rounds));
+                            it -> recordRound(it, rounds));
         } catch (MistakeException _) {
             return Optional.empty();
         }
@@ -109,8 +109,8 @@ public record SymbolicTrial(Census census, boolean conclusive) {
                 : Optional.empty();
     }
 
-    /// Keeps the first snapshot of each new record in the number of states.
-    private static void record(Progress progress, List<Census> rounds) {
+    /// Records a progress snapshot if it has more states than all earlier ones.
+    private static void recordRound(Progress progress, List<Census> rounds) {
         if (progress instanceof Progress.Snapshot(var _, var census, var _)
                 && (rounds.isEmpty() || census.distinct() > rounds.getLast().distinct())) {
             rounds.add(census);

@@ -32,18 +32,19 @@ public final class UnboundedFields {
     private static final int STEPS = 400;
     private static final String PACKETS = " packets";
 
-    /// The execution is looked at in so many parts; what has an end does not grow in the last.
-    private static final int PARTS = 8;
+    /// The number of phases into which the execution is divided. A bounded field stops
+    /// growing before the last one.
+    private static final int PHASES = 8;
 
-    private static final long LONGEST = 1_000_000_000;
+    private static final long TIMEOUT_NANOS = 1_000_000_000;
 
     private final Tables tables;
     private final Monitor claims;
     private final Row[] rows;
     private final Arrival next;
     private final SplittableRandom random = new SplittableRandom(1);
-    private final Map<String, Long> most = new TreeMap<>();
-    private final Map<String, boolean[]> grew = new TreeMap<>();
+    private final Map<String, Long> maxSizes = new TreeMap<>();
+    private final Map<String, boolean[]> grewInPhase = new TreeMap<>();
 
     private UnboundedFields(Instance instance) {
         tables = new Tables(instance);
@@ -52,33 +53,35 @@ public final class UnboundedFields {
         next = new Arrival(tables.width());
     }
 
-    /// The report of a search that a limit stopped, saying what grows without end if something does.
-    public static Report said(Report report) {
+    /// Adds the fields that grow without bound, if any, to the report of a search that a
+    /// limit stopped.
+    public static Report addForecast(Report report) {
         var forecast = report.remarks().forecast();
         if (!(report.verdict() instanceof Verdict.HoldsWithin) || forecast.isEmpty()) {
             return report;
         }
-        var growing = in(report.instance());
+        var growing = findWithTimeout(report.instance());
         return growing.isEmpty()
                 ? report
                 : report.withForecast(Forecast.endless(report.census().distinct(), growing));
     }
 
-    /// The fields, such as `Worker.sent`, or else the types of packets of which there are ever more.
-    private static List<String> in(Instance instance) {
+    /// Returns the fields that keep growing, such as `Worker.sent`. If there are none,
+    /// returns the message types whose packets keep accumulating.
+    private static List<String> findWithTimeout(Instance instance) {
         var found = new ArrayList<String>();
         var thread =
                 Thread.ofPlatform()
                         .daemon()
                         .name("growing fields")
                         .start(() -> {
-                            var growing = new UnboundedFields(instance).follow();
+                            var growing = new UnboundedFields(instance).runExecution();
                             synchronized (found) {
                                 found.addAll(growing);
                             }
                         });
         try {
-            thread.join(2 * LONGEST / 1_000_000); // a step may never return
+            thread.join(2 * TIMEOUT_NANOS / 1_000_000); // a step may never return
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -87,79 +90,81 @@ public final class UnboundedFields {
         }
     }
 
-    private List<String> follow() {
+    private List<String> runExecution() {
         int steps = 0;
         try {
             var first =
                     tables.initial().stream()
                             .filter(it -> claims.admits(Arrival.at(it)))
                             .findFirst();
-            long end = System.nanoTime() + LONGEST;
+            long deadline = System.nanoTime() + TIMEOUT_NANOS;
             var state = first.orElse(null);
-            while (state != null && steps < STEPS && System.nanoTime() - end < 0) {
+            while (state != null && steps < STEPS && System.nanoTime() - deadline < 0) {
                 state = step(state, steps++).orElse(null);
             }
-            return state == null ? List.of() : growing(steps);
+            return state == null ? List.of() : growingFields(steps);
         } catch (MistakeException _) {
-            return List.of(); // the search did not get there, and says nothing of it
+            return List.of(); // the search did not reach this error, so it is not reported
         }
     }
 
-    private List<String> growing(int steps) {
+    private List<String> growingFields(int steps) {
         long bounds = size(tables.instance().bounds());
-        int parts = steps * PARTS / STEPS;
+        int phases = steps * PHASES / STEPS;
         var all =
-                grew.entrySet().stream()
+                grewInPhase.entrySet().stream()
                         .filter(each ->
-                                parts > PARTS / 2 && most.getOrDefault(each.getKey(), 0L) > bounds)
-                        .filter(each -> always(each.getValue(), parts))
+                                phases > PHASES / 2
+                                        && maxSizes.getOrDefault(each.getKey(), 0L) > bounds)
+                        .filter(each -> grewInEveryPhase(each.getValue(), phases))
                         .map(Map.Entry::getKey)
                         .toList();
         var fields = all.stream().filter(name -> !name.endsWith(PACKETS)).toList();
         return fields.isEmpty() ? all : fields;
     }
 
-    private static boolean always(boolean[] grew, int parts) {
-        for (int part = 0; part < parts; part++) {
-            if (!grew[part]) {
+    private static boolean grewInEveryPhase(boolean[] grewInPhase, int phases) {
+        for (int phase = 0; phase < phases; phase++) {
+            if (!grewInPhase[phase]) {
                 return false;
             }
         }
         return true;
     }
 
-    /// Takes a step that makes something larger than it ever was, where there is one.
+    /// Returns a random successor, preferring one in which a field exceeds its previous
+    /// maximum.
     private Optional<int[]> step(int[] state, int number) {
-        var raising = new ArrayList<int[]>();
+        var increasing = new ArrayList<int[]>();
         var others = new ArrayList<int[]>();
-        int n = tables.rowsOf(state, rows);
-        for (int r = 0; r < n; r++) {
+        int rowCount = tables.rowsOf(state, rows);
+        for (int r = 0; r < rowCount; r++) {
             for (int i = 0; i < rows[r].moving(); i++) {
                 tables.apply(state, rows[r], rows[r].moving(i), next);
                 if (next.changes() > 0 && claims.admits(next)) {
-                    var into = raises() ? raising : others;
-                    into.add(next.state().clone());
+                    var candidates = exceedsMaximum() ? increasing : others;
+                    candidates.add(next.state().clone());
                 }
             }
         }
-        var choice = raising.isEmpty() ? others : raising;
+        var choice = increasing.isEmpty() ? others : increasing;
         if (choice.isEmpty()) {
             return Optional.empty();
         }
         var chosen = choice.get(random.nextInt(choice.size()));
         for (int slot = 0; slot < tables.slots(); slot++) {
             if (chosen[slot] != state[slot]) {
-                sizes(slot, chosen[slot]).forEach((name, size) -> note(name, size, number));
+                sizes(slot, chosen[slot]).forEach((name, size) -> recordSize(name, size, number));
             }
         }
         return Optional.of(chosen);
     }
 
-    private boolean raises() {
+    private boolean exceedsMaximum() {
         for (int i = 0; i < next.changes(); i++) {
             int slot = next.changed(i);
             for (var each : sizes(slot, next.state()[slot]).entrySet()) {
-                if (each.getValue() > most.getOrDefault(each.getKey(), 0L)) {
+                if (each.getValue() > maxSizes.getOrDefault(each.getKey(), 0L)) {
                     return true;
                 }
             }
@@ -167,14 +172,15 @@ public final class UnboundedFields {
         return false;
     }
 
-    private void note(String name, long size, int step) {
-        if (size > most.getOrDefault(name, 0L)) {
-            most.put(name, size);
-            grew.computeIfAbsent(name, _ -> new boolean[PARTS])[step * PARTS / STEPS] = true;
+    private void recordSize(String name, long size, int step) {
+        if (size > maxSizes.getOrDefault(name, 0L)) {
+            maxSizes.put(name, size);
+            grewInPhase.computeIfAbsent(name, _ -> new boolean[PHASES])[step * PHASES / STEPS] =
+                    true;
         }
     }
 
-    /// How large each part of a slot's value is, by its name.
+    /// Returns the size of each field, or the count of each message type, in a slot's value.
     private Map<String, Long> sizes(int slot, int id) {
         if (slot >= tables.firstChannelSlot()) {
             var sizes = new HashMap<String, Long>();
@@ -185,14 +191,14 @@ public final class UnboundedFields {
             return sizes;
         }
         if (slot < tables.hosts()) {
-            return fields(tables.state(slot, id));
+            return fieldSizes(tables.state(slot, id));
         }
         return slot == tables.sharedSlot() && tables.hasShared()
-                ? fields(tables.shared(id))
+                ? fieldSizes(tables.shared(id))
                 : Map.of();
     }
 
-    private static Map<String, Long> fields(Object value) {
+    private static Map<String, Long> fieldSizes(Object value) {
         var sizes = new HashMap<String, Long>();
         var type = value.getClass();
         if (type.isRecord()) {
@@ -205,7 +211,7 @@ public final class UnboundedFields {
         return sizes;
     }
 
-    /// The largest number in a value, or the length of a collection in it.
+    /// Returns the largest number or collection size that occurs in a value.
     private static long size(Object value) {
         return switch (value) {
             case Number number -> Math.abs(number.longValue());
@@ -215,9 +221,9 @@ public final class UnboundedFields {
                             all.size(),
                             all.stream().mapToLong(UnboundedFields::size).max().orElse(0));
             case Map<?, ?> map -> Math.max(size(map.keySet()), size(map.values()));
-            case Record whole ->
-                    Records.components(whole.getClass()).stream()
-                            .mapToLong(component -> size(Records.get(component, whole)))
+            case Record record ->
+                    Records.components(record.getClass()).stream()
+                            .mapToLong(component -> size(Records.get(component, record)))
                             .max()
                             .orElse(0);
             default -> 0;

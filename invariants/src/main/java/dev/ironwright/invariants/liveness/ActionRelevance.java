@@ -20,39 +20,43 @@ final class ActionRelevance {
 
     private final Instance instance;
     private final List<ActionType> actions;
-    private final List<Mentions> code;
+    private final List<Mentions> references;
     private final int[] distances;
 
     ActionRelevance(Instance instance, ClaimType goal) {
         this.instance = instance;
         actions = instance.model().actions();
-        code = actions.stream().map(each -> Mentions.by(each.record(), instance)).toList();
+        references = actions.stream().map(each -> Mentions.by(each.record(), instance)).toList();
         distances = new int[actions.size()];
         Arrays.fill(distances, actions.size());
-        var waiting = new ArrayDeque<Integer>();
-        reach(action -> goal.components().stream().anyMatch(it -> changes(action, it)), 0, waiting);
-        while (!waiting.isEmpty()) {
-            int next = waiting.removeFirst();
-            reach(action -> serves(action, actions.get(next)), distances[next] + 1, waiting);
+        var queue = new ArrayDeque<Integer>();
+        assignDistance(
+                action -> goal.components().stream().anyMatch(it -> changes(action, it)), 0, queue);
+        while (!queue.isEmpty()) {
+            int next = queue.removeFirst();
+            assignDistance(
+                    action -> affectsInputOf(action, actions.get(next)),
+                    distances[next] + 1,
+                    queue);
         }
     }
 
-    private void reach(IntPredicate which, int distance, ArrayDeque<Integer> waiting) {
+    private void assignDistance(IntPredicate isSelected, int distance, ArrayDeque<Integer> queue) {
         IntStream.range(0, distances.length)
-                .filter(action -> distances[action] == distances.length && which.test(action))
+                .filter(action -> distances[action] == distances.length && isSelected.test(action))
                 .forEach(action -> {
                     distances[action] = distance;
-                    waiting.add(action);
+                    queue.add(action);
                 });
     }
 
-    /// The distance of an action, by its place in the model; the number of actions for one that has
-    /// nothing to do with the goal.
+    /// Returns the distance of the action with the given index, or the number of actions if
+    /// it cannot affect the goal.
     int of(int action) {
         return distances[action];
     }
 
-    /// More than the distance of any action that has to do with the goal.
+    /// Returns a value greater than the distance of any action that can affect the goal.
     int farthest() {
         return distances.length;
     }
@@ -67,46 +71,49 @@ final class ActionRelevance {
 
     private boolean changes(int action, Component component) {
         return switch (component) {
-            case Component.Hosts(var state) -> moves(action, state);
-            case Component.AllHosts(var state) -> moves(action, state);
-            case Component.Changes(var state) -> moves(action, state);
-            case Component.SharedVariables(var type) -> moves(action, type);
+            case Component.Hosts(var state) -> writes(action, state);
+            case Component.AllHosts(var state) -> writes(action, state);
+            case Component.Changes(var state) -> writes(action, state);
+            case Component.SharedVariables(var type) -> writes(action, type);
             case Component.Packets(var message) -> sends(action, message);
             case Component.AllPackets(var message) -> sends(action, message);
             case Component.AllCopies(var message) -> sends(action, message);
             case Component.Inboxes(var message) -> sends(action, message);
-            case Component.GhostVariables(var ghost) -> isSeen(action, ghost);
+            case Component.GhostVariables(var ghost) -> isObservedByGhost(action, ghost);
             case Component.Abstraction _ -> true;
             case Component.TheEnvironment _, Component.TheBounds _, Component.Values _ -> false;
         };
     }
 
-    private boolean moves(int action, Class<?> state) {
+    private boolean writes(int action, Class<?> state) {
         var type = actions.get(action);
         return type.state() == state || type.shared().filter(state::equals).isPresent();
     }
 
     private boolean sends(int action, Class<?> message) {
-        return messages(message).anyMatch(code.get(action)::make);
+        return messages(message).anyMatch(references.get(action)::make);
     }
 
-    /// Ghost variables that look at messages change with what is sent; others with whatever happens.
-    private boolean isSeen(int action, Class<?> ghost) {
-        var read = Mentions.by(ghost, instance);
-        var seen =
+    /// Returns whether an action may change the ghost variables. If they read messages, only
+    /// actions that send those messages count.
+    private boolean isObservedByGhost(int action, Class<?> ghost) {
+        var ghostReferences = Mentions.by(ghost, instance);
+        var observedMessages =
                 actions.stream()
                         .flatMap(each -> each.message().stream())
                         .flatMap(ActionRelevance::messages)
-                        .filter(read::read)
+                        .filter(ghostReferences::read)
                         .toList();
-        return seen.isEmpty() || seen.stream().anyMatch(code.get(action)::make);
+        return observedMessages.isEmpty()
+                || observedMessages.stream().anyMatch(references.get(action)::make);
     }
 
-    /// True when an action may change what another needs.
-    private boolean serves(int action, ActionType other) {
+    /// Returns whether an action may send a message or write a variable that another action
+    /// reads.
+    private boolean affectsInputOf(int action, ActionType other) {
         return other.message().filter(message -> sends(action, message)).isPresent()
-                || moves(action, other.state())
-                || other.shared().filter(shared -> moves(action, shared)).isPresent();
+                || writes(action, other.state())
+                || other.shared().filter(shared -> writes(action, shared)).isPresent();
     }
 
     private static Stream<Class<?>> messages(Class<?> message) {

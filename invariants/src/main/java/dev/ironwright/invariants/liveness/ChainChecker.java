@@ -22,7 +22,7 @@ final class ChainChecker {
         this.fairness = fairness;
     }
 
-    /// What came of a chain, for each of its tuples.
+    /// Checks a chain, and returns a report for each binding of its variables.
     ///
     /// @throws LivenessLimits.Cut if a limit is reached
     List<ChainReport> of(ClaimType type) {
@@ -51,10 +51,10 @@ final class ChainChecker {
         return ranks;
     }
 
-    private LinkReport report(List<Link> links, int place, int[] ranks) {
-        var link = links.get(place);
+    private LinkReport report(List<Link> links, int linkIndex, int[] ranks) {
+        var link = links.get(linkIndex);
         var names = links.stream().map(Link::name).toList();
-        var found = new LinkFlaws(graph, fairness, names, ranks).of(place, link.helper());
+        var found = new LinkFlaws(graph, fairness, names, ranks).of(linkIndex, link.helper());
         return new LinkReport(
                 link.name(),
                 HelpfulSteps.text(link.helper()),

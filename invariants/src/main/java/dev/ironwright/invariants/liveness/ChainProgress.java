@@ -23,7 +23,7 @@ public final class ChainProgress {
 
     private final Tables tables;
     private final Values values;
-    private final HelpfulStepQuery waits;
+    private final HelpfulStepQuery helpfulSteps;
     private final List<ClaimType> chains;
 
     /// A proof chain and the link that a state currently satisfies.
@@ -34,14 +34,14 @@ public final class ChainProgress {
     public ChainProgress(Instance instance) {
         tables = new Tables(instance);
         values = new Values(tables);
-        waits = new HelpfulStepQuery(tables);
+        helpfulSteps = new HelpfulStepQuery(tables);
         chains = instance.model().claims().stream().filter(c -> c.is(Chain.class)).toList();
     }
 
-    /// The links that a state is in, one for each tuple of a chain that is neither outside it
-    /// nor at its end.
+    /// Returns the link that a state satisfies, for each binding of a chain in which the
+    /// state is neither outside the chain nor at its goal.
     ///
-    /// @throws MistakeException when a chain is badly written
+    /// @throws MistakeException if a chain is malformed
     public List<Place> of(GlobalState state) {
         return along(List.of(state)).stream()
                 .flatMap(history ->
@@ -51,33 +51,34 @@ public final class ChainProgress {
                 .toList();
     }
 
-    /// How these states, one after the other, go along each chain, for each of its tuples.
+    /// Returns the positions of a sequence of states in each chain, for each binding. Packet
+    /// variables range over the packets that are in flight in any of the states.
     ///
     /// A tuple of packets is one of those that are in the network in some of the states.
     ///
-    /// @throws MistakeException when a chain is badly written
+    /// @throws MistakeException if a chain is malformed
     public List<ChainHistory> along(List<GlobalState> states) {
         var all = states.stream().map(values::idsOf).toList();
-        var courses = new ArrayList<ChainHistory>();
+        var histories = new ArrayList<ChainHistory>();
         for (var type : chains) {
             for (var tuple : new FixedTuples(tables).of(type, ChainRanks::new)) {
-                courses.add(course(tuple, all));
+                histories.add(history(tuple, all));
             }
         }
-        return courses;
+        return histories;
     }
 
-    private ChainHistory course(FixedTuple tuple, List<int[]> states) {
+    private ChainHistory history(FixedTuple tuple, List<int[]> states) {
         var first = tuple.at(states.getFirst());
         var links = ((Chain) first).links();
-        var where =
+        var positions =
                 IntStream.range(0, states.size())
-                        .mapToObj(i -> where(tuple, links, states.get(i)))
+                        .mapToObj(i -> position(tuple, links, states.get(i)))
                         .toList();
-        return new ChainHistory(first, links.stream().map(Link::name).toList(), where);
+        return new ChainHistory(first, links.stream().map(Link::name).toList(), positions);
     }
 
-    private ChainPosition where(FixedTuple tuple, List<Link> links, int[] state) {
+    private ChainPosition position(FixedTuple tuple, List<Link> links, int[] state) {
         int rank = tuple.answer(state) - 1;
         if (rank == ChainRanks.NOWHERE) {
             return new ChainPosition.Outside();
@@ -86,6 +87,6 @@ public final class ChainProgress {
             return new ChainPosition.Reached();
         }
         var link = links.get(rank);
-        return new ChainPosition.InLink(rank, link.name(), waits.of(link.helper(), state));
+        return new ChainPosition.InLink(rank, link.name(), helpfulSteps.of(link.helper(), state));
     }
 }

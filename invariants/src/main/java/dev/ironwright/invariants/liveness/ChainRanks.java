@@ -14,10 +14,10 @@ import java.util.List;
 /// condition it satisfies.
 final class ChainRanks implements FixedTuple.Asked {
 
-    /// In no link, and not at the end.
+    /// The rank of a state that satisfies neither a link nor the goal.
     static final int NOWHERE = -1;
 
-    private @Nullable List<Shape> shape;
+    private @Nullable List<Shape> expectedShape;
 
     /// The name and helpful step of a proof chain's link, which must be the same in every
     /// state.
@@ -28,8 +28,7 @@ final class ChainRanks implements FixedTuple.Asked {
         }
     }
 
-    /// The rank plus 1: the place of the last link that the state is in, the number of links
-    /// at the end.
+    /// Returns the rank plus 1. The rank of a goal state is the number of links.
     @Override
     public int answer(Claim claim, boolean present) {
         var chain = (Chain) claim;
@@ -46,14 +45,16 @@ final class ChainRanks implements FixedTuple.Asked {
     }
 
     private synchronized void checkShape(Claim claim, List<Link> links) {
-        var now = links.stream().map(link -> new Shape(link.name(), link.helper())).toList();
-        if (shape == null) {
-            shape = now;
-        } else if (!shape.equals(now)) {
+        var currentShape =
+                links.stream().map(link -> new Shape(link.name(), link.helper())).toList();
+        if (expectedShape == null) {
+            expectedShape = currentShape;
+        } else if (!expectedShape.equals(currentShape)) {
             throw Mistake.malformed(
                     claim.getClass(),
                     "the links of chain %s differ between states: %s and %s"
-                            .formatted(claim.getClass().getSimpleName(), shape, now),
+                            .formatted(
+                                    claim.getClass().getSimpleName(), expectedShape, currentShape),
                     "Derive link names, actions and hosts only from host ids,"
                             + " parameters and bounds. Only a link's condition may depend on"
                             + " the state.");

@@ -14,14 +14,14 @@ public record ChainReport(Claim tuple, List<LinkReport> links) {
         links = List.copyOf(links);
     }
 
-    /// The first link that does not lead on for sure.
+    /// Returns the first link with a failed proof obligation.
     ///
-    /// @throws java.util.NoSuchElementException when all do
+    /// @throws java.util.NoSuchElementException if all links are valid
     LinkReport firstFlawed() {
         return links.stream().filter(link -> !link.sound()).findFirst().orElseThrow();
     }
 
-    /// True when every link leads on for sure, so that the end is reached.
+    /// Returns whether every link is valid, so that the chain proves its goal.
     public boolean sound() {
         return links.stream().allMatch(LinkReport::sound);
     }

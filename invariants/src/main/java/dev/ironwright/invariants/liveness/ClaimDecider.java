@@ -14,8 +14,9 @@ import java.util.stream.IntStream;
 /// depends on.
 final class ClaimDecider {
 
-    /// With more states than this it is not asked what fairness a claim can do without.
-    private static final int FEW = 20_000;
+    /// In larger graphs, the fairness assumptions that a claim does not need are not
+    /// determined.
+    private static final int MAX_STATES_FOR_MINIMIZING = 20_000;
 
     private final StateGraph graph;
     private final List<Fairness> fairness;
@@ -28,21 +29,24 @@ final class ClaimDecider {
         lassoDecider = new LassoDecider(graph);
     }
 
-    /// What came of a claim.
+    /// Decides a claim. The result is undecided if a limit is reached.
     ClaimResult of(ClaimType type) {
-        if (graph.cut().isPresent()) {
+        if (graph.reachedLimit().isPresent()) {
             return new ClaimResult(
-                    type.name(), new LivenessVerdict.Undecided(graph.cut().get()), 0, List.of());
+                    type.name(),
+                    new LivenessVerdict.Undecided(graph.reachedLimit().get()),
+                    0,
+                    List.of());
         }
         try {
-            return decided(type);
-        } catch (LivenessLimits.Cut e) {
+            return decide(type);
+        } catch (LivenessLimits.LimitReached e) {
             return new ClaimResult(
                     type.name(), new LivenessVerdict.Undecided(e.limit()), 0, List.of());
         }
     }
 
-    private ClaimResult decided(ClaimType type) {
+    private ClaimResult decide(ClaimType type) {
         var awaitingTime = lassoDecider.awaitingTime(type);
         graph.awaitTimeIn(awaitingTime);
         var decided = lassoDecider.decide(type, fairness);
@@ -55,11 +59,12 @@ final class ClaimDecider {
             bounds.add(ClaimResult.LAST_TICK);
         }
         return bounds.isEmpty()
-                ? result.withUnneeded(unneeded(type))
+                ? result.withUnneeded(unneededFairness(type))
                 : result.truncatedBy(List.copyOf(bounds));
     }
 
-    /// The bounds that remove a step from any state, including states that no claim led to.
+    /// Returns the names of the bounds that remove a step from any state of the graph,
+    /// including states that the claim's own search did not visit.
     private Set<String> reachedBounds() {
         if (!scanned && graph.truncations().mayRemoveSteps()) {
             var successors = new SuccessorBuffer(graph);
@@ -88,14 +93,15 @@ final class ClaimDecider {
         return result.withChains(answer, chains);
     }
 
-    /// The fairness without any one of which the claim holds as well.
-    private List<String> unneeded(ClaimType type) {
+    /// Returns each fairness assumption that can be removed on its own without violating the
+    /// claim.
+    private List<String> unneededFairness(ClaimType type) {
         var unneeded = new ArrayList<String>();
-        for (int i = 0; graph.size() <= FEW && i < fairness.size(); i++) {
+        for (int i = 0; graph.size() <= MAX_STATES_FOR_MINIMIZING && i < fairness.size(); i++) {
             var without = new ArrayList<>(fairness);
-            var left = without.remove(i);
+            var omitted = without.remove(i);
             if (lassoDecider.decide(type, without).answer() instanceof LivenessVerdict.Holds) {
-                unneeded.add(HelpfulSteps.text(left));
+                unneeded.add(HelpfulSteps.text(omitted));
             }
         }
         return unneeded;
@@ -105,8 +111,8 @@ final class ClaimDecider {
     /// Returns none if a limit is reached first.
     List<String> idle() {
         try {
-            return graph.cut().isPresent() ? List.of() : findIdle();
-        } catch (LivenessLimits.Cut _) {
+            return graph.reachedLimit().isPresent() ? List.of() : findIdle();
+        } catch (LivenessLimits.LimitReached _) {
             return List.of();
         }
     }
@@ -116,8 +122,8 @@ final class ClaimDecider {
         var unchanging = new FairnessConditions(fairness);
         var successors = new SuccessorBuffer(graph);
         for (int state = 0; state < graph.size(); state++) {
-            int n = successors.of(state);
-            for (int s = 0; s < n; s++) {
+            int successorCount = successors.of(state);
+            for (int s = 0; s < successorCount; s++) {
                 var _ = conditions.of(successors.event(s));
             }
         }

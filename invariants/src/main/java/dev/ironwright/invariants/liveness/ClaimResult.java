@@ -25,32 +25,32 @@ public record ClaimResult(
     /// The name of the clocks' bound in reports.
     public static final String LAST_TICK = "the last tick";
 
-    /// A claim that is no chain, or of which no link was looked at.
+    /// Creates a result without link reports.
     ClaimResult(String claim, LivenessVerdict answer, int tuples, List<String> notes) {
         this(claim, answer, tuples, notes, List.of(), List.of(), List.of());
     }
 
-    /// The same, with this fairness unneeded.
+    /// Returns a copy with the given unneeded fairness assumptions.
     ClaimResult withUnneeded(List<String> fairness) {
         return new ClaimResult(claim, answer, tuples, notes, fairness, chains, truncations);
     }
 
-    /// The same, with what came of the links.
-    ClaimResult withChains(LivenessVerdict found, List<ChainReport> links) {
-        return new ClaimResult(claim, found, tuples, notes, unneeded, links, truncations);
+    /// Returns a copy with the given verdict and link reports.
+    ClaimResult withChains(LivenessVerdict verdict, List<ChainReport> links) {
+        return new ClaimResult(claim, verdict, tuples, notes, unneeded, links, truncations);
     }
 
     /// Returns the result for a truncated graph, in which finding nothing decides nothing.
     ClaimResult truncatedBy(List<String> bounds) {
-        var weaker =
+        var weakened =
                 answer instanceof LivenessVerdict.Holds
                         ? new LivenessVerdict.Undecided(Verdict.Limit.CONSTRAINT)
                         : answer;
-        return new ClaimResult(claim, weaker, tuples, notes, unneeded, chains, bounds);
+        return new ClaimResult(claim, weakened, tuples, notes, unneeded, chains, bounds);
     }
 
-    /// The fairness by which sound chains prove the claim, which the search for fair components
-    /// agrees with; none where chains do not prove it.
+    /// Returns the fairness assumptions that the chain's links use, or none unless the links
+    /// are valid and the search for fair cycles agrees.
     public List<String> provedBy() {
         boolean proved =
                 answer instanceof LivenessVerdict.Holds

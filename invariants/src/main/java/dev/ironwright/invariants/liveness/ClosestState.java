@@ -22,9 +22,9 @@ final class ClosestState {
             Comparator.comparingInt(Rank::progress)
                     .reversed()
                     .thenComparingInt(Rank::distance)
-                    .thenComparing(Comparator.comparingInt(Rank::kinds).reversed())
+                    .thenComparing(Comparator.comparingInt(Rank::actionKinds).reversed())
                     .thenComparingInt(Rank::faults)
-                    .thenComparingInt(Rank::open)
+                    .thenComparingInt(Rank::outDegree)
                     .thenComparingInt(Rank::state);
 
     private final StateGraph graph;
@@ -32,9 +32,9 @@ final class ClosestState {
     private final ActionRelevance relevance;
     private final Map<Long, Integer> firstSeen = new HashMap<>();
 
-    /// By state, for a shortest way there: the actions taken, by bits; how near to the goal the
-    /// nearest of them is; and how many steps were of the environment.
-    private final long[] kinds;
+    /// For a shortest path to each state: the bit set of the actions taken, their least
+    /// distance from the goal, and the number of faults.
+    private final long[] actionKinds;
 
     private final int[] distances;
     private final int[] faults;
@@ -43,19 +43,20 @@ final class ClosestState {
     ///
     /// @param progress the sum of the depths at which the values that the goal reads first
     ///   appeared
-    /// @param open the number of outgoing transitions
-    private record Rank(int progress, int distance, int kinds, int faults, int open, int state) {}
+    /// @param outDegree the number of outgoing transitions
+    private record Rank(
+            int progress, int distance, int actionKinds, int faults, int outDegree, int state) {}
 
     ClosestState(StateGraph graph, ClaimType goal, ActionRelevance relevance) {
         this.graph = graph;
         this.goal = goal;
         this.relevance = relevance;
-        kinds = new long[graph.size()];
+        actionKinds = new long[graph.size()];
         distances = new int[graph.size()];
         faults = new int[graph.size()];
     }
 
-    /// The number of the state.
+    /// Returns the index of the closest state.
     ///
     /// @throws LivenessLimits.Cut if a limit is reached
     int state() {
@@ -67,35 +68,36 @@ final class ClosestState {
                 .orElseThrow();
     }
 
-    /// States come in the order of their depth, each after the one that it was found from.
+    /// Ranks a state. Must be called in breadth-first order, because it passes path
+    /// statistics on to the state's children.
     private Rank rank(int number, SuccessorBuffer successors) {
         if (graph.parent(number) < 0) {
             distances[number] = Integer.MAX_VALUE;
         }
-        int n = successors.of(number);
-        int open = 0;
-        for (int s = 0; s < n; s++) {
+        int successorCount = successors.of(number);
+        int outDegree = 0;
+        for (int s = 0; s < successorCount; s++) {
             int target = successors.target(s);
-            open += target < 0 ? 0 : 1;
-            if (target > number && graph.parent(target) == number && kinds[target] == 0) {
-                follow(number, target, successors.event(s));
+            outDegree += target < 0 ? 0 : 1;
+            if (target > number && graph.parent(target) == number && actionKinds[target] == 0) {
+                recordTreeEdge(number, target, successors.event(s));
             }
         }
         return new Rank(
                 progress(successors.state(), graph.depth(number)),
                 distances[number],
-                Long.bitCount(kinds[number]),
+                Long.bitCount(actionKinds[number]),
                 faults[number],
-                open,
+                outDegree,
                 number);
     }
 
-    private void follow(int from, int to, Event event) {
-        kinds[to] = kinds[from];
+    private void recordTreeEdge(int from, int to, Event event) {
+        actionKinds[to] = actionKinds[from];
         distances[to] = distances[from];
         faults[to] = faults[from];
         if (event.action() >= 0) {
-            kinds[to] |= 1L << event.action();
+            actionKinds[to] |= 1L << event.action();
             distances[to] = Math.min(distances[from], relevance.of(event.action()));
         } else if (!(event.step() instanceof Step.Tick)) {
             faults[to]++;
@@ -110,11 +112,14 @@ final class ClosestState {
         var tables = graph.tables();
         return switch (component) {
             case Component.Hosts(var role) ->
-                    hosts(tables, role).map(host -> seen(host, state, depth)).max().orElse(0);
+                    hosts(tables, role)
+                            .map(host -> firstSeenDepth(host, state, depth))
+                            .max()
+                            .orElse(0);
             case Component.AllHosts(var role) ->
-                    hosts(tables, role).map(host -> seen(host, state, depth)).sum();
-            case Component.SharedVariables _ -> seen(tables.sharedSlot(), state, depth);
-            case Component.GhostVariables _ -> seen(tables.ghostSlot(), state, depth);
+                    hosts(tables, role).map(host -> firstSeenDepth(host, state, depth)).sum();
+            case Component.SharedVariables _ -> firstSeenDepth(tables.sharedSlot(), state, depth);
+            case Component.GhostVariables _ -> firstSeenDepth(tables.ghostSlot(), state, depth);
             case Component.OfState _, Component.TheBounds _, Component.Values _ -> 0;
         };
     }
@@ -124,7 +129,7 @@ final class ClosestState {
                 .filter(host -> tables.instance().role(host).state() == role);
     }
 
-    private int seen(int slot, int[] state, int depth) {
+    private int firstSeenDepth(int slot, int[] state, int depth) {
         return firstSeen.computeIfAbsent((long) slot << Integer.SIZE | state[slot], _ -> depth);
     }
 }

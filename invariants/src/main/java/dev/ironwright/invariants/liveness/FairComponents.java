@@ -18,69 +18,72 @@ final class FairComponents {
     private final SuccessorBuffer successors;
     private final FairnessConditions conditions;
     private final GraphComponents components;
-    private final FairnessCounts tally = new FairnessCounts();
+    private final FairnessCounts counts = new FairnessCounts();
     private final int[] groups;
-    private final int[] fair;
+    private final int[] fairComponentOf;
     private int lastGroup = OUTSIDE;
-    private int lastFair = OUTSIDE;
-    private final Deque<int[]> open = new ArrayDeque<>();
+    private int lastFairComponent = OUTSIDE;
+    private final Deque<int[]> pendingGroups = new ArrayDeque<>();
 
     FairComponents(SuccessorBuffer successors, FairnessConditions conditions, int size) {
         this.successors = successors;
         this.conditions = conditions;
         groups = new int[size];
-        fair = new int[size];
+        fairComponentOf = new int[size];
         components = new GraphComponents(successors, groups);
     }
 
-    /// The number of the fair component that each state is in, from 1; 0 where it is in none.
+    /// Returns, for each state, the one-based number of its fair component, or 0 if it is in
+    /// none.
     ///
-    /// @param among the states to stay in
-    /// @param visiting a component counts only when it has one of these
-    int[] find(int[] among, BitSet visiting) {
-        add(among);
-        while (!open.isEmpty()) {
-            components.visit(open.pop(), (members, from, to) -> judge(members, from, to, visiting));
+    /// @param states the states that a behaviour must stay in
+    /// @param visiting the states of which a component must contain at least one
+    int[] find(int[] states, BitSet visiting) {
+        addGroup(states);
+        while (!pendingGroups.isEmpty()) {
+            components.visit(
+                    pendingGroups.pop(),
+                    (members, from, to) -> checkFairness(members, from, to, visiting));
         }
-        return fair;
+        return fairComponentOf;
     }
 
-    private void add(int[] states) {
+    private void addGroup(int[] states) {
         lastGroup++;
         for (int state : states) {
             groups[state] = lastGroup;
             components.forget(state);
         }
-        open.push(states);
+        pendingGroups.push(states);
     }
 
-    private void judge(int[] members, int from, int to, BitSet visiting) {
-        if (!visits(members, from, to, visiting)) {
+    private void checkFairness(int[] members, int from, int to, BitSet visiting) {
+        if (!intersects(members, from, to, visiting)) {
             return;
         }
-        lastFair++;
+        lastFairComponent++;
         for (int i = from; i < to; i++) {
-            fair[members[i]] = lastFair;
+            fairComponentOf[members[i]] = lastFairComponent;
         }
-        count(members, from, to);
-        boolean neglects = false;
-        boolean unfair = false;
-        for (int i = 0; i < tally.touched(); i++) {
-            int condition = tally.touched(i);
-            if (!tally.taken(condition)) {
-                unfair |= tally.alwaysEnabled(condition);
-                neglects |= conditions.get(condition).strong();
+        countConditions(members, from, to);
+        boolean violatesStrongFairness = false;
+        boolean ignoresAlwaysEnabled = false;
+        for (int i = 0; i < counts.touched(); i++) {
+            int condition = counts.touched(i);
+            if (!counts.taken(condition)) {
+                ignoresAlwaysEnabled |= counts.alwaysEnabled(condition);
+                violatesStrongFairness |= conditions.get(condition).strong();
             }
         }
-        if (unfair || neglects) {
-            Arrays.stream(members, from, to).forEach(state -> fair[state] = OUTSIDE);
+        if (ignoresAlwaysEnabled || violatesStrongFairness) {
+            Arrays.stream(members, from, to).forEach(state -> fairComponentOf[state] = OUTSIDE);
         }
-        if (neglects && !unfair) {
-            addWithoutNeglected(members, from, to);
+        if (violatesStrongFairness && !ignoresAlwaysEnabled) {
+            splitWithoutStarvedConditions(members, from, to);
         }
     }
 
-    private static boolean visits(int[] members, int from, int to, BitSet visiting) {
+    private static boolean intersects(int[] members, int from, int to, BitSet visiting) {
         for (int i = from; i < to; i++) {
             if (visiting.get(members[i])) {
                 return true;
@@ -89,39 +92,40 @@ final class FairComponents {
         return false;
     }
 
-    private void count(int[] members, int from, int to) {
-        tally.clear();
+    private void countConditions(int[] members, int from, int to) {
+        counts.clear();
         for (int i = from; i < to; i++) {
-            tally.next();
-            int n = successors.of(members[i]);
-            for (int s = 0; s < n; s++) {
+            counts.nextState();
+            int successorCount = successors.of(members[i]);
+            for (int s = 0; s < successorCount; s++) {
                 int target = successors.target(s);
-                boolean within = target >= 0 && fair[target] == lastFair;
+                boolean staysInComponent =
+                        target >= 0 && fairComponentOf[target] == lastFairComponent;
                 for (int condition : conditions.of(successors.event(s))) {
-                    tally.note(condition, within);
+                    counts.countEnabled(condition, staysInComponent);
                 }
             }
         }
     }
 
-    private void addWithoutNeglected(int[] members, int from, int to) {
-        var neglected = new BitSet();
-        for (int i = 0; i < tally.touched(); i++) {
-            int condition = tally.touched(i);
-            if (!tally.taken(condition) && conditions.get(condition).strong()) {
-                neglected.set(condition);
+    private void splitWithoutStarvedConditions(int[] members, int from, int to) {
+        var starved = new BitSet();
+        for (int i = 0; i < counts.touched(); i++) {
+            int condition = counts.touched(i);
+            if (!counts.taken(condition) && conditions.get(condition).strong()) {
+                starved.set(condition);
             }
         }
         var rest =
                 Arrays.stream(members, from, to)
-                        .filter(state -> !enables(state, neglected))
+                        .filter(state -> !enables(state, starved))
                         .toArray();
-        add(rest);
+        addGroup(rest);
     }
 
     private boolean enables(int state, BitSet wanted) {
-        int n = successors.of(state);
-        for (int s = 0; s < n; s++) {
+        int successorCount = successors.of(state);
+        for (int s = 0; s < successorCount; s++) {
             for (int condition : conditions.of(successors.event(s))) {
                 if (wanted.get(condition)) {
                     return true;

@@ -15,123 +15,126 @@ final class FairCycleBuilder {
 
     private final SuccessorBuffer successors;
     private final FairnessConditions conditions;
-    private final int[] fair;
+    private final int[] fairComponentOf;
     private final BitSet visiting;
 
-    /// @param fair the fair component of each state
+    /// @param fairComponentOf the fair component of each state
     FairCycleBuilder(
-            SuccessorBuffer successors, FairnessConditions conditions, int[] fair, BitSet visiting) {
+            SuccessorBuffer successors,
+            FairnessConditions conditions,
+            int[] fairComponentOf,
+            BitSet visiting) {
         this.successors = successors;
         this.conditions = conditions;
-        this.fair = fair;
+        this.fairComponentOf = fairComponentOf;
         this.visiting = visiting;
     }
 
     /// The fairness conditions that a cycle must still satisfy, and whether it must still visit
     /// a violating state.
-    private record Wanted(BitSet conditions, boolean visit) {
+    private record Requirements(BitSet conditions, boolean visit) {
 
-        boolean nothing() {
+        boolean areMet() {
             return conditions.isEmpty() && !visit;
         }
     }
 
-    /// A loop from a state back to it; no step at all when the behaviour may stop there.
+    /// Returns a fair cycle through a state. It is empty if stuttering there forever is fair.
     List<NumberedStep> from(int state) {
-        var asked = new BitSet();
+        var required = new BitSet();
         while (true) {
-            var loop = round(state, asked);
-            var unmet = unmet(state, loop);
+            var loop = buildCycle(state, required);
+            var unmet = violatedConditions(state, loop);
             if (unmet.isEmpty()) {
                 return loop;
             }
-            asked.or(unmet);
+            required.or(unmet);
         }
     }
 
-    private List<NumberedStep> round(int state, BitSet asked) {
+    private List<NumberedStep> buildCycle(int state, BitSet required) {
         var loop = new ArrayList<NumberedStep>();
-        var wanted = new Wanted((BitSet) asked.clone(), !visiting.get(state));
-        wanted.conditions.andNot(disabled(state));
-        int at = state;
-        while (!wanted.nothing()) {
-            for (var edge : nearest(at, wanted)) {
+        var remaining = new Requirements((BitSet) required.clone(), !visiting.get(state));
+        remaining.conditions.andNot(disabledWeakConditions(state));
+        int current = state;
+        while (!remaining.areMet()) {
+            for (var edge : pathToNextRequirement(current, remaining)) {
                 loop.add(edge);
-                wanted = after(edge, wanted);
-                at = edge.to();
+                remaining = remainingAfter(edge, remaining);
+                current = edge.to();
             }
         }
-        if (at != state) {
-            loop.addAll(way(at, edge -> edge.to() == state));
+        if (current != state) {
+            loop.addAll(shortestPath(current, edge -> edge.to() == state));
         }
         return loop;
     }
 
-    private Wanted after(NumberedStep edge, Wanted wanted) {
-        var left = (BitSet) wanted.conditions.clone();
+    private Requirements remainingAfter(NumberedStep edge, Requirements remaining) {
+        var unmet = (BitSet) remaining.conditions.clone();
         for (int condition : conditions.of(edge.event())) {
-            left.clear(condition);
+            unmet.clear(condition);
         }
-        left.andNot(disabled(edge.to()));
-        return new Wanted(left, wanted.visit && !visiting.get(edge.to()));
+        unmet.andNot(disabledWeakConditions(edge.to()));
+        return new Requirements(unmet, remaining.visit && !visiting.get(edge.to()));
     }
 
-    private List<NumberedStep> nearest(int at, Wanted wanted) {
-        return way(at, edge -> !after(edge, wanted).equals(wanted));
+    private List<NumberedStep> pathToNextRequirement(int current, Requirements remaining) {
+        return shortestPath(current, edge -> !remainingAfter(edge, remaining).equals(remaining));
     }
 
     /// A predicate that selects the last edge of a path search.
     @FunctionalInterface
     private interface Goal {
-        boolean met(NumberedStep edge);
+        boolean isReachedBy(NumberedStep edge);
     }
 
-    /// A shortest way within the component whose last edge is wanted.
-    private List<NumberedStep> way(int from, Goal goal) {
-        Map<Integer, NumberedStep> reached = new HashMap<>();
-        var open = new ArrayDeque<Integer>();
-        open.add(from);
-        while (!open.isEmpty()) {
-            int state = open.remove();
+    /// Returns a shortest path within the component whose last edge satisfies the goal.
+    private List<NumberedStep> shortestPath(int from, Goal goal) {
+        Map<Integer, NumberedStep> incomingEdges = new HashMap<>();
+        var queue = new ArrayDeque<Integer>();
+        queue.add(from);
+        while (!queue.isEmpty()) {
+            int state = queue.remove();
             for (var edge : edges(state)) {
-                if (goal.met(edge)) {
-                    return wayTo(edge, from, reached);
+                if (goal.isReachedBy(edge)) {
+                    return pathEndingIn(edge, from, incomingEdges);
                 }
-                if (edge.to() != from && reached.putIfAbsent(edge.to(), edge) == null) {
-                    open.add(edge.to());
+                if (edge.to() != from && incomingEdges.putIfAbsent(edge.to(), edge) == null) {
+                    queue.add(edge.to());
                 }
             }
         }
         throw new IllegalStateException("cannot complete a fair cycle from state " + from);
     }
 
-    private static List<NumberedStep> wayTo(
-            NumberedStep last, int from, Map<Integer, NumberedStep> reached) {
-        var way = new ArrayList<NumberedStep>();
-        for (var edge = last; edge != null; edge = reached.get(edge.from())) {
-            way.addFirst(edge);
+    private static List<NumberedStep> pathEndingIn(
+            NumberedStep last, int from, Map<Integer, NumberedStep> incomingEdges) {
+        var path = new ArrayList<NumberedStep>();
+        for (var edge = last; edge != null; edge = incomingEdges.get(edge.from())) {
+            path.addFirst(edge);
             if (edge.from() == from) {
                 break;
             }
         }
-        return way;
+        return path;
     }
 
     private List<NumberedStep> edges(int state) {
         var edges = new ArrayList<NumberedStep>();
-        int n = successors.of(state);
-        for (int s = 0; s < n; s++) {
+        int successorCount = successors.of(state);
+        for (int s = 0; s < successorCount; s++) {
             int target = successors.target(s);
-            if (target >= 0 && fair[target] == fair[state]) {
+            if (target >= 0 && fairComponentOf[target] == fairComponentOf[state]) {
                 edges.add(new NumberedStep(state, successors.event(s), target));
             }
         }
         return edges;
     }
 
-    /// The conditions that it would take nothing to meet, since the state does not enable
-    /// them.
-    private BitSet disabled(int state) {
+    /// Returns the weak fairness conditions that are disabled in a state, and therefore
+    /// satisfied by any cycle through it.
+    private BitSet disabledWeakConditions(int state) {
         var disabled = new BitSet();
         for (int condition = 0; condition < conditions.size(); condition++) {
             if (!conditions.get(condition).strong()) {
@@ -144,8 +147,8 @@ final class FairCycleBuilder {
 
     private BitSet enabled(int state) {
         var enabled = new BitSet();
-        int n = successors.of(state);
-        for (int s = 0; s < n; s++) {
+        int successorCount = successors.of(state);
+        for (int s = 0; s < successorCount; s++) {
             for (int condition : conditions.of(successors.event(s))) {
                 enabled.set(condition);
             }
@@ -153,23 +156,24 @@ final class FairCycleBuilder {
         return enabled;
     }
 
-    /// What a loop neglects.
-    private BitSet unmet(int state, List<NumberedStep> loop) {
-        var always = enabled(state);
-        var ever = (BitSet) always.clone();
+    /// Returns the fairness conditions that a cycle violates.
+    private BitSet violatedConditions(int state, List<NumberedStep> loop) {
+        var alwaysEnabled = enabled(state);
+        var sometimesEnabled = (BitSet) alwaysEnabled.clone();
         var taken = new BitSet();
         for (var edge : loop) {
             var enabled = enabled(edge.to());
-            always.and(enabled);
-            ever.or(enabled);
+            alwaysEnabled.and(enabled);
+            sometimesEnabled.or(enabled);
             for (int condition : conditions.of(edge.event())) {
                 taken.set(condition);
             }
         }
         var unmet = new BitSet();
-        ever.stream()
+        sometimesEnabled.stream()
                 .filter(condition -> !taken.get(condition))
-                .filter(condition -> conditions.get(condition).strong() || always.get(condition))
+                .filter(condition ->
+                        conditions.get(condition).strong() || alwaysEnabled.get(condition))
                 .forEach(unmet::set);
         return unmet;
     }

@@ -23,68 +23,74 @@ final class FairnessConditions {
     private static final int[] NONE = new int[0];
 
     private final List<Fairness> declared;
-    private final List<FairnessCondition> all = new ArrayList<>();
+    private final List<FairnessCondition> conditions = new ArrayList<>();
     private final Map<FairnessCondition, Integer> ids = new HashMap<>();
     private final IdentityHashMap<Event, int[]> byRemovedEvent = new IdentityHashMap<>();
     private int[][] byEvent = new int[64][];
 
-    /// @param declared what the setup declares, or some of it
+    /// @param declared the fairness declarations of the setup, or a subset of them
     FairnessConditions(List<Fairness> declared) {
         this.declared = List.copyOf(declared);
     }
 
-    /// The conditions that a step serves.
+    /// Returns the ids of the conditions that taking a step satisfies.
     int[] of(Event event) {
         int id = event.id();
         if (id == Truncations.NO_ID) {
-            return byRemovedEvent.computeIfAbsent(event, this::found);
+            return byRemovedEvent.computeIfAbsent(event, this::computeConditions);
         }
         if (id >= byEvent.length) {
             byEvent = Arrays.copyOf(byEvent, Math.max(2 * byEvent.length, id + 1));
         }
-        var known = byEvent[id];
-        if (known == null) {
-            known = found(event);
-            byEvent[id] = known;
+        var cached = byEvent[id];
+        if (cached == null) {
+            cached = computeConditions(event);
+            byEvent[id] = cached;
         }
-        return known;
+        return cached;
     }
 
-    private int[] found(Event event) {
+    private int[] computeConditions(Event event) {
         return switch (event.step()) {
             case Step.Taken(var host, var action, var received, var _) ->
-                    served(event, action, Optional.of(host), received);
+                    satisfiedConditions(event, action, Optional.of(host), received);
             case Step.Shared(var action) ->
-                    served(event, action, Optional.empty(), Optional.empty());
-            case Step.Tick(var host) -> served(new Fairness.Clocks(), "clock of " + host);
-            case Step.Restart(var host) -> served(new Fairness.Restart(), "restart of " + host);
-            case Step.Heal _ -> served(new Fairness.Healing(), "healing of the partition");
+                    satisfiedConditions(event, action, Optional.empty(), Optional.empty());
+            case Step.Tick(var host) ->
+                    satisfiedConditions(new Fairness.Clocks(), "clock of " + host);
+            case Step.Restart(var host) ->
+                    satisfiedConditions(new Fairness.Restart(), "restart of " + host);
+            case Step.Heal _ ->
+                    satisfiedConditions(new Fairness.Healing(), "healing of the partition");
             case Step.Environmental _ -> NONE;
         };
     }
 
-    private int[] served(
+    private int[] satisfiedConditions(
             Event event, Action<?> action, Optional<HostId> host, Optional<Packet<?>> packet) {
-        var served = new ArrayList<Integer>();
+        var satisfied = new ArrayList<Integer>();
         var name = action.getClass().getSimpleName();
-        var of = host.map(it -> " of " + it).orElse("");
-        var subject = name + of;
+        var hostSuffix = host.map(it -> " of " + it).orElse("");
+        var subject = name + hostSuffix;
         for (int i = 0; i < declared.size(); i++) {
             switch (declared.get(i)) {
                 case Fairness.Weak(var type) when type == action.getClass() ->
-                        served.add(id(new FairnessCondition(i, false, subject)));
+                        satisfied.add(id(new FairnessCondition(i, false, subject)));
                 case Fairness.Strong(var type) when type == action.getClass() ->
-                        served.add(id(new FairnessCondition(i, true, subject)));
-                case Fairness.OneOf some when some.includes(action, event.moved().orElseThrow()) ->
-                        served.add(
+                        satisfied.add(id(new FairnessCondition(i, true, subject)));
+                case Fairness.OneOf oneOf
+                        when oneOf.includes(action, event.moved().orElseThrow()) ->
+                        satisfied.add(
                                 id(
                                         new FairnessCondition(
-                                                i, some.strong(), HelpfulSteps.names(some) + of)));
+                                                i,
+                                                oneOf.strong(),
+                                                HelpfulSteps.names(oneOf) + hostSuffix)));
                 case Fairness.RoundRobin() ->
-                        served.add(id(new FairnessCondition(i, false, subject)));
+                        satisfied.add(id(new FairnessCondition(i, false, subject)));
                 case Fairness.Delivery() -> {
                     if (packet.isPresent()) {
-                        served.add(id(new FairnessCondition(i, true, packet.get())));
+                        satisfied.add(id(new FairnessCondition(i, true, packet.get())));
                     }
                 }
                 case Fairness.Weak _,
@@ -95,10 +101,10 @@ final class FairnessConditions {
                         Fairness.Healing _ -> {}
             }
         }
-        return served.stream().mapToInt(Integer::intValue).toArray();
+        return satisfied.stream().mapToInt(Integer::intValue).toArray();
     }
 
-    private int[] served(Fairness kind, String subject) {
+    private int[] satisfiedConditions(Fairness kind, String subject) {
         return IntStream.range(0, declared.size())
                 .filter(i -> declared.get(i).equals(kind))
                 .map(i -> id(new FairnessCondition(i, HelpfulSteps.isStrong(kind), subject)))
@@ -109,22 +115,23 @@ final class FairnessConditions {
         return ids.computeIfAbsent(
                 condition,
                 it -> {
-                    all.add(it);
-                    return all.size() - 1;
+                    conditions.add(it);
+                    return conditions.size() - 1;
                 });
     }
 
     FairnessCondition get(int id) {
-        return all.get(id);
+        return conditions.get(id);
     }
 
-    /// How many were met so far.
+    /// Returns the number of conditions created so far.
     int size() {
-        return all.size();
+        return conditions.size();
     }
 
-    /// True when a condition was met that this place of what was declared gives.
-    boolean anyOf(int place) {
-        return all.stream().anyMatch(condition -> condition.declared() == place);
+    /// Returns whether any condition has been created for the declaration with the given
+    /// index.
+    boolean anyOf(int declaration) {
+        return conditions.stream().anyMatch(condition -> condition.declared() == declaration);
     }
 }

@@ -22,19 +22,19 @@ final class FairnessCounts {
             taken[condition] = false;
             lastState[condition] = 0;
         }
-        touched.cut(0);
+        touched.truncate(0);
         states = 0;
     }
 
-    /// Goes on to the next state.
-    void next() {
+    /// Starts counting for the next state of the component.
+    void nextState() {
         states++;
     }
 
-    /// Notes that a condition is enabled in the state.
+    /// Records that a condition is enabled in the current state.
     ///
-    /// @param within true when the step that serves it stays within the set
-    void note(int condition, boolean within) {
+    /// @param staysInComponent whether the step that satisfies the condition stays in the component
+    void countEnabled(int condition, boolean staysInComponent) {
         if (condition >= enabledIn.length) {
             int length = Math.max(2 * enabledIn.length, condition + 1);
             enabledIn = Arrays.copyOf(enabledIn, length);
@@ -48,10 +48,10 @@ final class FairnessCounts {
             lastState[condition] = states;
             enabledIn[condition]++;
         }
-        taken[condition] |= within;
+        taken[condition] |= staysInComponent;
     }
 
-    /// How many conditions are enabled somewhere.
+    /// Returns the number of conditions that are enabled in at least one state.
     int touched() {
         return touched.size();
     }

@@ -21,8 +21,8 @@ import java.util.Optional;
 /// actions that are disabled there.
 public final class GoalObstacles {
 
-    /// The states among which the farthest is looked for.
-    private static final int MOST = 200_000;
+    /// The maximum number of states that are searched for the one closest to a goal.
+    private static final int MAX_STATES = 200_000;
 
     private final Instance instance;
     private final Tables tables;
@@ -34,25 +34,25 @@ public final class GoalObstacles {
         this.graph = graph;
     }
 
-    /// What stands in the way of each of these goals, which a search has met in no state; nothing
-    /// when somebody stops it.
+    /// Explains each of the given unreached goals. Returns no explanations if it is
+    /// cancelled.
     ///
-    /// @param execution at whose end the search began, when it did
+    /// @param execution the trace at whose end the search began, if any
     public static List<GoalObstacle> of(
             Instance instance, List<String> goals, Optional<Trace> execution, Control control) {
         var tables =
                 execution
                         .map(it -> Tables.after(instance, it))
                         .orElseGet(() -> new Tables(instance));
-        var watch = new LivenessLimits(Plan.DEFAULT.withMaxStates(MOST), control);
-        var graph = new StateGraph(tables, Monitors.of(tables), watch).explored();
+        var limits = new LivenessLimits(Plan.DEFAULT.withMaxStates(MAX_STATES), control);
+        var graph = new StateGraph(tables, Monitors.of(tables), limits).explore();
         if (graph.size() == 0) {
             return List.of();
         }
         try {
             var obstacles = new GoalObstacles(instance, tables, graph);
             return goals.stream().map(obstacles::of).toList();
-        } catch (LivenessLimits.Cut _) {
+        } catch (LivenessLimits.LimitReached _) {
             return List.of();
         }
     }
@@ -62,45 +62,46 @@ public final class GoalObstacles {
         var relevance = new ActionRelevance(instance, type);
         int state = new ClosestState(graph, type, relevance).state();
         var lassos =
-                new LassoTraces(graph, new SuccessorBuffer(graph), new FairnessConditions(List.of()));
-        var way = lassos.trace(graph.wayTo(state), List.of());
-        var past = new RelevantSteps(way, relevance);
-        var next = past.next(hindered(state));
-        var trace = tables.leadIn().map(before -> joined(before, way)).orElse(way);
-        int before = trace.length() - way.length();
-        var steps = past.stepsTowards(next).stream().map(step -> step + before).toList();
+                new LassoTraces(
+                        graph, new SuccessorBuffer(graph), new FairnessConditions(List.of()));
+        var path = lassos.trace(graph.pathTo(state), List.of());
+        var relevantSteps = new RelevantSteps(path, relevance);
+        var next = relevantSteps.next(blockedActions(state));
+        var trace = tables.leadIn().map(before -> concatenate(before, path)).orElse(path);
+        int before = trace.length() - path.length();
+        var steps = relevantSteps.stepsTowards(next).stream().map(step -> step + before).toList();
         return new GoalObstacle(goal, trace, steps, next);
     }
 
-    private static Trace joined(Trace before, Trace way) {
+    private static Trace concatenate(Trace before, Trace path) {
         var transitions = new ArrayList<>(before.transitions());
-        transitions.addAll(way.transitions());
+        transitions.addAll(path.transitions());
         return new Trace(before.initial(), transitions);
     }
 
-    /// Every action that does not lead on from a state: because it is not enabled, changes nothing,
-    /// or leads to where a constraint lets nothing in.
-    private List<Disabled> hindered(int number) {
+    /// Returns the actions that make no progress from a state, because they are disabled,
+    /// stutter, or lead to a state that a constraint prunes.
+    private List<Disabled> blockedActions(int number) {
         var state = graph.state(number);
-        var hindered = new ArrayList<>(new Explanations(tables).disabled(state));
+        var blocked = new ArrayList<>(new Explanations(tables).disabled(state));
         var rows = new Row[tables.rowsAtMost()];
         var next = new Arrival(tables.width());
         var monitor = Monitors.of(tables);
-        int n = tables.rowsOf(state, rows);
-        for (int r = 0; r < n; r++) {
+        int rowCount = tables.rowsOf(state, rows);
+        for (int r = 0; r < rowCount; r++) {
             for (int t = 0; t < rows[r].size(); t++) {
                 tables.apply(state, rows[r], t, next);
                 if (tables.change(state, rows[r], t) == 0) {
-                    add(rows[r].event(t).step(), "is enabled, but changes nothing", hindered);
+                    add(rows[r].event(t).step(), "is enabled, but changes nothing", blocked);
                 } else if (!monitor.admits(next)) {
                     add(
                             rows[r].event(t).step(),
                             "is enabled, but a constraint prunes the next state",
-                            hindered);
+                            blocked);
                 }
             }
         }
-        return hindered;
+        return blocked;
     }
 
     private static void add(Step step, String reason, List<Disabled> into) {
@@ -113,8 +114,9 @@ public final class GoalObstacles {
         }
     }
 
-    /// True when an action has nothing to receive: what would send it is in the way, not itself.
-    static boolean waits(Disabled disabled) {
+    /// Returns whether an action is disabled only because it has no packet to receive. The
+    /// real obstacle is then the sender.
+    static boolean lacksPacket(Disabled disabled) {
         return disabled.action() instanceof Receive && disabled.packet().isEmpty();
     }
 }

@@ -10,9 +10,10 @@ final class GraphComponents {
     @FunctionalInterface
     interface Visitor {
 
-        /// A component.
+        /// Receives one component.
         ///
-        /// @param members the states of the component, from one place up to another
+        /// @param members an array that holds the component's states from `from` (inclusive)
+        ///   to `to` (exclusive)
         void visit(int[] members, int from, int to);
     }
 
@@ -25,7 +26,7 @@ final class GraphComponents {
     private final IntStack pending = new IntStack();
     private int counter;
 
-    /// @param groups the group of each state; 0 for what does not count
+    /// @param groups the partition of each state; 0 for states to ignore
     GraphComponents(SuccessorBuffer successors, int[] groups) {
         this.successors = successors;
         this.groups = groups;
@@ -35,7 +36,8 @@ final class GraphComponents {
 
     /// Visits the components of a group of states.
     ///
-    /// @param states those of one group, none of them visited since it was [#forget]ed
+    /// @param states the states of one partition, none of which has been visited since
+    ///   [#forget]
     void visit(int[] states, Visitor visitor) {
         int group = states.length == 0 ? 0 : groups[states[0]];
         for (int state : states) {
@@ -45,32 +47,33 @@ final class GraphComponents {
         }
     }
 
-    /// Lets a state be visited once more, in another group.
+    /// Marks a state as unvisited, so that it can be visited in another partition.
     void forget(int state) {
         order[state] = 0;
     }
 
     private void visitFrom(int root, Visitor visitor) {
-        open(root);
+        enter(root);
         while (frames.size() > 0) {
             int state = path.get(frames.peek(1));
             if (pending.size() > frames.peek(0)) {
-                follow(state, pending.pop());
+                followEdge(state, pending.pop());
             } else {
-                close(state, visitor);
+                leave(state, visitor);
             }
         }
     }
 
-    /// A frame is the state's place on the path and where its pending targets begin.
-    private void open(int state) {
+    /// Starts visiting a state. Its stack frame holds its position on the path and the start
+    /// of its pending successors.
+    private void enter(int state) {
         order[state] = ++counter;
         low[state] = counter;
         frames.push(path.size());
         frames.push(pending.size());
         path.push(state);
-        int n = successors.of(state);
-        for (int i = 0; i < n; i++) {
+        int successorCount = successors.of(state);
+        for (int i = 0; i < successorCount; i++) {
             int target = successors.target(i);
             if (target >= 0 && target != state && groups[target] == groups[state]) {
                 pending.push(target);
@@ -78,15 +81,15 @@ final class GraphComponents {
         }
     }
 
-    private void follow(int state, int target) {
+    private void followEdge(int state, int target) {
         if (order[target] == 0) {
-            open(target);
+            enter(target);
         } else if (order[target] > 0) {
             low[state] = Math.min(low[state], order[target]);
         }
     }
 
-    private void close(int state, Visitor visitor) {
+    private void leave(int state, Visitor visitor) {
         frames.pop();
         int from = frames.pop();
         if (low[state] == order[state]) {
@@ -94,41 +97,41 @@ final class GraphComponents {
                 order[path.get(i)] = -1;
             }
             visitor.visit(path.all(), from, path.size());
-            path.cut(from);
+            path.truncate(from);
         }
         if (frames.size() > 0) {
-            int above = path.get(frames.peek(1));
-            low[above] = Math.min(low[above], low[state]);
+            int parent = path.get(frames.peek(1));
+            low[parent] = Math.min(low[parent], low[state]);
         }
     }
 
     /// A growable stack of `int` values.
     static final class IntStack {
 
-        private int[] all = new int[64];
+        private int[] elements = new int[64];
         private int size;
 
         void push(int value) {
-            if (size == all.length) {
-                all = Arrays.copyOf(all, 2 * size);
+            if (size == elements.length) {
+                elements = Arrays.copyOf(elements, 2 * size);
             }
-            all[size++] = value;
+            elements[size++] = value;
         }
 
         int pop() {
-            return all[--size];
+            return elements[--size];
         }
 
-        /// The value at a distance from the top.
-        int peek(int below) {
-            return all[size - 1 - below];
+        /// Returns the value at the given distance from the top.
+        int peek(int distance) {
+            return elements[size - 1 - distance];
         }
 
-        int get(int place) {
-            return all[place];
+        int get(int index) {
+            return elements[index];
         }
 
-        void cut(int to) {
+        void truncate(int to) {
             size = to;
         }
 
@@ -137,7 +140,7 @@ final class GraphComponents {
         }
 
         int[] all() {
-            return all;
+            return elements;
         }
     }
 }

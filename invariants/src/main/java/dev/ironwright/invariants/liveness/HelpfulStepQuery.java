@@ -36,13 +36,13 @@ final class HelpfulStepQuery {
     }
 
     private boolean enabled(Helper helper, int[] state) {
-        int n = tables.rowsOf(state, rows);
-        for (int r = 0; r < n; r++) {
+        int rowCount = tables.rowsOf(state, rows);
+        for (int r = 0; r < rowCount; r++) {
             var row = rows[r];
             for (int i = 0; i < row.moving(); i++) {
                 int step = row.moving(i);
                 if (tables.change(state, row, step) != 0
-                        && HelpfulSteps.isBy(helper, row.event(step))) {
+                        && HelpfulSteps.isHelpfulStep(helper, row.event(step))) {
                     return true;
                 }
             }
@@ -51,16 +51,16 @@ final class HelpfulStepQuery {
     }
 
     private List<String> reasons(Helper helper, int[] state) {
-        var told =
+        var reasons =
                 explanations.disabled(state).stream()
-                        .filter(each -> isOf(helper, each))
+                        .filter(each -> matches(helper, each))
                         .map(Disabled::reason)
                         .distinct()
                         .toList();
-        return told.isEmpty() ? List.of(otherwise(helper)) : told;
+        return reasons.isEmpty() ? List.of(defaultReason(helper)) : reasons;
     }
 
-    private static boolean isOf(Helper helper, Disabled disabled) {
+    private static boolean matches(Helper helper, Disabled disabled) {
         return switch (helper) {
             case Helper.Act(var action, var host) ->
                     disabled.action().getClass() == action && disabled.host().equals(host);
@@ -69,7 +69,7 @@ final class HelpfulStepQuery {
         };
     }
 
-    private static String otherwise(Helper helper) {
+    private static String defaultReason(Helper helper) {
         return switch (helper) {
             case Helper.Act _ -> "the step would not change the state";
             case Helper.Deliver _ ->

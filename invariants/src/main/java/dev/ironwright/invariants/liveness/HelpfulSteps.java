@@ -19,12 +19,12 @@ final class HelpfulSteps {
 
     private HelpfulSteps() {}
 
-    static boolean isBy(Helper helper, Event event) {
+    static boolean isHelpfulStep(Helper helper, Event event) {
         return switch (helper) {
             case Helper.Act(var action, var host) ->
                     switch (event.step()) {
-                        case Step.Taken(var by, var taken, var _, var _) ->
-                                taken.getClass() == action && host.equals(Optional.of(by));
+                        case Step.Taken(var actor, var taken, var _, var _) ->
+                                taken.getClass() == action && host.equals(Optional.of(actor));
                         case Step.Shared(var taken) -> taken.getClass() == action && host.isEmpty();
                         case Step.Environmental _ -> false;
                     };
@@ -46,7 +46,7 @@ final class HelpfulSteps {
         };
     }
 
-    /// Why a link needs that time goes on, when it does.
+    /// Returns the reason why a link depends on the passage of time, if it does.
     static Optional<String> timing(Helper helper) {
         return switch (helper) {
             case Helper.Act(var action, var _) ->
@@ -59,7 +59,8 @@ final class HelpfulSteps {
         };
     }
 
-    /// What is declared that makes a helper's step be taken, the strongest of it.
+    /// Returns the strongest declared fairness assumption that forces a helpful step to be
+    /// taken.
     static Optional<Fairness> fairness(Helper helper, List<Fairness> declared) {
         return declared.stream()
                 .filter(each -> covers(each, helper))
@@ -72,7 +73,8 @@ final class HelpfulSteps {
                     switch (declared) {
                         case Fairness.Weak(var type) -> type == action;
                         case Fairness.Strong(var type) -> type == action;
-                        // Another one may be taken instead, or this one in other states alone.
+                        // Another action of the group may be taken, or this one only in other
+                        // states.
                         case Fairness.OneOf _ -> false;
                         case Fairness.RoundRobin _ -> true;
                         case Fairness.Delivery _,
@@ -89,24 +91,25 @@ final class HelpfulSteps {
     static boolean isStrong(Fairness declared) {
         return switch (declared) {
             case Fairness.Strong _, Fairness.Delivery _, Fairness.Clocks _ -> true;
-            case Fairness.OneOf some -> some.strong();
+            case Fairness.OneOf oneOf -> oneOf.strong();
             case Fairness.Weak _, Fairness.RoundRobin _, Fairness.Restart _, Fairness.Healing _ ->
                     false;
         };
     }
 
-    /// The actions of which one is fair, and whether in some states alone.
-    static String names(Fairness.OneOf some) {
-        var names = some.actions().stream().map(Class::getSimpleName).collect(joining(" or "));
-        return some.when().isPresent() ? names + " in some states" : names;
+    /// Describes the actions of a joint fairness declaration, and whether it applies only in
+    /// some states.
+    static String names(Fairness.OneOf oneOf) {
+        var names = oneOf.actions().stream().map(Class::getSimpleName).collect(joining(" or "));
+        return oneOf.when().isPresent() ? names + " in some states" : names;
     }
 
     static String text(Fairness declared) {
         return switch (declared) {
             case Fairness.Weak(var type) -> "weak fairness of " + type.getSimpleName();
             case Fairness.Strong(var type) -> "strong fairness of " + type.getSimpleName();
-            case Fairness.OneOf some ->
-                    (some.strong() ? "strong" : "weak") + " fairness of " + names(some);
+            case Fairness.OneOf oneOf ->
+                    (oneOf.strong() ? "strong" : "weak") + " fairness of " + names(oneOf);
             case Fairness.RoundRobin _ -> "round-robin scheduling";
             case Fairness.Delivery _ -> "fair delivery";
             case Fairness.Clocks _ -> "fair clocks";

@@ -26,8 +26,8 @@ import java.util.concurrent.Callable;
 /// for each binding of the claim's variables.
 final class LassoDecider {
 
-    private static final int FROM = 1;
-    private static final int TO = 2;
+    private static final int PREMISE = 1;
+    private static final int CONCLUSION = 2;
 
     private final StateGraph graph;
     private final FixedTuples tuples;
@@ -39,33 +39,33 @@ final class LassoDecider {
 
     /// Decides a claim.
     ///
-    /// @param fairness what is taken for granted
+    /// @param fairness the fairness assumptions
     /// @throws LivenessLimits.Cut if a limit is reached
     ClaimResult decide(ClaimType type, List<Fairness> fairness) {
-        var all = tuples.of(type, () -> LassoDecider::ask);
+        var bindings = tuples.of(type, () -> LassoDecider::evaluatePredicates);
         var notes = new ArrayList<String>();
-        boolean begins = false;
-        var plan = graph.watch().plan();
+        boolean triggered = false;
+        var plan = graph.limits().plan();
         try (var threads = new WorkerPool(graph.tables(), plan, () -> {})) {
-            for (var some : Lists.partition(all, plan.workers())) {
+            for (var batch : Lists.partition(bindings, plan.workers())) {
                 var tasks =
-                        some.stream()
+                        batch.stream()
                                 .<Callable<Search>>map(each -> () -> search(type, each, fairness))
                                 .toList();
                 for (var search : threads.all(tasks)) {
-                    begins |= search.begins;
+                    triggered |= search.triggered;
                     if (search.lasso.isPresent()) {
-                        return evaded(type, search.tuple, search.lasso.get(), all.size());
+                        return violation(type, search.tuple, search.lasso.get(), bindings.size());
                     }
                 }
             }
         }
-        if (all.isEmpty()) {
+        if (bindings.isEmpty()) {
             notes.add("holds vacuously: it quantifies over an empty set");
-        } else if (!begins) {
+        } else if (!triggered) {
             notes.add("holds trivially: its premise is never true while its conclusion is false");
         }
-        return new ClaimResult(type.name(), new LivenessVerdict.Holds(), all.size(), notes);
+        return new ClaimResult(type.name(), new LivenessVerdict.Holds(), bindings.size(), notes);
     }
 
     /// Returns the states in which the claim would change its value after the last tick.
@@ -78,34 +78,42 @@ final class LassoDecider {
                                         || it instanceof Component.Abstraction);
         return last.isPresent() && readsClocks
                 ? new LaterTicks(graph, last.getAsInt())
-                        .changing(tuples.of(type, () -> LassoDecider::ask))
+                        .changing(tuples.of(type, () -> LassoDecider::evaluatePredicates))
                 : new BitSet();
     }
 
     /// The result of the lasso search for one binding of a claim's variables.
     ///
-    /// @param begins whether the claim has a pending obligation in any state
-    private record Search(FixedTuple tuple, boolean begins, Optional<LassoSearch.Found> lasso) {}
+    /// @param triggered whether the claim has a pending obligation in any state
+    private record Search(FixedTuple tuple, boolean triggered, Optional<LassoSearch.Found> lasso) {}
 
     private Search search(ClaimType type, FixedTuple tuple, List<Fairness> fairness) {
-        var pattern = evasion(type, tuple);
-        boolean begins = !pattern.from().isEmpty() && !pattern.visiting().isEmpty();
-        return new Search(tuple, begins, new LassoSearch(graph, fairness).find(pattern));
+        var pattern = violationPattern(type, tuple);
+        boolean triggered = !pattern.from().isEmpty() && !pattern.visiting().isEmpty();
+        return new Search(tuple, triggered, new LassoSearch(graph, fairness).find(pattern));
     }
 
-    private ClaimResult evaded(ClaimType type, FixedTuple tuple, LassoSearch.Found lasso, int of) {
+    private ClaimResult violation(
+            ClaimType type, FixedTuple tuple, LassoSearch.Found lasso, int tupleCount) {
         var claim = tuple.at(graph.state(lasso.state()));
         return new ClaimResult(
-                type.name(), new LivenessVerdict.Evaded(claim, lasso.lasso()), of, List.of());
+                type.name(),
+                new LivenessVerdict.Violated(claim, lasso.lasso()),
+                tupleCount,
+                List.of());
     }
 
-    /// The bits of what a claim says of one state.
-    private static int ask(Claim claim, boolean present) {
+    /// Evaluates a claim's premise and conclusion in one state, and returns them as bit
+    /// flags.
+    private static int evaluatePredicates(Claim claim, boolean present) {
         return switch ((Temporal) claim) {
-            case LeadsTo c -> (present && c.from() ? FROM : 0) | (c.to() ? TO : 0);
-            case AlwaysEventually c -> FROM | (c.holds() ? TO : 0);
-            case EventuallyAlways c -> FROM | (c.holds() ? TO : 0);
-            case Chain c -> (present && inLink(c) ? FROM : 0) | (c.reached() ? TO : 0);
+            case LeadsTo temporal ->
+                    (present && temporal.from() ? PREMISE : 0) | (temporal.to() ? CONCLUSION : 0);
+            case AlwaysEventually temporal -> PREMISE | (temporal.holds() ? CONCLUSION : 0);
+            case EventuallyAlways temporal -> PREMISE | (temporal.holds() ? CONCLUSION : 0);
+            case Chain temporal ->
+                    (present && inLink(temporal) ? PREMISE : 0)
+                            | (temporal.reached() ? CONCLUSION : 0);
         };
     }
 
@@ -113,23 +121,23 @@ final class LassoDecider {
         return chain.links().stream().anyMatch(Link::in);
     }
 
-    private ViolationPattern evasion(ClaimType type, FixedTuple tuple) {
-        boolean settles = type.is(EventuallyAlways.class);
+    private ViolationPattern violationPattern(ClaimType type, FixedTuple tuple) {
+        boolean isEventuallyAlways = type.is(EventuallyAlways.class);
         var from = new BitSet(graph.size());
-        var missing = new BitSet(graph.size());
+        var conclusionFalse = new BitSet(graph.size());
         var state = new int[graph.tables().width()];
         for (int number = 0; number < graph.size(); number++) {
             graph.load(number, state);
-            int answer = tuple.answer(state);
-            boolean reached = (answer & TO) != 0;
-            missing.set(number, !reached);
-            from.set(number, (answer & FROM) != 0 && !reached);
+            int bits = tuple.answer(state);
+            boolean reached = (bits & CONCLUSION) != 0;
+            conclusionFalse.set(number, !reached);
+            from.set(number, (bits & PREMISE) != 0 && !reached);
         }
-        if (!settles) {
-            return new ViolationPattern(from, missing, missing);
+        if (!isEventuallyAlways) {
+            return new ViolationPattern(from, conclusionFalse, conclusionFalse);
         }
-        var everywhere = new BitSet(graph.size());
-        everywhere.set(0, graph.size());
-        return new ViolationPattern(everywhere, everywhere, missing);
+        var allStates = new BitSet(graph.size());
+        allStates.set(0, graph.size());
+        return new ViolationPattern(allStates, allStates, conclusionFalse);
     }
 }

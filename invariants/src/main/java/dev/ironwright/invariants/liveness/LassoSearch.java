@@ -13,7 +13,7 @@ final class LassoSearch {
     private final SuccessorBuffer successors;
     private final FairnessConditions conditions;
 
-    /// @param fairness what is taken for granted
+    /// @param fairness the fairness assumptions
     LassoSearch(StateGraph graph, List<Fairness> fairness) {
         this.graph = graph;
         successors = new SuccessorBuffer(graph);
@@ -23,26 +23,30 @@ final class LassoSearch {
     /// A liveness counterexample and the index of the state in which its cycle begins.
     record Found(Lasso lasso, int state) {}
 
-    /// A lasso with a shortest stem, when there is one.
+    /// Returns a counterexample with a shortest stem, if there is one.
     ///
     /// @throws LivenessLimits.Cut if a limit is reached
     Optional<Found> find(ViolationPattern violationPattern) {
         if (violationPattern.from().isEmpty()) {
             return Optional.empty();
         }
-        var reach = new ViolationRegion(graph, successors, violationPattern);
-        var states = reach.states();
-        var fair =
+        var region = new ViolationRegion(graph, successors, violationPattern);
+        var states = region.states();
+        var fairComponentOf =
                 new FairComponents(successors, conditions, graph.size())
                         .find(states, violationPattern.visiting());
         for (int state : states) {
-            if (fair[state] != 0) {
+            if (fairComponentOf[state] != 0) {
                 var loop =
                         new FairCycleBuilder(
-                                        successors, conditions, fair, violationPattern.visiting())
+                                        successors,
+                                        conditions,
+                                        fairComponentOf,
+                                        violationPattern.visiting())
                                 .from(state);
                 var lasso =
-                        new LassoTraces(graph, successors, conditions).of(reach.wayTo(state), loop);
+                        new LassoTraces(graph, successors, conditions)
+                                .of(region.pathTo(state), loop);
                 return Optional.of(new Found(lasso, state));
             }
         }

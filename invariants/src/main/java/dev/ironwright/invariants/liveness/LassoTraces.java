@@ -30,22 +30,22 @@ final class LassoTraces {
         values = new Values(graph.tables());
     }
 
-    /// A lasso.
+    /// Builds a lasso from a stem and a cycle.
     ///
-    /// @param stem the states up to where the loop begins
+    /// @param stem the states from an initial state to the start of the cycle
     Lasso of(List<Integer> stem, List<NumberedStep> loop) {
         var trace = trace(stem, loop);
-        int begin = stem.size() - 1;
-        return new Lasso(trace, begin, duties(stem.getLast(), begin, loop));
+        int loopStart = stem.size() - 1;
+        return new Lasso(trace, loopStart, fairnessEvidence(stem.getLast(), loopStart, loop));
     }
 
-    /// The execution through these states, and on by these steps.
-    Trace trace(List<Integer> stem, List<NumberedStep> more) {
+    /// Returns the trace through the given states, followed by the given steps.
+    Trace trace(List<Integer> stem, List<NumberedStep> suffix) {
         var edges = new ArrayList<NumberedStep>();
         for (int i = 1; i < stem.size(); i++) {
             edges.add(edge(stem.get(i - 1), stem.get(i)));
         }
-        edges.addAll(more);
+        edges.addAll(suffix);
         var transitions =
                 edges.stream()
                         .map(edge ->
@@ -56,8 +56,8 @@ final class LassoTraces {
     }
 
     private NumberedStep edge(int from, int to) {
-        int n = successors.of(from);
-        for (int s = 0; s < n; s++) {
+        int successorCount = successors.of(from);
+        for (int s = 0; s < successorCount; s++) {
             if (successors.target(s) == to) {
                 return new NumberedStep(from, successors.event(s), to);
             }
@@ -66,20 +66,20 @@ final class LassoTraces {
                 "the state graph has no transition from state %d to state %d".formatted(from, to));
     }
 
-    private List<Duty> duties(int state, int begin, List<NumberedStep> loop) {
+    private List<Duty> fairnessEvidence(int state, int loopStart, List<NumberedStep> loop) {
         var states = new ArrayList<>(List.of(state));
         loop.forEach(edge -> states.add(edge.to()));
-        var idle = states.stream().map(this::idle).toList();
+        var stuttering = states.stream().map(this::stutteringConditions).toList();
         var duties = new ArrayList<Duty>();
         for (int condition = 0; condition < conditions.size(); condition++) {
-            var duty = duty(condition, begin, states, loop, idle);
-            boolean worthSaying =
+            var duty = evidenceFor(condition, loopStart, states, loop, stuttering);
+            boolean worthReporting =
                     switch (duty.how()) {
                         case TAKEN, DISABLED -> true;
                         case NEVER_ENABLED, CHANGES_NOTHING ->
                                 !(conditions.get(condition).subject() instanceof Packet<?>);
                     };
-            if (worthSaying) {
+            if (worthReporting) {
                 duties.add(duty);
             }
         }
@@ -87,44 +87,46 @@ final class LassoTraces {
         return duties;
     }
 
-    /// The conditions of which a state enables steps that change nothing.
-    private BitSet idle(int state) {
-        var idle = new BitSet();
+    /// Returns the fairness conditions that have a stuttering step in a state.
+    private BitSet stutteringConditions(int state) {
+        var stuttering = new BitSet();
         successors.unchanging(
-                state, event -> Arrays.stream(conditions.of(event)).forEach(idle::set));
-        return idle;
+                state, event -> Arrays.stream(conditions.of(event)).forEach(stuttering::set));
+        return stuttering;
     }
 
-    /// @param idle for each state, the conditions of [#idle]
-    private Duty duty(
+    /// Describes how a cycle satisfies a fairness condition. `stuttering` holds the result of
+    /// [#stutteringConditions] for each state of the cycle.
+    private Duty evidenceFor(
             int condition,
-            int begin,
+            int loopStart,
             List<Integer> states,
             List<NumberedStep> loop,
-            List<BitSet> idle) {
+            List<BitSet> stuttering) {
         var label = conditions.get(condition).label();
         for (int i = 0; i < loop.size(); i++) {
-            if (serves(loop.get(i), condition)) {
-                return new Duty(label, Met.TAKEN, begin + i + 1);
+            if (satisfies(loop.get(i), condition)) {
+                return new Duty(label, Met.TAKEN, loopStart + i + 1);
             }
         }
-        var without =
+        var notEnabledAt =
                 IntStream.range(0, states.size())
                         .filter(i -> !enables(states.get(i), condition))
                         .boxed()
                         .toList();
-        var disabled = without.stream().filter(i -> !idle.get(i).get(condition)).findFirst();
-        boolean never = without.size() == states.size();
-        boolean idles = idle.stream().anyMatch(each -> each.get(condition));
-        if (never && !idles) {
-            return new Duty(label, Met.NEVER_ENABLED, begin);
+        var disabled =
+                notEnabledAt.stream().filter(i -> !stuttering.get(i).get(condition)).findFirst();
+        boolean neverEnabled = notEnabledAt.size() == states.size();
+        boolean stutters = stuttering.stream().anyMatch(each -> each.get(condition));
+        if (neverEnabled && !stutters) {
+            return new Duty(label, Met.NEVER_ENABLED, loopStart);
         }
         return disabled.isPresent()
-                ? new Duty(label, Met.DISABLED, begin + disabled.get())
-                : new Duty(label, Met.CHANGES_NOTHING, begin + without.getFirst());
+                ? new Duty(label, Met.DISABLED, loopStart + disabled.get())
+                : new Duty(label, Met.CHANGES_NOTHING, loopStart + notEnabledAt.getFirst());
     }
 
-    private boolean serves(NumberedStep edge, int condition) {
+    private boolean satisfies(NumberedStep edge, int condition) {
         for (int each : conditions.of(edge.event())) {
             if (each == condition) {
                 return true;
@@ -134,8 +136,8 @@ final class LassoTraces {
     }
 
     private boolean enables(int state, int condition) {
-        int n = successors.of(state);
-        for (int s = 0; s < n; s++) {
+        int successorCount = successors.of(state);
+        for (int s = 0; s < successorCount; s++) {
             for (int each : conditions.of(successors.event(s))) {
                 if (each == condition) {
                     return true;

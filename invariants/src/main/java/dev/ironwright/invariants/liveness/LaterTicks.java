@@ -17,26 +17,26 @@ import java.util.stream.IntStream;
 /// on that bound.
 final class LaterTicks {
 
-    private static final int CONSECUTIVE = 128;
-    private static final int FARTHEST = 1 << 24;
+    private static final int CONSECUTIVE_TICKS = 128;
+    private static final int MAX_TICKS_AHEAD = 1 << 24;
 
     private final StateGraph graph;
-    private final int last;
+    private final int lastTick;
     private final Map<Integer, int[]> environments = new HashMap<>();
 
-    LaterTicks(StateGraph graph, int last) {
+    LaterTicks(StateGraph graph, int lastTick) {
         this.graph = graph;
-        this.last = last;
+        this.lastTick = lastTick;
     }
 
     /// The sampled ticks: consecutive ones first, then at doubling distances.
-    static IntStream after(int last) {
-        int near = Math.max(CONSECUTIVE, last + 1);
+    static IntStream after(int lastTick) {
+        int consecutive = Math.max(CONSECUTIVE_TICKS, lastTick + 1);
         return IntStream.iterate(
                         1,
-                        ahead -> ahead <= FARTHEST,
-                        ahead -> ahead < near ? ahead + 1 : 2 * ahead)
-                .map(ahead -> last + ahead);
+                        ahead -> ahead <= MAX_TICKS_AHEAD,
+                        ahead -> ahead < consecutive ? ahead + 1 : 2 * ahead)
+                .map(ahead -> lastTick + ahead);
     }
 
     /// Returns the states at the end of time in which a tuple would change its value later.
@@ -45,22 +45,26 @@ final class LaterTicks {
         int slot = graph.tables().environmentSlot();
         for (int number = 0; number < graph.size(); number++) {
             var state = graph.state(number);
-            var later = environments.computeIfAbsent(state[slot], this::laterEnvironments);
-            if (later.length > 0) {
-                graph.watch().proceed();
-                found.set(number, tuples.stream().anyMatch(tuple -> changes(tuple, state, later)));
+            var laterEnvironments =
+                    environments.computeIfAbsent(state[slot], this::laterEnvironments);
+            if (laterEnvironments.length > 0) {
+                graph.limits().throwIfExceeded();
+                found.set(
+                        number,
+                        tuples.stream()
+                                .anyMatch(tuple -> changes(tuple, state, laterEnvironments)));
             }
         }
         return found;
     }
 
-    private boolean changes(FixedTuple tuple, int[] state, int[] later) {
-        int now = tuple.answer(state);
-        var then = state.clone();
+    private boolean changes(FixedTuple tuple, int[] state, int[] laterEnvironments) {
+        int current = tuple.answer(state);
+        var laterState = state.clone();
         try {
-            for (int environment : later) {
-                then[graph.tables().environmentSlot()] = environment;
-                if (tuple.answer(then) != now) {
+            for (int environment : laterEnvironments) {
+                laterState[graph.tables().environmentSlot()] = environment;
+                if (tuple.answer(laterState) != current) {
                     return true;
                 }
             }
@@ -70,26 +74,30 @@ final class LaterTicks {
         }
     }
 
-    /// All clocks at each sampled tick, and each clock one tick ahead of the others.
+    /// Returns the environments to sample beyond the last tick: all clocks at each sampled
+    /// tick, and each clock one tick ahead of the others. Returns none unless all clocks have
+    /// reached the last tick.
     private int[] laterEnvironments(int id) {
-        var now = graph.tables().environment(id);
-        if (now.clocks().values().stream().anyMatch(clock -> clock.tick() < last)) {
+        var current = graph.tables().environment(id);
+        if (current.clocks().values().stream().anyMatch(clock -> clock.tick() < lastTick)) {
             return new int[0];
         }
         var hosts = graph.tables().instance().hosts();
         return IntStream.concat(
-                        after(last).map(tick -> advanced(now, hosts, tick)),
-                        hosts.stream().mapToInt(host -> advanced(now, List.of(host), last + 1)))
+                        after(lastTick).map(tick -> withClocksAt(current, hosts, tick)),
+                        hosts.stream()
+                                .mapToInt(
+                                        host -> withClocksAt(current, List.of(host), lastTick + 1)))
                 .toArray();
     }
 
-    private int advanced(Environment now, List<HostId> hosts, int tick) {
-        var clocks = new LinkedHashMap<>(now.clocks());
+    private int withClocksAt(Environment current, List<HostId> hosts, int tick) {
+        var clocks = new LinkedHashMap<>(current.clocks());
         hosts.forEach(host -> clocks.put(host, new Clock(tick)));
         var tables = graph.tables();
         synchronized (tables) {
             return tables.environments()
-                    .id(new Environment(now.left(), now.down(), now.groups(), clocks));
+                    .id(new Environment(current.left(), current.down(), current.groups(), clocks));
         }
     }
 }

@@ -22,18 +22,20 @@ final class LinkFlaws {
     private final List<String> names;
     private final int[] ranks;
     private final SuccessorBuffer successors;
-    private final LassoTraces shown;
+    private final LassoTraces traces;
     private final Map<Kind, Flaw> flaws = new EnumMap<>(Kind.class);
 
-    /// @param names those of the links
-    /// @param ranks how far along the chain each state is
+    /// @param names the names of the links
+    /// @param ranks the rank of each state in the chain
     LinkFlaws(StateGraph graph, List<Fairness> fairness, List<String> names, int[] ranks) {
         this.graph = graph;
         this.fairness = fairness;
         this.names = List.copyOf(names);
         this.ranks = ranks;
         successors = new SuccessorBuffer(graph);
-        shown = new LassoTraces(graph, new SuccessorBuffer(graph), new FairnessConditions(fairness));
+        traces =
+                new LassoTraces(
+                        graph, new SuccessorBuffer(graph), new FairnessConditions(fairness));
     }
 
     /// The number of states that satisfy a proof chain's link, and the link's failed
@@ -44,23 +46,26 @@ final class LinkFlaws {
 
     Found of(int link, Helper helper) {
         int states = 0;
-        var waiting = new BitSet();
+        var disabledStates = new BitSet();
         for (int state = 0; state < ranks.length; state++) {
             if (ranks[state] == link) {
                 states++;
-                if (!enabled(state, link, helper)) {
-                    waiting.set(state);
+                if (!checkSuccessors(state, link, helper)) {
+                    disabledStates.set(state);
                 }
             }
         }
         if (states > 0) {
-            judge(waiting, helper, state(link));
+            checkFairness(disabledStates, helper, firstStateIn(link));
         }
-        var timing = helper instanceof Pass pass ? timed(link, pass) : HelpfulSteps.timing(helper);
+        var timing =
+                helper instanceof Pass pass
+                        ? checkTickBound(link, pass)
+                        : HelpfulSteps.timing(helper);
         return new Found(states, timing, List.copyOf(flaws.values()));
     }
 
-    private int state(int link) {
+    private int firstStateIn(int link) {
         int state = 0;
         while (ranks[state] != link) {
             state++;
@@ -68,78 +73,81 @@ final class LinkFlaws {
         return state;
     }
 
-    /// Looks at every step of a state; true when the helpful one is among them.
-    private boolean enabled(int state, int link, Helper helper) {
+    /// Checks each transition from a state for flaws, and returns whether the helpful step is
+    /// among them.
+    private boolean checkSuccessors(int state, int link, Helper helper) {
         boolean enabled = false;
-        int n = successors.of(state);
-        for (int s = 0; s < n; s++) {
+        int successorCount = successors.of(state);
+        for (int s = 0; s < successorCount; s++) {
             int target = successors.target(s);
-            boolean helps = HelpfulSteps.isBy(helper, successors.event(s));
-            enabled |= helps;
+            boolean isHelpful = HelpfulSteps.isHelpfulStep(helper, successors.event(s));
+            enabled |= isHelpful;
             if (target >= 0) {
-                boolean atOnce = helps && !(helper instanceof Pass);
-                look(new NumberedStep(state, successors.event(s), target), link, atOnce);
+                boolean mustAdvance = isHelpful && !(helper instanceof Pass);
+                checkEdge(new NumberedStep(state, successors.event(s), target), link, mustAdvance);
             }
         }
         return enabled;
     }
 
-    private void look(NumberedStep edge, int link, boolean helps) {
+    private void checkEdge(NumberedStep edge, int link, boolean isHelpful) {
         int rank = ranks[edge.to()];
         if (rank == ChainRanks.NOWHERE) {
-            add(
+            addFlaw(
                     Kind.GAP,
                     "a step leads to a state that satisfies neither a link nor the goal",
                     edge);
         } else if (rank < link) {
-            add(Kind.BACK, "a step leads back to link “" + names.get(rank) + "”", edge);
-        } else if (helps && rank == link) {
-            add(Kind.NO_HELP, "its helpful step does not advance to a later link", edge);
+            addFlaw(Kind.BACK, "a step leads back to link “" + names.get(rank) + "”", edge);
+        } else if (isHelpful && rank == link) {
+            addFlaw(Kind.NO_HELP, "its helpful step does not advance to a later link", edge);
         }
     }
 
-    private void add(Kind kind, String what, NumberedStep edge) {
+    private void addFlaw(Kind kind, String description, NumberedStep edge) {
         if (!flaws.containsKey(kind)) {
-            var trace = shown.trace(graph.wayTo(edge.from()), List.of(edge));
-            flaws.put(kind, new Flaw(kind, what, trace, Optional.empty()));
+            var trace = traces.trace(graph.pathTo(edge.from()), List.of(edge));
+            flaws.put(kind, new Flaw(kind, description, trace, Optional.empty()));
         }
     }
 
-    private void add(Kind kind, String what, int state) {
-        var trace = shown.trace(graph.wayTo(state), List.of());
-        flaws.put(kind, new Flaw(kind, what, trace, Optional.empty()));
+    private void addFlaw(Kind kind, String description, int state) {
+        var trace = traces.trace(graph.pathTo(state), List.of());
+        flaws.put(kind, new Flaw(kind, description, trace, Optional.empty()));
     }
 
-    private void judge(BitSet waiting, Helper helper, int example) {
+    private void checkFairness(BitSet disabledStates, Helper helper, int example) {
         var declared = HelpfulSteps.fairness(helper, fairness);
         if (declared.isEmpty()) {
-            add(Kind.UNFAIR, "no fairness assumption covers its helpful step", example);
+            addFlaw(Kind.UNFAIR, "no fairness assumption covers its helpful step", example);
         } else if (!HelpfulSteps.isStrong(declared.get())) {
-            waiting.stream()
+            disabledStates.stream()
                     .limit(1)
-                    .forEach(state -> add(Kind.DISABLED, whyNot(helper, state), state));
+                    .forEach(state ->
+                            addFlaw(Kind.DISABLED, describeDisabled(helper, state), state));
         } else {
-            starved(waiting);
+            checkStarvation(disabledStates);
         }
     }
 
-    private String whyNot(Helper helper, int state) {
-        var idle = new AtomicBoolean();
+    private String describeDisabled(Helper helper, int state) {
+        var stutters = new AtomicBoolean();
         successors.unchanging(
-                state, event -> idle.compareAndSet(false, HelpfulSteps.isBy(helper, event)));
-        return idle.get()
+                state,
+                event -> stutters.compareAndSet(false, HelpfulSteps.isHelpfulStep(helper, event)));
+        return stutters.get()
                 ? "its helpful step leaves the state unchanged"
                 : "its helpful step is disabled in a state of the link";
     }
 
-    private Optional<String> timed(int link, Pass pass) {
+    private Optional<String> checkTickBound(int link, Pass pass) {
         var longest = new TickBounds(graph, successors, ranks, pass.clock()).longest(link);
         longest.filter(span -> span.ticks() > pass.ticks())
                 .ifPresent(span -> {
-                    var trace = shown.trace(span.way(), List.of(span.last()));
-                    var what =
+                    var trace = traces.trace(span.path(), List.of(span.last()));
+                    var description =
                             ticks(span.ticks()) + " can pass in this link, which exceeds its bound";
-                    flaws.put(Kind.LATE, new Flaw(Kind.LATE, what, trace, Optional.empty()));
+                    flaws.put(Kind.LATE, new Flaw(Kind.LATE, description, trace, Optional.empty()));
                 });
         return HelpfulSteps.timing(pass)
                 .map(why ->
@@ -151,10 +159,11 @@ final class LinkFlaws {
         return count == 1 ? "1 tick" : count + " ticks";
     }
 
-    /// Where the helpful step is strongly fair, it may be disabled, but not for ever.
-    private void starved(BitSet waiting) {
+    /// Reports a flaw if a fair behaviour can stay forever in states that disable the helpful
+    /// step. Strong fairness allows the step to be disabled only temporarily.
+    private void checkStarvation(BitSet disabledStates) {
         new LassoSearch(graph, fairness)
-                .find(new ViolationPattern(waiting, waiting, waiting))
+                .find(new ViolationPattern(disabledStates, disabledStates, disabledStates))
                 .ifPresent(found ->
                         flaws.put(
                                 Kind.STARVED,

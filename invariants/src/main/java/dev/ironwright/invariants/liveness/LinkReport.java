@@ -35,23 +35,23 @@ public record LinkReport(
 
     /// The reasons why a link of a liveness proof chain can be invalid.
     public enum Kind {
-        /// A step from it leads back to an earlier link.
+        /// A step leads back to an earlier link.
         BACK,
-        /// A step from it leads to where no link begins.
+        /// A step leads to a state that satisfies neither a link nor the goal.
         GAP,
-        /// The helpful step can be taken and leads no further.
+        /// The helpful step does not advance to a later link.
         NO_HELP,
-        /// The helpful step cannot be taken in some state of it.
+        /// The helpful step is disabled in a state of the link.
         DISABLED,
-        /// A fair behaviour stays in it although the helpful step is strongly fair.
+        /// A fair behaviour stays in the link although the helpful step is strongly fair.
         STARVED,
-        /// More time passes in it than it says.
+        /// More ticks can pass in the link than its bound allows.
         LATE,
-        /// No fairness is declared that makes the helpful step be taken.
+        /// No fairness assumption covers the helpful step.
         UNFAIR
     }
 
-    /// True when it leads on for sure.
+    /// Returns whether the link satisfies all of its proof obligations.
     public boolean sound() {
         return flaws.isEmpty();
     }

@@ -30,60 +30,64 @@ public final class Liveness {
 
     private Liveness() {}
 
-    /// As [Checker#check], and decides the claims about behaviours.
+    /// Runs [Checker#check], and then decides the liveness claims.
     ///
-    /// @throws MistakeException when the claims are badly written
+    /// @throws MistakeException if a claim is malformed
     @CheckReturnValue
     public static LivenessReport check(
             Instance instance, Plan plan, Control control, Progress.Listener listener) {
         var report = Checker.check(instance, plan, control, listener);
-        boolean decidable = report.verdict() instanceof Verdict.Holds || goesOn(report);
-        if (!decidable || temporal(instance).isEmpty()) {
+        boolean decidable =
+                report.verdict() instanceof Verdict.Holds || continuesPastViolations(report);
+        if (!decidable || temporalClaims(instance).isEmpty()) {
             return LivenessReport.of(report, Optional.empty(), control);
         }
         if (plan.order() == Order.SYMBOLIC) {
-            var verdict = within(report, Limit.UNSUPPORTED);
+            var verdict = inconclusive(report, Limit.UNSUPPORTED);
             return LivenessReport.of(report.withVerdict(verdict), Optional.empty(), control);
         }
         try {
-            return decided(report, new LivenessLimits(plan, control));
+            return checkLiveness(report, new LivenessLimits(plan, control));
         } catch (MistakeException e) {
             var failed = new Verdict.Failed(e.mistake(), Optional.empty());
             return new LivenessReport(report.withVerdict(failed), List.of(), List.of());
         }
     }
 
-    /// True when behaviours are of interest whatever is wrong with states.
-    private static boolean goesOn(Report report) {
+    /// Returns whether liveness is checked despite safety violations, which requires
+    /// `--keep-going` and a complete search.
+    private static boolean continuesPastViolations(Report report) {
         return report.plan().keepsGoing() && report.exploredAll();
     }
 
-    private static List<ClaimType> temporal(Instance instance) {
+    private static List<ClaimType> temporalClaims(Instance instance) {
         return instance.model().claims().stream().filter(c -> c.is(Temporal.class)).toList();
     }
 
-    private static LivenessReport decided(Report report, LivenessLimits watch) {
+    private static LivenessReport checkLiveness(Report report, LivenessLimits limits) {
         var instance = report.instance();
         var tables = new Tables(instance, report.plan().optimizations());
-        var graph = new StateGraph(tables, Monitors.of(tables), watch).explored();
+        var graph = new StateGraph(tables, Monitors.of(tables), limits).explore();
         var claimDecider = new ClaimDecider(graph, instance.setup().fairness());
-        var claims = temporal(instance).stream().map(claimDecider::of).toList();
-        var judged =
+        var claims = temporalClaims(instance).stream().map(claimDecider::of).toList();
+        var combined =
                 report.plan().keepsGoing()
-                        ? withAll(report, claims.stream().flatMap(c -> broken(c).stream()).toList())
+                        ? withLivenessViolations(
+                                report,
+                                claims.stream().flatMap(c -> violation(c).stream()).toList())
                         : report;
         return new LivenessReport(
-                judged.verdict() instanceof Verdict.Holds
+                combined.verdict() instanceof Verdict.Holds
                         ? report.withVerdict(verdict(report, claims))
-                        : judged,
+                        : combined,
                 claims,
                 claimDecider.idle());
     }
 
-    /// The report with all that is wrong with behaviours after what is wrong with states.
-    private static Report withAll(Report report, List<Verdict> broken) {
+    /// Returns the report with the liveness violations added after its safety violations.
+    private static Report withLivenessViolations(Report report, List<Verdict> violations) {
         var all = new ArrayList<>(report.remarks().further());
-        all.addAll(broken);
+        all.addAll(violations);
         boolean holds = report.verdict() instanceof Verdict.Holds && !all.isEmpty();
         var first = holds ? all.removeFirst() : report.verdict();
         return report.withVerdict(first).withRemarks(report.remarks().withFurther(all));
@@ -91,15 +95,15 @@ public final class Liveness {
 
     private static Verdict verdict(Report report, List<ClaimResult> claims) {
         return claims.stream()
-                .flatMap(claim -> broken(claim).stream())
+                .flatMap(claim -> violation(claim).stream())
                 .findFirst()
                 .or(() -> claims.stream().flatMap(c -> undecided(report, c).stream()).findFirst())
                 .orElseGet(report::verdict);
     }
 
-    private static Optional<Verdict> broken(ClaimResult claim) {
+    private static Optional<Verdict> violation(ClaimResult claim) {
         return switch (claim.answer()) {
-            case LivenessVerdict.Evaded(var tuple, var lasso) ->
+            case LivenessVerdict.Violated(var tuple, var lasso) ->
                     Optional.of(new Verdict.NotLive(claim.claim(), tuple, lasso));
             case LivenessVerdict.Broken(var tuple, var link) -> {
                 var flaw = link.flaws().getFirst();
@@ -113,11 +117,11 @@ public final class Liveness {
 
     private static Optional<Verdict> undecided(Report report, ClaimResult claim) {
         return claim.answer() instanceof LivenessVerdict.Undecided(var limit)
-                ? Optional.of(within(report, limit))
+                ? Optional.of(inconclusive(report, limit))
                 : Optional.empty();
     }
 
-    private static Verdict within(Report report, Limit limit) {
+    private static Verdict inconclusive(Report report, Limit limit) {
         return new Verdict.HoldsWithin(limit, report.census().depth(), List.of());
     }
 }

@@ -13,7 +13,7 @@ final class LivenessLimits {
     private final Plan plan;
     private final Control control;
     private final MemoryLimit memory;
-    private final long began = System.nanoTime();
+    private final long startNanos = System.nanoTime();
 
     LivenessLimits(Plan plan, Control control) {
         this.plan = plan;
@@ -22,12 +22,12 @@ final class LivenessLimits {
     }
 
     /// Thrown to abort liveness checking when a limit is reached.
-    static final class Cut extends RuntimeException {
+    static final class LimitReached extends RuntimeException {
 
         private static final long serialVersionUID = 1;
         private final Limit limit;
 
-        Cut(Limit limit) {
+        LimitReached(Limit limit) {
             super(limit.toString(), null, false, false);
             this.limit = limit;
         }
@@ -41,9 +41,9 @@ final class LivenessLimits {
         return plan;
     }
 
-    /// The limit that is met, when one is.
+    /// Returns the limit that has been reached, if any.
     ///
-    /// @param states how many were found
+    /// @param states the number of states found so far
     Optional<Limit> exceeded(long states) {
         if (!control.proceed()) {
             return Optional.of(Limit.CANCELLED);
@@ -51,19 +51,19 @@ final class LivenessLimits {
         if (states >= plan.maxStates()) {
             return Optional.of(Limit.STATES);
         }
-        if (System.nanoTime() - began > plan.maxTime().toNanos()) {
+        if (System.nanoTime() - startNanos > plan.maxTime().toNanos()) {
             return Optional.of(Limit.TIME);
         }
         return memory.exceeded(0) ? Optional.of(Limit.MEMORY) : Optional.empty();
     }
 
-    /// Ends what is under way when a limit is met.
+    /// Aborts the current computation if a limit has been reached.
     ///
-    /// @throws Cut when one is
-    void proceed() {
+    /// @throws LimitReached if a limit has been reached
+    void throwIfExceeded() {
         exceeded(0)
                 .ifPresent(limit -> {
-                    throw new Cut(limit);
+                    throw new LimitReached(limit);
                 });
     }
 }

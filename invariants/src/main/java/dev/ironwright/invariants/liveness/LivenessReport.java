@@ -45,20 +45,20 @@ public record LivenessReport(
                 report, claims, idle, obstacles, broken, SymbolicTrial.after(report, control));
     }
 
-    /// A check in which no goal was missed.
+    /// Creates a report without unreached goals.
     public LivenessReport(Report report, List<ClaimResult> claims, List<String> idle) {
         this(report, claims, idle, List.of(), List.of());
     }
 
-    /// The same with another report.
+    /// Returns a copy with another search report.
     public LivenessReport withReport(Report other) {
         return new LivenessReport(other, claims, idle, obstacles, broken, symbolic);
     }
 
-    /// What a check found that decides no claims about behaviours, with all that is wrong where it
-    /// ended.
+    /// Creates the result of a check without liveness, with explanations of its unreached
+    /// goals and the claims that its counterexample violates.
     ///
-    /// @param execution at whose end the search began, when it did
+    /// @param execution the trace at whose end the search began, if any
     public static LivenessReport of(Report report, Optional<Trace> execution, Control control) {
         var obstacles =
                 report.verdict() instanceof Verdict.Unreached(var goals)
@@ -74,7 +74,7 @@ public record LivenessReport(
         return new LivenessReport(report, List.of(), List.of(), obstacles, broken);
     }
 
-    /// The claims and goals of which this check says nothing, because something ended it before.
+    /// Returns the claims and goals that are undecided because the check ended early.
     public List<String> undecided() {
         var decided = new ArrayList<>(report.goals().keySet());
         if (report.verdict() instanceof Verdict.Unreached(var goals)) {

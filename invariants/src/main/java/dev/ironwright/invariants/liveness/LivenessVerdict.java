@@ -14,7 +14,7 @@ public sealed interface LivenessVerdict {
     ///
     /// @param tuple the claim's record, instantiated in the state where the lasso's cycle
     ///   begins
-    record Evaded(Claim tuple, Lasso lasso) implements LivenessVerdict {}
+    record Violated(Claim tuple, Lasso lasso) implements LivenessVerdict {}
 
     /// The liveness claim holds, but a link of its proof chain is invalid.
     ///
@@ -28,7 +28,7 @@ public sealed interface LivenessVerdict {
     default String label() {
         return switch (this) {
             case Holds _ -> "holds";
-            case Evaded _ -> "liveness";
+            case Violated _ -> "liveness";
             case Broken _ -> "broken-chain";
             case Undecided _ -> "undecided";
         };

@@ -16,7 +16,7 @@ final class NewStates {
     private final StateGraph graph;
     private final Monitor monitor;
     private final StateNumbers known = new StateNumbers();
-    private final List<Found> all = new ArrayList<>();
+    private final List<Found> found = new ArrayList<>();
 
     /// A newly discovered state and its fingerprint.
     ///
@@ -24,47 +24,47 @@ final class NewStates {
     @SuppressWarnings("ArrayRecordComponent")
     record Found(long fingerprint, int[] state, int parent) {}
 
-    /// @param monitor says which states a constraint lets in
+    /// @param monitor evaluates the state constraints
     NewStates(StateGraph graph, Monitor monitor) {
         this.graph = graph;
         this.monitor = monitor;
     }
 
-    /// Takes every step of the states from one number up to another.
-    NewStates after(int from, int to) {
+    /// Expands the states with indices from `from` (inclusive) to `to` (exclusive).
+    NewStates expand(int from, int to) {
         var tables = graph.tables();
         var rows = new Row[tables.rowsAtMost()];
         var state = new int[tables.width()];
         var next = new Arrival(tables.width());
-        for (int at = from; at < to; at++) {
-            graph.load(at, state);
-            int n = tables.rowsOf(state, rows);
-            for (int r = 0; r < n; r++) {
-                follow(at, state, rows[r], next);
+        for (int source = from; source < to; source++) {
+            graph.load(source, state);
+            int rowCount = tables.rowsOf(state, rows);
+            for (int r = 0; r < rowCount; r++) {
+                addSuccessors(source, state, rows[r], next);
             }
         }
         return this;
     }
 
-    private void follow(int at, int[] state, Row row, Arrival next) {
+    private void addSuccessors(int source, int[] state, Row row, Arrival next) {
         Tables tables = graph.tables();
         for (int t = 0; t < row.size(); t++) {
-            long reached = graph.fingerprint(at) + tables.change(state, row, t);
-            if (graph.number(reached) == StateNumbers.ABSENT
-                    && known.get(reached) == StateNumbers.ABSENT) {
+            long fingerprint = graph.fingerprint(source) + tables.change(state, row, t);
+            if (graph.number(fingerprint) == StateNumbers.ABSENT
+                    && known.get(fingerprint) == StateNumbers.ABSENT) {
                 tables.apply(state, row, t, next);
                 if (monitor.admits(next)) {
-                    known.add(reached);
-                    var kept = Arrays.copyOf(next.state(), next.state().length);
-                    all.add(new Found(reached, kept, at));
+                    known.add(fingerprint);
+                    var copy = Arrays.copyOf(next.state(), next.state().length);
+                    found.add(new Found(fingerprint, copy, source));
                 } else {
-                    graph.truncations().prune(reached, next, monitor);
+                    graph.truncations().prune(fingerprint, next, monitor);
                 }
             }
         }
     }
 
     List<Found> all() {
-        return all;
+        return found;
     }
 }

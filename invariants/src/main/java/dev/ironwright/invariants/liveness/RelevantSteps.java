@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 /// goal is unreachable.
 final class RelevantSteps {
 
-    /// How many steps are told.
-    private static final int TOLD = 4;
+    /// The maximum number of steps to select.
+    private static final int MAX_STEPS = 4;
 
     private static final int NONE = -1;
 
@@ -34,22 +34,24 @@ final class RelevantSteps {
         this.relevance = relevance;
     }
 
-    /// Of the actions that do not lead on, those nearest to the goal, up to where something is in the
-    /// way and nothing waits for what is sent to it. Where nothing is, the nearest alone.
-    List<Disabled> next(List<Disabled> hindered) {
+    /// Selects the blocked actions closest to the goal. Actions are added by increasing
+    /// distance until a level contains an obstacle and no action that merely lacks a packet.
+    /// If there is no obstacle at all, only the closest level is returned.
+    List<Disabled> next(List<Disabled> blocked) {
         var levels =
-                hindered.stream()
-                        .filter(each -> !isDone(each) && distance(each) < relevance.farthest())
+                blocked.stream()
+                        .filter(each ->
+                                !wasAlreadyReceived(each) && distance(each) < relevance.farthest())
                         .collect(Collectors.groupingBy(this::distance, TreeMap::new, toList()));
         var next = new ArrayList<Disabled>();
         for (var level : levels.values()) {
             next.addAll(level);
-            if (level.stream().anyMatch(this::isInTheWay)
-                    && level.stream().noneMatch(GoalObstacles::waits)) {
+            if (level.stream().anyMatch(this::isObstacle)
+                    && level.stream().noneMatch(GoalObstacles::lacksPacket)) {
                 return next;
             }
         }
-        return next.stream().anyMatch(each -> isInTheWay(each) || GoalObstacles.waits(each))
+        return next.stream().anyMatch(each -> isObstacle(each) || GoalObstacles.lacksPacket(each))
                 ? next
                 : levels.values().stream().findFirst().orElse(List.of());
     }
@@ -58,8 +60,8 @@ final class RelevantSteps {
         return relevance.of(disabled.action().getClass());
     }
 
-    /// True when the host has received this packet by this action before.
-    private boolean isDone(Disabled disabled) {
+    /// Returns whether the action has already received the same packet earlier in the trace.
+    private boolean wasAlreadyReceived(Disabled disabled) {
         return disabled.packet().isPresent()
                 && steps.stream()
                         .anyMatch(step ->
@@ -68,8 +70,8 @@ final class RelevantSteps {
                                         && taken.received().equals(disabled.packet()));
     }
 
-    private boolean isInTheWay(Disabled disabled) {
-        return !GoalObstacles.waits(disabled)
+    private boolean isObstacle(Disabled disabled) {
+        return !GoalObstacles.lacksPacket(disabled)
                 && steps.stream()
                         .noneMatch(step ->
                                 disabled.packet().isEmpty()
@@ -77,69 +79,71 @@ final class RelevantSteps {
                                         && disabled.host().equals(host(step)));
     }
 
-    /// The last steps that led to where these actions do not happen, and the last one of those
-    /// nearest to the goal with what led to it.
+    /// Returns the indices of the last steps that led to the blocked actions, and of the last
+    /// step closest to the goal with its causes.
     List<Integer> stepsTowards(List<Disabled> next) {
-        var told = new TreeSet<Integer>();
-        var open = new TreeSet<Integer>();
-        next.stream().filter(this::isInTheWay).forEach(each -> open.add(before(each)));
-        open.add(nearest());
-        open.remove(NONE);
-        while (!open.isEmpty() && told.size() < TOLD) {
-            int last = open.pollLast();
-            told.add(last);
+        var selected = new TreeSet<Integer>();
+        var candidates = new TreeSet<Integer>();
+        next.stream().filter(this::isObstacle).forEach(each -> candidates.add(lastCause(each)));
+        candidates.add(mostRelevantStep());
+        candidates.remove(NONE);
+        while (!candidates.isEmpty() && selected.size() < MAX_STEPS) {
+            int last = candidates.pollLast();
+            selected.add(last);
             int cause = cause(last);
             if (cause != NONE) {
-                open.add(cause);
+                candidates.add(cause);
             }
         }
-        return List.copyOf(told);
+        return List.copyOf(selected);
     }
 
-    /// The last step of those nearest to the goal.
-    private int nearest() {
+    /// Returns the index of the last step whose action is closest to the goal.
+    private int mostRelevantStep() {
         int least = steps.stream().mapToInt(this::distance).min().orElse(0);
-        return last(steps.size(), step -> distance(step) == least);
+        return lastMatching(steps.size(), step -> distance(step) == least);
     }
 
     private int distance(Step step) {
         return action(step).map(it -> relevance.of(it.getClass())).orElse(relevance.farthest());
     }
 
-    /// The step that led to where an action is that does not happen.
-    private int before(Disabled disabled) {
-        return before(steps.size(), disabled.packet(), disabled.host());
+    /// Returns the index of the last step that caused the situation in which an action is
+    /// blocked.
+    private int lastCause(Disabled disabled) {
+        return lastCause(steps.size(), disabled.packet(), disabled.host());
     }
 
-    /// The step that led to another.
-    private int cause(int place) {
-        return switch (steps.get(place)) {
+    /// Returns the index of the step that causally precedes the given one, or `NONE`.
+    private int cause(int index) {
+        return switch (steps.get(index)) {
             case Step.Taken(var host, var _, var received, var _) ->
-                    before(place, received, Optional.of(host));
-            case Step.Shared _ -> before(place, Optional.empty(), Optional.empty());
+                    lastCause(index, received, Optional.of(host));
+            case Step.Shared _ -> lastCause(index, Optional.empty(), Optional.empty());
             case Step.Environmental _ -> NONE;
         };
     }
 
-    /// The last step before a place that sent this packet; or where there is none, that this host
-    /// took; or, of no host, any.
-    private int before(int place, Optional<Packet<?>> packet, Optional<HostId> host) {
+    /// Returns the index of the last step before `index` that sent the packet. Without a
+    /// packet, returns that of the host's last step; without a host, that of the previous
+    /// step.
+    private int lastCause(int index, Optional<Packet<?>> packet, Optional<HostId> host) {
         return packet.isPresent()
-                ? last(
-                        place,
+                ? lastMatching(
+                        index,
                         step ->
                                 step instanceof Step.Taken taken
                                         && taken.host().equals(packet.get().source())
                                         && taken.sent().contains(packet.get()))
-                : last(place, step -> host.isEmpty() || host.equals(host(step)));
+                : lastMatching(index, step -> host.isEmpty() || host.equals(host(step)));
     }
 
-    private int last(int before, Predicate<Step> wanted) {
-        int place = before - 1;
-        while (place >= 0 && !wanted.test(steps.get(place))) {
-            place--;
+    private int lastMatching(int before, Predicate<Step> wanted) {
+        int index = before - 1;
+        while (index >= 0 && !wanted.test(steps.get(index))) {
+            index--;
         }
-        return place;
+        return index;
     }
 
     private static Optional<HostId> host(Step step) {

@@ -25,33 +25,34 @@ final class StateGraph {
 
     private static final int NO_STATE = -1;
 
-    /// A thread expands so many states at a time, and so often before what is new gets its number.
-    private static final int SLICE = 512;
+    /// A worker expands one slice at a time. New states are numbered after each worker has
+    /// had several slices.
+    private static final int STATES_PER_SLICE = 512;
 
-    private static final int SLICES = 8;
+    private static final int SLICES_PER_WORKER = 8;
 
     private final Tables tables;
     private final Monitor monitor;
-    private final LivenessLimits watch;
+    private final LivenessLimits limits;
     private final StateNumbers numbers = new StateNumbers();
     private final List<Chunk> chunks = new ArrayList<>();
-    private int[] firsts = new int[64];
+    private int[] chunkStarts = new int[64];
     private int[] parents = new int[1 << 10];
     private int[] depths = new int[1 << 10];
     private final Truncations truncations;
     private BitSet awaitingTime = new BitSet();
-    private Optional<Limit> cut = Optional.empty();
+    private Optional<Limit> reachedLimit = Optional.empty();
 
-    /// @param monitor says which states a constraint lets in
-    StateGraph(Tables tables, Monitor monitor, LivenessLimits watch) {
+    /// @param monitor evaluates the state constraints
+    StateGraph(Tables tables, Monitor monitor, LivenessLimits limits) {
         this.tables = tables;
         this.monitor = monitor;
-        this.watch = watch;
+        this.limits = limits;
         truncations = new Truncations(tables);
     }
 
-    /// Finds every state.
-    StateGraph explored() {
+    /// Explores all reachable states, or stops at a limit, and returns this graph.
+    StateGraph explore() {
         for (var state : tables.initial()) {
             long fingerprint = tables.fingerprint(state);
             if (!monitor.admits(Arrival.at(state))) {
@@ -60,25 +61,34 @@ final class StateGraph {
                 add(fingerprint, state, NO_STATE);
             }
         }
-        try (var threads = new WorkerPool(tables, watch.plan(), () -> {})) {
-            for (int from = 0; from < size() && cut.isEmpty(); ) {
-                int to = Math.min(size(), from + SLICE * SLICES * watch.plan().workers());
+        try (var threads = new WorkerPool(tables, limits.plan(), () -> {})) {
+            for (int from = 0; from < size() && reachedLimit.isEmpty(); ) {
+                int to =
+                        Math.min(
+                                size(),
+                                from
+                                        + STATES_PER_SLICE
+                                                * SLICES_PER_WORKER
+                                                * limits.plan().workers());
                 expand(from, to, threads);
                 from = to;
-                cut = watch.exceeded(size());
+                reachedLimit = limits.exceeded(size());
             }
         }
         return this;
     }
 
-    /// Several threads find what is new, and one numbers it, in the order in which one alone would.
+    /// Expands a range of states in parallel, then numbers the new states in the order that a
+    /// sequential search would.
     private void expand(int from, int to, WorkerPool threads) {
         var slices =
-                IntStream.iterate(from, first -> first < to, first -> first + SLICE)
+                IntStream.iterate(from, first -> first < to, first -> first + STATES_PER_SLICE)
                         .<Callable<NewStates>>mapToObj(first ->
                                 () ->
                                         new NewStates(this, monitor)
-                                                .after(first, Math.min(to, first + SLICE)))
+                                                .expand(
+                                                        first,
+                                                        Math.min(to, first + STATES_PER_SLICE)))
                         .toList();
         for (var slice : threads.all(slices)) {
 
@@ -104,10 +114,10 @@ final class StateGraph {
             var layout =
                     chunks.isEmpty() ? new PackedLayout(new int[0]) : chunks.getLast().layout();
             chunks.add(new Chunk(chunks.size(), layout.widenedFor(state, slots, 0)));
-            if (chunks.size() > firsts.length) {
-                firsts = Arrays.copyOf(firsts, 2 * firsts.length);
+            if (chunks.size() > chunkStarts.length) {
+                chunkStarts = Arrays.copyOf(chunkStarts, 2 * chunkStarts.length);
             }
-            firsts[chunks.size() - 1] = number;
+            chunkStarts[chunks.size() - 1] = number;
             if (!chunks.getLast().add(fingerprint, 0, state, slots)) {
                 throw new IllegalStateException(
                         "a state does not fit the packed layout that was widened for it");
@@ -116,29 +126,29 @@ final class StateGraph {
     }
 
     private int chunkOf(int number) {
-        int found = Arrays.binarySearch(firsts, 0, chunks.size(), number);
+        int found = Arrays.binarySearch(chunkStarts, 0, chunks.size(), number);
         return found >= 0 ? found : -found - 2;
     }
 
-    /// Reads a state.
+    /// Unpacks a state into the given vector.
     void load(int number, int[] into) {
         int chunk = chunkOf(number);
-        chunks.get(chunk).get(number - firsts[chunk], into, tables.slots());
+        chunks.get(chunk).get(number - chunkStarts[chunk], into, tables.slots());
     }
 
     long fingerprint(int number) {
         int chunk = chunkOf(number);
-        return chunks.get(chunk).fingerprint(number - firsts[chunk]);
+        return chunks.get(chunk).fingerprint(number - chunkStarts[chunk]);
     }
 
-    /// A state as a vector of its own.
+    /// Returns a state as a new vector.
     int[] state(int number) {
         var state = new int[tables.width()];
         load(number, state);
         return state;
     }
 
-    /// The number of the state with this fingerprint, or -1 when a constraint keeps it out.
+    /// Returns the index of the state with this fingerprint, or -1 if a constraint pruned it.
     int number(long fingerprint) {
         return numbers.get(fingerprint);
     }
@@ -147,21 +157,21 @@ final class StateGraph {
         return numbers.size();
     }
 
-    /// The state before on a shortest way to this one, or -1.
+    /// Returns the predecessor on a shortest path to a state, or -1 for an initial state.
     int parent(int number) {
         return parents[number];
     }
 
-    /// A shortest way from an initial state.
-    List<Integer> wayTo(int number) {
-        var way = new ArrayList<Integer>();
-        for (int at = number; at >= 0; at = parents[at]) {
-            way.addFirst(at);
+    /// Returns a shortest path from an initial state.
+    List<Integer> pathTo(int number) {
+        var path = new ArrayList<Integer>();
+        for (int current = number; current >= 0; current = parents[current]) {
+            path.addFirst(current);
         }
-        return way;
+        return path;
     }
 
-    /// How many steps a shortest way to a state has.
+    /// Returns the number of steps on a shortest path to a state.
     int depth(int number) {
         return depths[number];
     }
@@ -179,13 +189,13 @@ final class StateGraph {
         return awaitingTime.get(number);
     }
 
-    /// What cut the search, when something did.
-    Optional<Limit> cut() {
-        return cut;
+    /// Returns the limit that stopped the exploration, if any.
+    Optional<Limit> reachedLimit() {
+        return reachedLimit;
     }
 
-    LivenessLimits watch() {
-        return watch;
+    LivenessLimits limits() {
+        return limits;
     }
 
     Tables tables() {

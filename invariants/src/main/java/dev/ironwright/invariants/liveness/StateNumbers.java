@@ -5,53 +5,53 @@ final class StateNumbers {
 
     static final int ABSENT = -1;
     private static final long EMPTY = 0;
-    private static final int SMALLEST = 1 << 12;
+    private static final int INITIAL_CAPACITY = 1 << 12;
 
-    private long[] keys = new long[SMALLEST];
-    private int[] numbers = new int[SMALLEST];
+    private long[] keys = new long[INITIAL_CAPACITY];
+    private int[] numbers = new int[INITIAL_CAPACITY];
     private int size;
 
-    /// The number that a fingerprint was given, or [#ABSENT].
+    /// Returns the index of a fingerprint, or [#ABSENT].
     int get(long fingerprint) {
-        int place = place(keys, keyOf(fingerprint));
-        return keys[place] == EMPTY ? ABSENT : numbers[place];
+        int slot = findSlot(keys, keyOf(fingerprint));
+        return keys[slot] == EMPTY ? ABSENT : numbers[slot];
     }
 
-    /// Gives the next number, counted from 0, to a fingerprint that has none.
+    /// Assigns the next index, starting at 0, to a fingerprint that is not in the table.
     void add(long fingerprint) {
         if (4 * size > 3 * keys.length) {
             grow();
         }
-        int place = place(keys, keyOf(fingerprint));
-        keys[place] = keyOf(fingerprint);
-        numbers[place] = size++;
+        int slot = findSlot(keys, keyOf(fingerprint));
+        keys[slot] = keyOf(fingerprint);
+        numbers[slot] = size++;
     }
 
     private static long keyOf(long fingerprint) {
         return fingerprint == EMPTY ? 1 : fingerprint;
     }
 
-    private static int place(long[] keys, long key) {
+    private static int findSlot(long[] keys, long key) {
         int mask = keys.length - 1;
-        int place = (int) (key >>> 20) & mask;
-        while (keys[place] != key && keys[place] != EMPTY) {
-            place = (place + 1) & mask;
+        int slot = (int) (key >>> 20) & mask;
+        while (keys[slot] != key && keys[slot] != EMPTY) {
+            slot = (slot + 1) & mask;
         }
-        return place;
+        return slot;
     }
 
     private void grow() {
-        var larger = new long[2 * keys.length];
-        var moved = new int[larger.length];
+        var newKeys = new long[2 * keys.length];
+        var newNumbers = new int[newKeys.length];
         for (int i = 0; i < keys.length; i++) {
             if (keys[i] != EMPTY) {
-                int place = place(larger, keys[i]);
-                larger[place] = keys[i];
-                moved[place] = numbers[i];
+                int slot = findSlot(newKeys, keys[i]);
+                newKeys[slot] = keys[i];
+                newNumbers[slot] = numbers[i];
             }
         }
-        keys = larger;
-        numbers = moved;
+        keys = newKeys;
+        numbers = newNumbers;
     }
 
     int size() {

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 /// A reusable buffer of the non-stuttering transitions of one state. Not thread-safe.
 final class SuccessorBuffer {
 
-    private static final int OFTEN = (1 << 14) - 1;
+    private static final int LIMIT_CHECK_MASK = (1 << 14) - 1;
 
     private final StateGraph graph;
     private final Tables tables;
@@ -19,7 +19,7 @@ final class SuccessorBuffer {
     private int[] targets = new int[32];
     private Event[] events = new Event[32];
     private int count;
-    private int asked;
+    private int loadCount;
 
     SuccessorBuffer(StateGraph graph) {
         this.graph = graph;
@@ -28,18 +28,18 @@ final class SuccessorBuffer {
         state = new int[tables.width()];
     }
 
-    /// Finds the steps of a state; their number.
+    /// Loads the transitions of a state, and returns their number.
     ///
     /// @throws LivenessLimits.Cut if a limit is reached
     int of(int number) {
-        if ((++asked & OFTEN) == 0) {
-            graph.watch().proceed();
+        if ((++loadCount & LIMIT_CHECK_MASK) == 0) {
+            graph.limits().throwIfExceeded();
         }
         graph.load(number, state);
         long fingerprint = graph.fingerprint(number);
         count = 0;
-        int n = tables.rowsOf(state, rows);
-        for (int r = 0; r < n; r++) {
+        int stateRows = tables.rowsOf(state, rows);
+        for (int r = 0; r < stateRows; r++) {
             var row = rows[r];
             for (int i = 0; i < row.moving(); i++) {
                 long change = tables.change(state, row, row.moving(i));
@@ -52,12 +52,12 @@ final class SuccessorBuffer {
             }
         }
         if (graph.truncations().mayRemoveSteps()) {
-            addRemoved(number, n);
+            addTruncatedSteps(number, stateRows);
         }
         return count;
     }
 
-    private void addRemoved(int number, int rowCount) {
+    private void addTruncatedSteps(int number, int rowCount) {
         for (int r = 0; r < rowCount; r++) {
             graph.truncations().removedFrom(rows[r]).forEach(event -> add(-1, event));
         }
@@ -66,14 +66,14 @@ final class SuccessorBuffer {
         }
     }
 
-    /// Tells of each step of a state that changes nothing, which [#of] leaves out.
-    void unchanging(int number, Consumer<Event> told) {
+    /// Passes each stuttering step of a state, which [#of] omits, to the consumer.
+    void unchanging(int number, Consumer<Event> consumer) {
         graph.load(number, state);
-        int n = tables.rowsOf(state, rows);
-        for (int r = 0; r < n; r++) {
+        int stateRows = tables.rowsOf(state, rows);
+        for (int r = 0; r < stateRows; r++) {
             for (int t = 0; t < rows[r].size(); t++) {
                 if (tables.change(state, rows[r], t) == 0) {
-                    told.accept(rows[r].event(t));
+                    consumer.accept(rows[r].event(t));
                 }
             }
         }
@@ -88,7 +88,7 @@ final class SuccessorBuffer {
         events[count++] = event;
     }
 
-    /// Where a step leads; -1 if a bound removes it.
+    /// Returns the target state of a transition, or -1 if a bound removes it.
     int target(int i) {
         return targets[i];
     }
@@ -97,7 +97,7 @@ final class SuccessorBuffer {
         return events[i];
     }
 
-    /// The state whose steps these are; written anew by [#of].
+    /// Returns the loaded state, which the next call of [#of] overwrites.
     int[] state() {
         return state;
     }

@@ -21,8 +21,8 @@ final class TickBounds {
     private final int[] ranks;
     private final int[] ticks;
 
-    /// @param ranks how far along the chain each state is
-    /// @param clock the host whose clock counts
+    /// @param ranks the rank of each state in the chain
+    /// @param clock the host whose ticks are counted
     TickBounds(StateGraph graph, SuccessorBuffer successors, int[] ranks, HostId clock) {
         this.graph = graph;
         this.successors = successors;
@@ -32,8 +32,8 @@ final class TickBounds {
 
     /// The number of ticks spent in a link of a proof chain, with a path that demonstrates it.
     ///
-    /// @param way the states from an initial state to the source of the step `last`
-    record Span(int ticks, List<Integer> way, NumberedStep last) {}
+    /// @param path the states from an initial state to the source of the step `last`
+    record Span(int ticks, List<Integer> path, NumberedStep last) {}
 
     private int tick(int state, HostId clock) {
         var tables = graph.tables();
@@ -44,74 +44,77 @@ final class TickBounds {
                 : 0;
     }
 
-    /// The longest stay in a link, when a state is in it.
+    /// Returns the longest stay in a link, if any state satisfies it. Entry states are
+    /// processed in clock order, so each state is first reached by the longest stay that ends
+    /// in it.
     ///
     /// Who comes in where the clock shows least is followed first, so that each state is met with
     /// the longest stay that ends there.
     Optional<Span> longest(int link) {
-        var before = new int[ranks.length];
-        var since = new int[ranks.length];
-        Arrays.fill(before, UNSEEN);
+        var parents = new int[ranks.length];
+        var entryTicks = new int[ranks.length];
+        Arrays.fill(parents, UNSEEN);
         var longest = Optional.<Span>empty();
         for (int entry : entries(link)) {
-            var open = new ArrayList<Integer>();
-            if (before[entry] == UNSEEN) {
-                before[entry] = OUTSIDE;
-                since[entry] = ticks[entry];
-                open.add(entry);
+            var queue = new ArrayList<Integer>();
+            if (parents[entry] == UNSEEN) {
+                parents[entry] = OUTSIDE;
+                entryTicks[entry] = ticks[entry];
+                queue.add(entry);
             }
-            for (int at = 0; at < open.size(); at++) {
-                longest = longer(longest, followed(open, at, link, before, since));
+            for (int cursor = 0; cursor < queue.size(); cursor++) {
+                longest = longer(longest, expand(queue, cursor, link, parents, entryTicks));
             }
         }
         return longest;
     }
 
-    /// Goes on from a state; the longest stay that a step from it ends.
-    private Optional<Span> followed(
-            List<Integer> open, int at, int link, int[] before, int[] since) {
-        int state = open.get(at);
+    /// Enqueues the successors of a state that are in the link, and returns the longest stay
+    /// that ends with a step from that state.
+    private Optional<Span> expand(
+            List<Integer> queue, int cursor, int link, int[] parents, int[] entryTicks) {
+        int state = queue.get(cursor);
         var longest = Optional.<Span>empty();
-        int n = successors.of(state);
-        for (int s = 0; s < n; s++) {
+        int successorCount = successors.of(state);
+        for (int s = 0; s < successorCount; s++) {
             int target = successors.target(s);
             if (target < 0) {
                 continue;
             }
-            int span = ticks[target] - since[state];
+            int span = ticks[target] - entryTicks[state];
             if (longest.isEmpty() || span > longest.get().ticks) {
                 var last = new NumberedStep(state, successors.event(s), target);
-                longest = Optional.of(new Span(span, way(state, before), last));
+                longest = Optional.of(new Span(span, path(state, parents), last));
             }
-            if (ranks[target] == link && before[target] == UNSEEN) {
-                before[target] = state;
-                since[target] = since[state];
-                open.add(target);
+            if (ranks[target] == link && parents[target] == UNSEEN) {
+                parents[target] = state;
+                entryTicks[target] = entryTicks[state];
+                queue.add(target);
             }
         }
         return longest;
     }
 
     private static Optional<Span> longer(Optional<Span> one, Optional<Span> other) {
-        boolean longer =
+        boolean otherIsLonger =
                 other.isPresent() && (one.isEmpty() || one.get().ticks < other.get().ticks);
-        return longer ? other : one;
+        return otherIsLonger ? other : one;
     }
 
-    private List<Integer> way(int state, int[] before) {
-        var way = new ArrayList<Integer>();
-        int at = state;
-        for (; before[at] >= 0; at = before[at]) {
-            way.addFirst(at);
+    private List<Integer> path(int state, int[] parents) {
+        var path = new ArrayList<Integer>();
+        int cursor = state;
+        for (; parents[cursor] >= 0; cursor = parents[cursor]) {
+            path.addFirst(cursor);
         }
-        way.addAll(0, graph.wayTo(at));
-        return way;
+        path.addAll(0, graph.pathTo(cursor));
+        return path;
     }
 
-    /// The states in which a behaviour comes into the link, by what the clock shows there.
+    /// Returns the states in which a behaviour enters the link, sorted by clock value.
     private int[] entries(int link) {
         return IntStream.range(0, ranks.length)
-                .flatMap(state -> entered(state, link))
+                .flatMap(state -> entriesFrom(state, link))
                 .boxed()
                 .distinct()
                 .sorted(Comparator.comparingInt(state -> ticks[state]))
@@ -119,12 +122,12 @@ final class TickBounds {
                 .toArray();
     }
 
-    private IntStream entered(int state, int link) {
+    private IntStream entriesFrom(int state, int link) {
         if (ranks[state] == link) {
             return graph.parent(state) < 0 ? IntStream.of(state) : IntStream.empty();
         }
-        int n = successors.of(state);
-        var targets = IntStream.range(0, n).map(successors::target).toArray();
+        int successorCount = successors.of(state);
+        var targets = IntStream.range(0, successorCount).map(successors::target).toArray();
         return IntStream.of(targets).filter(target -> target >= 0 && ranks[target] == link);
     }
 }

@@ -10,29 +10,30 @@ import java.util.List;
 /// ordered by the length of the shortest such path from an initial state.
 final class ViolationRegion {
 
-    private static final int BEGINS = -1;
+    private static final int NO_PARENT = -1;
     private static final int UNSEEN = -2;
 
     private final StateGraph graph;
-    private final int[] before;
+    private final int[] parents;
     private int[] order = new int[1 << 10];
     private int size;
 
-    ViolationRegion(StateGraph graph, SuccessorBuffer successors, ViolationPattern violationPattern) {
+    ViolationRegion(
+            StateGraph graph, SuccessorBuffer successors, ViolationPattern violationPattern) {
         this.graph = graph;
-        before = new int[graph.size()];
-        Arrays.fill(before, UNSEEN);
-        var begins = byDepth(violationPattern.from());
+        parents = new int[graph.size()];
+        Arrays.fill(parents, UNSEEN);
+        var startsByDepth = byDepth(violationPattern.from());
         int depth = 0;
-        int at = 0;
-        while (at < size || depth < begins.size()) {
-            if (depth < begins.size()) {
-                begins.get(depth).stream().forEach(state -> add(state, BEGINS));
+        int cursor = 0;
+        while (cursor < size || depth < startsByDepth.size()) {
+            if (depth < startsByDepth.size()) {
+                startsByDepth.get(depth).stream().forEach(state -> add(state, NO_PARENT));
             }
-            for (int end = size; at < end; at++) {
-                int state = order[at];
-                int n = successors.of(state);
-                for (int s = 0; s < n; s++) {
+            for (int end = size; cursor < end; cursor++) {
+                int state = order[cursor];
+                int successorCount = successors.of(state);
+                for (int s = 0; s < successorCount; s++) {
                     int target = successors.target(s);
                     if (target >= 0 && violationPattern.within().get(target)) {
                         add(target, state);
@@ -44,20 +45,20 @@ final class ViolationRegion {
     }
 
     private List<BitSet> byDepth(BitSet from) {
-        var begins = new ArrayList<BitSet>();
+        var startsByDepth = new ArrayList<BitSet>();
         from.stream()
                 .forEach(state -> {
-                    while (begins.size() <= graph.depth(state)) {
-                        begins.add(new BitSet());
+                    while (startsByDepth.size() <= graph.depth(state)) {
+                        startsByDepth.add(new BitSet());
                     }
-                    begins.get(graph.depth(state)).set(state);
+                    startsByDepth.get(graph.depth(state)).set(state);
                 });
-        return begins;
+        return startsByDepth;
     }
 
     private void add(int state, int from) {
-        if (before[state] == UNSEEN) {
-            before[state] = from;
+        if (parents[state] == UNSEEN) {
+            parents[state] = from;
             if (size == order.length) {
                 order = Arrays.copyOf(order, 2 * size);
             }
@@ -69,16 +70,16 @@ final class ViolationRegion {
         return Arrays.copyOf(order, size);
     }
 
-    /// A shortest way from an initial state.
-    List<Integer> wayTo(int state) {
-        var way = new ArrayList<Integer>();
-        int at = state;
-        for (; before[at] >= 0; at = before[at]) {
-            way.addFirst(at);
+    /// Returns a shortest path from an initial state to a state of the region.
+    List<Integer> pathTo(int state) {
+        var path = new ArrayList<Integer>();
+        int cursor = state;
+        for (; parents[cursor] >= 0; cursor = parents[cursor]) {
+            path.addFirst(cursor);
         }
-        for (; at >= 0; at = graph.parent(at)) {
-            way.addFirst(at);
+        for (; cursor >= 0; cursor = graph.parent(cursor)) {
+            path.addFirst(cursor);
         }
-        return way;
+        return path;
     }
 }

@@ -27,18 +27,18 @@ final class InstrumentingLoader extends ClassLoader {
                     "org.pcollections.",
                     Protocol.class.getPackageName() + ".");
 
-    private final ClassLoader model;
-    private final ClassFile file;
+    private final ClassLoader modelLoader;
+    private final ClassFile classFile;
     private final Map<Class<?>, Map<String, Field>> fields = new ConcurrentHashMap<>();
-    final ReadRecorder notes = new ReadRecorder();
+    final ReadRecorder recorder = new ReadRecorder();
 
     InstrumentingLoader(Class<?> model) {
         super("reading", model.getClassLoader());
-        this.model = model.getClassLoader();
-        file =
+        this.modelLoader = model.getClassLoader();
+        classFile =
                 ClassFile.of(
                         ClassHierarchyResolverOption.of(
-                                ClassHierarchyResolver.ofResourceParsing(this.model)
+                                ClassHierarchyResolver.ofResourceParsing(this.modelLoader)
                                         .orElse(ClassHierarchyResolver.defaultResolver())));
         clearAssertionStatus();
         setDefaultAssertionStatus(true);
@@ -91,22 +91,23 @@ final class InstrumentingLoader extends ClassLoader {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
-            var known = findLoadedClass(name);
-            if (known != null) {
-                return known;
+            var loaded = findLoadedClass(name);
+            if (loaded != null) {
+                return loaded;
             }
-            var bytes = ReadInstrumentation.apply(file, compiled(name));
+            var bytes = ReadInstrumentation.apply(classFile, bytecodeOf(name));
             return defineClass(name, bytes, 0, bytes.length);
         }
     }
 
-    private byte[] compiled(String name) throws ClassNotFoundException {
+    private byte[] bytecodeOf(String name) throws ClassNotFoundException {
         // The copy must iterate and overflow like the class that the loader defined.
         var path = name.replace('.', '/');
-        var rewritten = model.getResourceAsStream(path + ".rewritten");
+        var rewritten = modelLoader.getResourceAsStream(path + ".rewritten");
         try (var bytes =
-                rewritten != null ? rewritten : model.getResourceAsStream(path + ".class")) {
-            if (bytes == null || !model.equals(model.loadClass(name).getClassLoader())) {
+                rewritten != null ? rewritten : modelLoader.getResourceAsStream(path + ".class")) {
+            if (bytes == null
+                    || !modelLoader.equals(modelLoader.loadClass(name).getClassLoader())) {
                 throw new ClassNotFoundException(name);
             }
             return bytes.readAllBytes();

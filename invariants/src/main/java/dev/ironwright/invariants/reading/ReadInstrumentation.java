@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 /// Rewrites a class so that it reports to [ReadRecorder] every field that it reads, and every operation
 /// whose result those reads do not determine.
 final class ReadInstrumentation {
-    private static final ClassDesc NOTES = ClassDesc.of(ReadRecorder.class.getName());
+    private static final ClassDesc RECORDER = ClassDesc.of(ReadRecorder.class.getName());
     private static final MethodTypeDesc READ = MethodTypeDesc.of(CD_void, CD_Object, CD_String);
     private static final MethodTypeDesc ALL_READ = MethodTypeDesc.of(CD_void, CD_Object);
     private static final MethodTypeDesc COMPARED = MethodTypeDesc.of(CD_int, CD_Object, CD_Object);
@@ -61,23 +61,23 @@ final class ReadInstrumentation {
                 type,
                 (builder, element) -> {
                     if (element instanceof MethodModel method) {
-                        builder.transformMethod(method, instrumentation.of(method));
+                        builder.transformMethod(method, instrumentation.transformFor(method));
                     } else {
                         builder.with(element);
                     }
                 });
     }
 
-    private MethodTransform of(MethodModel method) {
+    private MethodTransform transformFor(MethodModel method) {
         return (builder, part) -> {
             if (part instanceof CodeModel code) {
-                builder.withCode(to -> {
+                builder.withCode(codeBuilder -> {
                     if (isRecord) {
-                        onEntry(method, to);
+                        instrumentEntry(method, codeBuilder);
                     }
                     for (var each : code) {
-                        before(each, to);
-                        to.with(each);
+                        instrument(each, codeBuilder);
+                        codeBuilder.with(each);
                     }
                 });
             } else {
@@ -86,18 +86,24 @@ final class ReadInstrumentation {
         };
     }
 
-    private void before(CodeElement element, CodeBuilder to) {
+    private void instrument(CodeElement element, CodeBuilder codeBuilder) {
         if (element instanceof FieldInstruction field && field.opcode() == Opcode.GETFIELD) {
-            to.dup().loadConstant(field.name().stringValue()).invokestatic(NOTES, "read", READ);
+            codeBuilder
+                    .dup()
+                    .loadConstant(field.name().stringValue())
+                    .invokestatic(RECORDER, "read", READ);
         } else if (comparesReferences(element)) {
-            to.dup2().loadConstant(self).invokestatic(NOTES, "comparedByIdentity", BY_IDENTITY);
+            codeBuilder
+                    .dup2()
+                    .loadConstant(self)
+                    .invokestatic(RECORDER, "comparedByIdentity", BY_IDENTITY);
         } else if (element instanceof InvokeInstruction call
                 && call.owner().asSymbol().displayName().equals(StableSet.class.getSimpleName())
                 && call.name().equalsString("ordered")) {
             // Sorting reads the elements by reflection. Hashing them records those reads.
-            to.dup().invokevirtual(CD_Object, "hashCode", MethodTypeDesc.of(CD_int)).pop();
+            codeBuilder.dup().invokevirtual(CD_Object, "hashCode", MethodTypeDesc.of(CD_int)).pop();
         } else if (isOpaque(element)) {
-            to.loadConstant(self).invokestatic(NOTES, "untracked", UNTRACKED);
+            codeBuilder.loadConstant(self).invokestatic(RECORDER, "untracked", UNTRACKED);
         }
     }
 
@@ -123,18 +129,18 @@ final class ReadInstrumentation {
         return OPAQUE.matcher(owner.descriptorString() + method).lookingAt();
     }
 
-    /// A record's generated `equals`, `hashCode` and `toString` read all of its fields without
-    /// field instructions.
-    private static void onEntry(MethodModel method, CodeBuilder to) {
+    /// Instruments the start of a record's `equals`, `hashCode` and `toString`, whose
+    /// generated code reads all fields without field instructions.
+    private static void instrumentEntry(MethodModel method, CodeBuilder codeBuilder) {
         var signature = method.methodName().stringValue() + method.methodType().stringValue();
         switch (signature) {
             case "hashCode()I", "toString()Ljava/lang/String;" ->
-                    to.aload(0).invokestatic(NOTES, "allRead", ALL_READ);
+                    codeBuilder.aload(0).invokestatic(RECORDER, "allRead", ALL_READ);
             case "equals(Ljava/lang/Object;)Z" -> {
-                var unknown = to.newLabel();
-                to.aload(0).aload(1).invokestatic(NOTES, "compared", COMPARED);
-                to.dup().iflt(unknown).ireturn();
-                to.labelBinding(unknown).pop();
+                var unknown = codeBuilder.newLabel();
+                codeBuilder.aload(0).aload(1).invokestatic(RECORDER, "compared", COMPARED);
+                codeBuilder.dup().iflt(unknown).ireturn();
+                codeBuilder.labelBinding(unknown).pop();
             }
             default -> {}
         }

@@ -42,17 +42,17 @@ public final class ReadRecorder {
 
     /// Called before a record component is read.
     public static void read(@Nullable Object record, String component) {
-        var notes = of(record);
-        if (record != null && notes != null) {
-            notes.add(record, component);
+        var recorder = of(record);
+        if (record != null && recorder != null) {
+            recorder.add(record, component);
         }
     }
 
     /// Called before an operation that reads an entire record.
     public static void allRead(Object record) {
-        var notes = of(record);
-        if (notes != null) {
-            notes.addAll(record);
+        var recorder = of(record);
+        if (recorder != null) {
+            recorder.addAll(record);
         }
     }
 
@@ -60,8 +60,8 @@ public final class ReadRecorder {
     ///
     /// @return 1 if they are equal, 0 if they differ, or a negative number if unknown
     public static int compared(Object one, @Nullable Object other) {
-        var notes = of(one);
-        return notes == null ? UNKNOWN : notes.compare(one, other);
+        var recorder = of(one);
+        return recorder == null ? UNKNOWN : recorder.compare(one, other);
     }
 
     /// Called before `==` compares two references. Copying preserves identity only for null, enum
@@ -80,8 +80,8 @@ public final class ReadRecorder {
     /// Called before code runs whose reads cannot be recorded.
     public static void untracked(Class<?> caller) {
         if (caller.getClassLoader() instanceof InstrumentingLoader copy) {
-            synchronized (copy.notes) {
-                copy.notes.complete = false;
+            synchronized (copy.recorder) {
+                copy.recorder.complete = false;
             }
         }
     }
@@ -93,8 +93,9 @@ public final class ReadRecorder {
     }
 
     private static @Nullable ReadRecorder of(@Nullable Object record) {
-        return record != null && record.getClass().getClassLoader() instanceof InstrumentingLoader copy
-                ? copy.notes
+        return record != null
+                        && record.getClass().getClassLoader() instanceof InstrumentingLoader copy
+                ? copy.recorder
                 : null;
     }
 
@@ -112,11 +113,11 @@ public final class ReadRecorder {
     }
 
     /// Starts tracking a value under the given index.
-    synchronized void watch(int number, Object value) {
-        while (reads.size() <= number) {
+    synchronized void watch(int index, Object value) {
+        while (reads.size() <= index) {
             reads.add(new HashSet<>());
         }
-        watch(value, new Location(number, Read.NOTHING));
+        watch(value, new Location(index, Read.NOTHING));
     }
 
     private void watch(@Nullable Object value, Location location) {
@@ -149,16 +150,17 @@ public final class ReadRecorder {
     }
 
     private static boolean isRecord(Object value) {
-        return value instanceof Record && value.getClass().getClassLoader() instanceof InstrumentingLoader;
+        return value instanceof Record
+                && value.getClass().getClassLoader() instanceof InstrumentingLoader;
     }
 
     /// Links the versions of a value before and after a step, so that comparing them does not
     /// count as reading all their fields.
     ///
-    /// @param number the index of `before`
-    synchronized void linkVersions(int number, Object before, Object after, boolean equal) {
-        versions.put(before, new Versions(number, after, equal));
-        versions.put(after, new Versions(number, before, equal));
+    /// @param index the index of `before`
+    synchronized void linkVersions(int index, Object before, Object after, boolean equal) {
+        versions.put(before, new Versions(index, after, equal));
+        versions.put(after, new Versions(index, before, equal));
     }
 
     private synchronized void add(Object record, String component) {
@@ -174,10 +176,10 @@ public final class ReadRecorder {
     }
 
     private synchronized int compare(Object one, @Nullable Object other) {
-        var known = versions.get(one);
-        if (known != null && known.other == other) {
-            compared.add(known.value);
-            return known.equal ? 1 : 0;
+        var linked = versions.get(one);
+        if (linked != null && linked.other == other) {
+            compared.add(linked.value);
+            return linked.equal ? 1 : 0;
         }
         addAll(one);
         if (other != null) {
@@ -187,12 +189,12 @@ public final class ReadRecorder {
     }
 
     /// Returns the reads recorded for a value.
-    synchronized Set<Read> readOf(int number) {
-        return number < reads.size() ? reads.get(number) : Set.of();
+    synchronized Set<Read> readOf(int index) {
+        return index < reads.size() ? reads.get(index) : Set.of();
     }
 
     /// Returns true if the versions of a value before and after a step were compared.
-    synchronized boolean wasCompared(int number) {
-        return compared.contains(number);
+    synchronized boolean wasCompared(int index) {
+        return compared.contains(index);
     }
 }

@@ -46,25 +46,25 @@ public final class ReadSet {
         var parts = new ArrayList<@Nullable Object>(reads.size());
         int i = 0;
         for (var read : reads) {
-            var part = part(value, paths.get(i++));
+            var part = valueAt(value, paths.get(i++));
             parts.add(part == null || read.all() || !isRecord(part) ? part : part.getClass());
         }
         return parts;
     }
 
-    private @Nullable Object part(Object value, List<String> path) {
-        @Nullable Object at = value;
+    private @Nullable Object valueAt(Object value, List<String> path) {
+        @Nullable Object current = value;
         for (var name : path) {
-            if (at == null || !isRecord(at)) {
+            if (current == null || !isRecord(current)) {
                 return ABSENT;
             }
-            var field = model.field(at.getClass(), name);
+            var field = model.field(current.getClass(), name);
             if (field == null) {
                 return ABSENT;
             }
-            at = ReadRecorder.get(field, at);
+            current = ReadRecorder.get(field, current);
         }
-        return at;
+        return current;
     }
 
     private boolean isRecord(@Nullable Object value) {

@@ -49,36 +49,36 @@ public final class ReadTracker {
 
     /// Clears the recorded reads before an evaluation.
     public void begin() {
-        model.notes.clear();
+        model.recorder.clear();
         if (copies.size() + watchedCopies > MAX_COPIES) {
             copies.clear();
             watched.clear();
             watchedCopies = 0;
-            model.notes.forget();
+            model.recorder.forget();
         }
     }
 
     /// Returns a copy whose reads are recorded.
     ///
-    /// @param number a small index that identifies the value
-    public Object watch(int number, Object value) {
-        while (watched.size() <= number) {
+    /// @param index a small index that identifies the value
+    public Object watch(int index, Object value) {
+        while (watched.size() <= index) {
             watched.add(new IdentityHashMap<>());
         }
-        return watched.get(number)
+        return watched.get(index)
                 .computeIfAbsent(
                         value,
                         it -> {
                             var copy = values.copy(it);
-                            model.notes.watch(number, copy);
+                            model.recorder.watch(index, copy);
                             watchedCopies++;
                             return copy;
                         });
     }
 
     /// Declares two tracked copies to be the versions of one value before and after a step.
-    public void watchChange(int number, Object before, Object after, boolean equal) {
-        model.notes.linkVersions(number, before, after, equal);
+    public void watchChange(int index, Object before, Object after, boolean equal) {
+        model.recorder.linkVersions(index, before, after, equal);
     }
 
     /// Records a read of all tracked records that a result of instrumented code contains.
@@ -106,7 +106,7 @@ public final class ReadTracker {
     /// Returns false if the code has done something whose result the recorded reads do not
     /// determine, such as an identity comparison.
     public boolean isComplete() {
-        return model.notes.isComplete();
+        return model.recorder.isComplete();
     }
 
     /// Returns the read set of code that has accessed no fields.
@@ -115,12 +115,12 @@ public final class ReadTracker {
     }
 
     /// Returns the union of `before` and the reads recorded for a value.
-    public ReadSet readOf(int number, ReadSet before) {
-        return before.and(model.notes.readOf(number));
+    public ReadSet readOf(int index, ReadSet before) {
+        return before.and(model.recorder.readOf(index));
     }
 
     /// Returns true if the versions of a value before and after a step were compared.
-    public boolean wasCompared(int number) {
-        return model.notes.wasCompared(number);
+    public boolean wasCompared(int index) {
+        return model.recorder.wasCompared(index);
     }
 }

@@ -54,11 +54,11 @@ final class ValueCopier {
             case Map<?, ?> it -> map(it);
             case SortedSet<?> it -> sorted(it);
             case Collection<?> it -> collection(it);
-            default -> plain(value);
+            default -> requireImmutable(value);
         };
     }
 
-    private static Object plain(Object value) {
+    private static Object requireImmutable(Object value) {
         if (value instanceof String
                 || value instanceof Number
                 || value instanceof Boolean
@@ -72,21 +72,22 @@ final class ValueCopier {
 
     private Object record(Record value) {
         var type = value.getClass();
-        boolean own = model.copies(type);
+        boolean isModelClass = model.copies(type);
         var shape = shapes.computeIfAbsent(type, this::shapeOf);
         var components = new Object[shape.components.size()];
-        boolean same = !own;
+        boolean unchanged = !isModelClass;
         for (int i = 0; i < components.length; i++) {
             var component = Records.get(shape.components.get(i), value);
             components[i] = copy(component);
-            same &= components[i] == component;
+            unchanged &= components[i] == component;
         }
-        return same ? value : rebuilt(shape, components);
+        return unchanged ? value : construct(shape, components);
     }
 
-    /// A constructor may change its arguments, or replace a record by a shared constant. The result
-    /// would then not be a copy, and reads of it could not be attributed to one path.
-    private Object rebuilt(Shape shape, Object[] components) {
+    /// Constructs the copy of a record, and rejects it if the constructor changes an argument
+    /// or substitutes a shared constant. Reads of such a copy could not be attributed to one
+    /// path.
+    private Object construct(Shape shape, Object[] components) {
         var copy = Records.construct(shape.constructor, components);
         var declared = Records.components(copy.getClass());
         for (int i = 0; i < components.length; i++) {
@@ -114,16 +115,17 @@ final class ValueCopier {
         return model.copies(type) ? model.copyOf(type).getEnumConstants()[value.ordinal()] : value;
     }
 
-    /// Preserves the original's iteration order, although the copies may hash differently.
+    /// Copies a collection, preserving its iteration order although the copied elements may
+    /// hash differently.
     private Object collection(Collection<?> values) {
         var copies = new ArrayList<@Nullable Object>(values.size());
-        boolean same = true;
+        boolean unchanged = true;
         for (var value : values) {
             var copy = copyOrNull(value);
-            same &= copy == value;
+            unchanged &= copy == value;
             copies.add(copy);
         }
-        if (same) {
+        if (unchanged) {
             return values;
         }
         return switch (values) {
@@ -149,14 +151,14 @@ final class ValueCopier {
 
     /// Copies the entries, and returns true if none needed conversion.
     private boolean copyEntries(Map<?, ?> values, Map<@Nullable Object, @Nullable Object> into) {
-        boolean same = true;
+        boolean unchanged = true;
         for (var entry : values.entrySet()) {
             var key = copyOrNull(entry.getKey());
             var value = copyOrNull(entry.getValue());
-            same &= key == entry.getKey() && value == entry.getValue();
+            unchanged &= key == entry.getKey() && value == entry.getValue();
             into.put(key, value);
         }
-        return same;
+        return unchanged;
     }
 
     private Object sorted(SortedMap<?, ?> values) {
@@ -164,7 +166,7 @@ final class ValueCopier {
         if (copyEntries(values, copies)) {
             return values;
         }
-        var order = order(values.comparator());
+        var order = naturalOrder(values.comparator());
         if (values instanceof ImmutableSortedMap<?, ?>) {
             return ImmutableSortedMap.copyOf(copies, order);
         }
@@ -175,7 +177,7 @@ final class ValueCopier {
 
     private Object sorted(SortedSet<?> values) {
         var copies = values.stream().<Object>map(this::copy).toList();
-        var order = order(values.comparator());
+        var order = naturalOrder(values.comparator());
         if (values instanceof ImmutableSortedSet<?>) {
             return ImmutableSortedSet.copyOf(order, copies);
         }
@@ -184,9 +186,10 @@ final class ValueCopier {
         return Collections.unmodifiableSortedSet(sorted);
     }
 
-    /// Accepts only natural order, because a custom comparator expects the original classes.
+    /// Returns the comparator for a copied collection. Only natural order is supported,
+    /// because a custom comparator expects the original classes.
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private Comparator<@Nullable Object> order(@Nullable Comparator<?> original) {
+    private Comparator<@Nullable Object> naturalOrder(@Nullable Comparator<?> original) {
         var natural = (Comparator) Comparator.naturalOrder();
         if (original == null || Objects.equals(original, natural)) {
             return natural;

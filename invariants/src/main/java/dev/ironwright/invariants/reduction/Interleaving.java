@@ -26,11 +26,11 @@ public final class Interleaving {
     private final boolean consumes;
     private final List<IoEvent> events = new ArrayList<>();
 
-    /// Which events each one has to wait for, by their places.
-    private final List<Set<Integer>> after = new ArrayList<>();
+    /// For each event, the indices of the events that must precede it.
+    private final List<Set<Integer>> prerequisites = new ArrayList<>();
 
-    private final Map<String, Integer> latest = new HashMap<>();
-    private final Map<String, Integer> steps = new HashMap<>();
+    private final Map<String, Integer> lastEventOfHost = new HashMap<>();
+    private final Map<String, Integer> stepCounts = new HashMap<>();
     private final Map<Parcel, List<Integer>> sends = new HashMap<>();
     private final Map<Parcel, Integer> received = new HashMap<>();
     private final Map<Parcel, Integer> initially = new HashMap<>();
@@ -43,7 +43,8 @@ public final class Interleaving {
         trace.transitions().forEach(each -> add(each.step()));
     }
 
-    /// Why a trace cannot be told in single receives and sends; empty when it can.
+    /// Returns the reason why a trace cannot be split into sends and receives, if there is
+    /// one.
     public static Optional<String> refusal(Trace trace, Network network) {
         for (int i = 0; i < trace.transitions().size(); i++) {
             var refusal = refusal(trace.transitions().get(i).step(), network);
@@ -70,61 +71,66 @@ public final class Interleaving {
         };
     }
 
-    /// A log of this trace.
+    /// Returns a random interleaving of the trace's sends and receives.
     ///
     /// @throws IllegalArgumentException when there is a [#refusal]
-    public static EventLog of(Trace trace, Network network, RandomGenerator dice) {
+    public static EventLog of(Trace trace, Network network, RandomGenerator random) {
         refusal(trace, network)
                 .ifPresent(why -> {
                     throw new IllegalArgumentException(
                             "cannot split the trace into sends and receives: " + why);
                 });
         var interleaving = new Interleaving(trace, network);
-        return new EventLog(interleaving.initially.keySet(), interleaving.order(dice));
+        return new EventLog(interleaving.initially.keySet(), interleaving.randomOrder(random));
     }
 
     private void add(Step step) {
         if (step instanceof Step.Taken taken) {
             var host = taken.host().toString();
-            int number = steps.merge(host, 1, Integer::sum);
+            int number = stepCounts.merge(host, 1, Integer::sum);
             taken.received().ifPresent(packet -> receive(host, number, parcel(packet)));
             taken.sent().forEach(packet -> send(host, number, parcel(packet)));
         }
     }
 
     private void receive(String host, int number, Parcel packet) {
-        int place = add(new Received(host, number, packet));
-        int earlier = initially.getOrDefault(packet, 0);
-        int nth = consumes ? received.merge(packet, 1, Integer::sum) : 1;
-        if (nth > earlier) {
-            after.get(place).add(sends.getOrDefault(packet, List.of()).get(nth - earlier - 1));
+        int index = add(new Received(host, number, packet));
+        int initialCopies = initially.getOrDefault(packet, 0);
+        int occurrence = consumes ? received.merge(packet, 1, Integer::sum) : 1;
+        if (occurrence > initialCopies) {
+            prerequisites
+                    .get(index)
+                    .add(sends.getOrDefault(packet, List.of()).get(occurrence - initialCopies - 1));
         }
     }
 
     private void send(String host, int number, Parcel packet) {
-        int place = add(new Sent(host, number, packet));
-        sends.computeIfAbsent(packet, _ -> new ArrayList<>()).add(place);
+        int index = add(new Sent(host, number, packet));
+        sends.computeIfAbsent(packet, _ -> new ArrayList<>()).add(index);
     }
 
     private int add(IoEvent event) {
-        int place = events.size();
+        int index = events.size();
         events.add(event);
-        var before = latest.put(event.host(), place);
-        after.add(before == null ? new HashSet<>() : new HashSet<>(Set.of(before)));
-        return place;
+        var before = lastEventOfHost.put(event.host(), index);
+        prerequisites.add(before == null ? new HashSet<>() : new HashSet<>(Set.of(before)));
+        return index;
     }
 
-    private List<IoEvent> order(RandomGenerator dice) {
-        var open = new ArrayList<Integer>();
-        for (int place = 0; place < events.size(); place++) {
-            open.add(place);
+    private List<IoEvent> randomOrder(RandomGenerator random) {
+        var remaining = new ArrayList<Integer>();
+        for (int index = 0; index < events.size(); index++) {
+            remaining.add(index);
         }
         var done = new HashSet<Integer>();
         var order = new ArrayList<IoEvent>();
-        while (!open.isEmpty()) {
-            var ready = open.stream().filter(place -> done.containsAll(after.get(place))).toList();
-            var next = ready.get(dice.nextInt(ready.size()));
-            open.remove((Object) next);
+        while (!remaining.isEmpty()) {
+            var ready =
+                    remaining.stream()
+                            .filter(index -> done.containsAll(prerequisites.get(index)))
+                            .toList();
+            var next = ready.get(random.nextInt(ready.size()));
+            remaining.remove((Object) next);
             done.add(next);
             order.add(events.get(next));
         }

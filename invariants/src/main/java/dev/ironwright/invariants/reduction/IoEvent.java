@@ -3,10 +3,10 @@ package dev.ironwright.invariants.reduction;
 /// A network or clock operation that a host performs as part of a step.
 public sealed interface IoEvent {
 
-    /// The host, by name.
+    /// Returns the name of the host.
     String host();
 
-    /// The number of its step, which grows.
+    /// Returns the number of the event's step, which increases on each host.
     int step();
 
     /// A packet in an I/O log, with its source, destination and message as text.
@@ -29,22 +29,22 @@ public sealed interface IoEvent {
     /// A host sends a packet.
     record Sent(String host, int step, Parcel packet) implements IoEvent {}
 
-    /// True of what may be done later without anybody noticing.
+    /// Returns whether the event is a right mover: delaying it is unobservable.
     default boolean movesRight() {
         return this instanceof Received;
     }
 
-    /// True of what may be done earlier without anybody noticing.
+    /// Returns whether the event is a left mover: performing it earlier is unobservable.
     default boolean movesLeft() {
         return this instanceof Sent;
     }
 
-    /// True when both are parts of one step.
+    /// Returns whether both events belong to the same step.
     default boolean isOfSameStep(IoEvent other) {
         return host().equals(other.host()) && step() == other.step();
     }
 
-    /// What it is, without whose: `sends host0→host1 Transfer[epoch=2]`.
+    /// Describes the event without its host: `sends host0→host1 Transfer[epoch=2]`.
     default String words() {
         return switch (this) {
             case Received(var _, var _, var packet) -> "receives " + packet;

@@ -27,7 +27,7 @@ public final class LiptonReduction {
             past = List.copyOf(past);
         }
 
-        /// Where it went: receives go right, sends go left.
+        /// Returns the direction of the move: right for receives, left for sends.
         public String direction() {
             return event.movesRight() ? "right" : "left";
         }
@@ -52,18 +52,18 @@ public final class LiptonReduction {
         }
     }
 
-    /// The same run in atomic steps.
+    /// Reorders a log into atomic steps.
     ///
     /// @throws IllegalArgumentException when the log breaks the [Obligation]
     public static Reduced of(EventLog log) {
         Obligation.breach(log)
-                .ifPresent(breach -> {
+                .ifPresent(violation -> {
                     throw new IllegalArgumentException(
                             "the log is not reducible at events %s and %s: %s"
                                     .formatted(
-                                            breach.place() + 1,
-                                            breach.otherPlace() + 1,
-                                            breach.rule().words()));
+                                            violation.place() + 1,
+                                            violation.otherPlace() + 1,
+                                            violation.rule().words()));
                 });
         var reduction = new LiptonReduction(log);
         reduction.moveReceives();
@@ -71,31 +71,31 @@ public final class LiptonReduction {
         return new Reduced(reduction.moves, reduction.steps());
     }
 
-    /// Each up to the next event of its step, if that is another receive or a look at the time.
+    /// Moves each receive right to the next event of its step, unless that event is a send.
     private void moveReceives() {
-        for (int place = events.size() - 1; place >= 0; place--) {
-            var receive = events.get(place);
-            int next = place + 1;
+        for (int index = events.size() - 1; index >= 0; index--) {
+            var receive = events.get(index);
+            int next = index + 1;
             while (next < events.size() && !events.get(next).isOfSameStep(receive)) {
                 next++;
             }
-            boolean waits = next < events.size() && !events.get(next).movesLeft();
-            if (receive.movesRight() && waits) {
-                move(place, next - 1);
+            boolean precedesCommitPoint = next < events.size() && !events.get(next).movesLeft();
+            if (receive.movesRight() && precedesCommitPoint) {
+                move(index, next - 1);
             }
         }
     }
 
-    /// Each down to the event of its step before it, if there is one.
+    /// Moves each send left to the previous event of its step, if there is one.
     private void moveSends() {
-        for (int place = 0; place < events.size(); place++) {
-            var send = events.get(place);
-            int before = place - 1;
+        for (int index = 0; index < events.size(); index++) {
+            var send = events.get(index);
+            int before = index - 1;
             while (before >= 0 && !events.get(before).isOfSameStep(send)) {
                 before--;
             }
             if (send.movesLeft() && before >= 0) {
-                move(place, before + 1);
+                move(index, before + 1);
             }
         }
     }
@@ -114,11 +114,11 @@ public final class LiptonReduction {
     private List<AtomicStep> steps() {
         var steps = new ArrayList<AtomicStep>();
         int begin = 0;
-        for (int place = 1; place <= events.size(); place++) {
+        for (int index = 1; index <= events.size(); index++) {
             var first = events.get(begin);
-            if (place == events.size() || !events.get(place).isOfSameStep(first)) {
-                steps.add(new AtomicStep(first.host(), first.step(), events.subList(begin, place)));
-                begin = place;
+            if (index == events.size() || !events.get(index).isOfSameStep(first)) {
+                steps.add(new AtomicStep(first.host(), first.step(), events.subList(begin, index)));
+                begin = index;
             }
         }
         return steps;

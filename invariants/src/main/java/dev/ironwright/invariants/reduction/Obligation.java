@@ -25,7 +25,7 @@ public final class Obligation {
 
     private final EventLog log;
     private final Set<String> hosts;
-    private final Map<String, Integer> latest = new HashMap<>();
+    private final Map<String, Integer> lastEventOfHost = new HashMap<>();
     private final Set<Parcel> sent;
 
     private Obligation(EventLog log) {
@@ -34,19 +34,19 @@ public final class Obligation {
         sent = new HashSet<>(log.initially());
     }
 
-    /// The first place at which a log breaks the rules.
+    /// Returns the first violation of the obligation in a log, if any.
     public static Optional<ReductionViolation> breach(EventLog log) {
-        return new Obligation(log).first();
+        return new Obligation(log).firstViolation();
     }
 
-    private Optional<ReductionViolation> first() {
-        for (int place = 0; place < log.events().size(); place++) {
-            var breach = at(place);
-            if (breach.isPresent()) {
-                return breach;
+    private Optional<ReductionViolation> firstViolation() {
+        for (int index = 0; index < log.events().size(); index++) {
+            var violation = checkEvent(index);
+            if (violation.isPresent()) {
+                return violation;
             }
-            var event = log.events().get(place);
-            latest.put(event.host(), place);
+            var event = log.events().get(index);
+            lastEventOfHost.put(event.host(), index);
             if (event instanceof Sent(var _, var _, var packet)) {
                 sent.add(packet);
             }
@@ -54,60 +54,66 @@ public final class Obligation {
         return Optional.empty();
     }
 
-    private Optional<ReductionViolation> at(int place) {
-        var event = log.events().get(place);
-        return foreign(event, place)
-                .or(() -> unsent(event, place))
+    private Optional<ReductionViolation> checkEvent(int index) {
+        var event = log.events().get(index);
+        return checkOwnership(event, index)
+                .or(() -> checkSentBeforeReceived(event, index))
                 .or(() ->
-                        Optional.ofNullable(latest.get(event.host()))
-                                .flatMap(before -> afterIt(before, place)));
+                        Optional.ofNullable(lastEventOfHost.get(event.host()))
+                                .flatMap(previousIndex -> checkOrder(previousIndex, index)));
     }
 
-    private static Optional<ReductionViolation> foreign(IoEvent event, int place) {
-        boolean own =
+    private static Optional<ReductionViolation> checkOwnership(IoEvent event, int index) {
+        boolean isOwnPacket =
                 switch (event) {
                     case Received(var host, var _, var packet) -> packet.destination().equals(host);
                     case Sent(var host, var _, var packet) -> packet.source().equals(host);
                     case IoEvent.FoundNothing _, IoEvent.ReadClock _ -> true;
                 };
-        return own
+        return isOwnPacket
                 ? Optional.empty()
-                : Optional.of(new ReductionViolation(Rule.OWN_PACKETS, event, place, event, place));
+                : Optional.of(new ReductionViolation(Rule.OWN_PACKETS, event, index, event, index));
     }
 
-    /// With the send that comes too late, if there is one.
-    private Optional<ReductionViolation> unsent(IoEvent event, int place) {
+    /// Reports a receive of a packet that has not been sent yet, together with its later send
+    /// if the log has one.
+    private Optional<ReductionViolation> checkSentBeforeReceived(IoEvent event, int index) {
         if (!(event instanceof Received(var _, var _, var packet))
                 || sent.contains(packet)
                 || !hosts.contains(packet.source())) {
             return Optional.empty();
         }
-        int late = place;
-        for (int i = log.events().size() - 1; i > place; i--) {
+        int lateSend = index;
+        for (int i = log.events().size() - 1; i > index; i--) {
             if (log.events().get(i) instanceof Sent it && it.packet().equals(packet)) {
-                late = i;
+                lateSend = i;
             }
         }
         return Optional.of(
                 new ReductionViolation(
-                        Rule.SENT_BEFORE_RECEIVED, event, place, log.events().get(late), late));
+                        Rule.SENT_BEFORE_RECEIVED,
+                        event,
+                        index,
+                        log.events().get(lateSend),
+                        lateSend));
     }
 
-    private Optional<ReductionViolation> afterIt(int before, int place) {
-        var earlier = log.events().get(before);
-        var event = log.events().get(place);
+    private Optional<ReductionViolation> checkOrder(int previousIndex, int index) {
+        var earlier = log.events().get(previousIndex);
+        var event = log.events().get(index);
         if (earlier.step() > event.step()) {
-            return broken(Rule.ONE_STEP_AFTER_THE_OTHER, before, place);
+            return violation(Rule.ONE_STEP_AFTER_THE_OTHER, previousIndex, index);
         }
         boolean inOrder = !earlier.isOfSameStep(event) || earlier.movesRight() || event.movesLeft();
         return inOrder
                 ? Optional.empty()
-                : broken(Rule.RECEIVES_THEN_CLOCK_THEN_SENDS, before, place);
+                : violation(Rule.RECEIVES_THEN_CLOCK_THEN_SENDS, previousIndex, index);
     }
 
-    private Optional<ReductionViolation> broken(Rule rule, int before, int place) {
+    private Optional<ReductionViolation> violation(Rule rule, int previousIndex, int index) {
         List<IoEvent> events = log.events();
         return Optional.of(
-                new ReductionViolation(rule, events.get(before), before, events.get(place), place));
+                new ReductionViolation(
+                        rule, events.get(previousIndex), previousIndex, events.get(index), index));
     }
 }

@@ -25,14 +25,14 @@ public enum Reducibility {
             "access to shared variables cannot be expressed as sends and receives");
 
     private final String words;
-    private final String why;
+    private final String refusal;
 
-    Reducibility(String words, String why) {
+    Reducibility(String words, String refusal) {
         this.words = words;
-        this.why = why;
+        this.refusal = refusal;
     }
 
-    /// Of the actions of this record.
+    /// Classifies the action with the given record class.
     public static Reducibility of(Class<?> action) {
         if (Receive.class.isAssignableFrom(action)) {
             return RECEIVES_THEN_SENDS;
@@ -43,21 +43,21 @@ public enum Reducibility {
         if (PairAction.class.isAssignableFrom(action)) {
             return ACTS_WITH_ANOTHER_HOST;
         }
-        boolean shares =
+        boolean usesSharedVariables =
                 HostSharedAction.class.isAssignableFrom(action)
                         || SharedAction.class.isAssignableFrom(action);
-        return shares || !HostAction.class.isAssignableFrom(action)
+        return usesSharedVariables || !HostAction.class.isAssignableFrom(action)
                 ? READS_SHARED_VARIABLES
                 : SENDS;
     }
 
-    /// What such a step does, in order.
+    /// Describes the operations of such a step, in order.
     public String words() {
         return words;
     }
 
-    /// Why such a step cannot be told in single receives and sends.
+    /// Returns the reason why such a step cannot be split into sends and receives, if any.
     public Optional<String> refusal() {
-        return Optional.of(why).filter(it -> !it.isEmpty());
+        return Optional.of(refusal).filter(it -> !it.isEmpty());
     }
 }

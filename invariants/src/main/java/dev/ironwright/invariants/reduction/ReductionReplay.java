@@ -23,17 +23,18 @@ public final class ReductionReplay {
         stepper = new Stepper(instance);
     }
 
-    /// The execution with these steps, in which every host goes through the states that it goes through
-    /// in the original; empty when the model has none, which would refute the reduction.
+    /// Returns the execution with the reordered steps, in which every host passes through its
+    /// original states. Returns empty if the model has none, which would refute the
+    /// reduction.
     public Optional<Trace> of(Trace original, List<AtomicStep> steps) {
-        var taken = byHost(original);
+        var stepsByHost = byHost(original);
         var trace = new Trace(original.initial(), List.of());
-        for (var next : withSilent(taken, steps)) {
-            var wanted = taken.getOrDefault(next.host(), List.of()).get(next.step() - 1);
+        for (var next : withSilentSteps(stepsByHost, steps)) {
+            var expected = stepsByHost.getOrDefault(next.host(), List.of()).get(next.step() - 1);
             var match =
                     stepper.successors(trace.last()).stream()
-                            .filter(it -> it.step().equals(wanted.step()))
-                            .filter(it -> stateOf(it, next).equals(stateOf(wanted, next)))
+                            .filter(it -> it.step().equals(expected.step()))
+                            .filter(it -> stateOf(it, next).equals(stateOf(expected, next)))
                             .findFirst();
             if (match.isEmpty()) {
                 return Optional.empty();
@@ -43,24 +44,25 @@ public final class ReductionReplay {
         return Optional.of(trace).filter(it -> it.last().hosts().equals(original.last().hosts()));
     }
 
-    /// With the steps that neither receive nor send, which no log tells, each before the next one of its
-    /// host that does.
-    private static List<AtomicStep> withSilent(
-            Map<String, List<Trace.Transition>> taken, List<AtomicStep> steps) {
-        var done = new HashMap<String, Integer>();
+    /// Inserts the steps that neither send nor receive, and are therefore absent from the
+    /// log, before the next logged step of their host.
+    private static List<AtomicStep> withSilentSteps(
+            Map<String, List<Trace.Transition>> stepsByHost, List<AtomicStep> steps) {
+        var lastStepOfHost = new HashMap<String, Integer>();
         var all = new ArrayList<AtomicStep>();
         for (var step : steps) {
-            silent(step.host(), done, step.step() - 1, all);
+            addSilentSteps(step.host(), lastStepOfHost, step.step() - 1, all);
             all.add(step);
-            done.put(step.host(), step.step());
+            lastStepOfHost.put(step.host(), step.step());
         }
-        taken.forEach((host, its) -> silent(host, done, its.size(), all));
+        stepsByHost.forEach(
+                (host, hostSteps) -> addSilentSteps(host, lastStepOfHost, hostSteps.size(), all));
         return all;
     }
 
-    private static void silent(
-            String host, Map<String, Integer> done, int last, List<AtomicStep> into) {
-        for (int step = done.getOrDefault(host, 0) + 1; step <= last; step++) {
+    private static void addSilentSteps(
+            String host, Map<String, Integer> lastStepOfHost, int last, List<AtomicStep> into) {
+        for (int step = lastStepOfHost.getOrDefault(host, 0) + 1; step <= last; step++) {
             into.add(new AtomicStep(host, step, List.of()));
         }
     }
@@ -76,8 +78,8 @@ public final class ReductionReplay {
     private static Map<String, List<Trace.Transition>> byHost(Trace trace) {
         var all = new LinkedHashMap<String, List<Trace.Transition>>();
         for (var transition : trace.transitions()) {
-            if (transition.step() instanceof Step.Taken taken) {
-                all.computeIfAbsent(taken.host().toString(), _ -> new ArrayList<>())
+            if (transition.step() instanceof Step.Taken stepsByHost) {
+                all.computeIfAbsent(stepsByHost.host().toString(), _ -> new ArrayList<>())
                         .add(transition);
             }
         }

@@ -35,7 +35,7 @@ public record Totality(
         skips = Map.copyOf(skips);
     }
 
-    /// Of every action of a model, by its cells that were reached.
+    /// Returns the totality of each action, computed from the inputs that a search reached.
     public static List<Totality> of(Report report) {
         var counts = new LinkedHashMap<ActionType, Counts>();
         report.instance().model().actions().forEach(type -> counts.put(type, new Counts()));
@@ -59,7 +59,7 @@ public record Totality(
                 .toList();
     }
 
-    /// True when a step of this action is what ended the search.
+    /// Returns whether an error in this action ended the search.
     private static boolean fails(ActionType type, Report report) {
         return report.verdict() instanceof Verdict.Failed(var mistake, var _)
                 && mistake.site()
@@ -81,7 +81,7 @@ public record Totality(
             switch (outcome) {
                 case Outcome.Skip<?>(var reason) -> skips.merge(reason, 1L, Long::sum);
                 case Outcome.Stay<?> _ -> stays++;
-                case Outcome.OneOf<?>(var none) when none.isEmpty() ->
+                case Outcome.OneOf<?>(var choices) when choices.isEmpty() ->
                         skips.merge(NO_MOVE, 1L, Long::sum);
                 case Outcome.Move<?> _, Outcome.OneOf<?> _ -> moves++;
             }

@@ -4,8 +4,8 @@ package dev.ironwright.invariants.scenario;
 public enum AnswerGrade {
     RIGHT,
     WRONG,
-    /// Nobody has answered yet.
+    /// The question has not been answered.
     OPEN,
-    /// The question is wrong: it asks for what is not in the state.
+    /// The question's path does not exist in the state.
     NO_SUCH_PLACE
 }

@@ -14,7 +14,7 @@ public sealed interface Assertion {
     /// trace.
     sealed interface OfState extends Assertion {
 
-        /// What was found instead; empty where it is true.
+        /// Returns the failure message, or empty if the assertion holds in the state.
         Optional<String> failure(GlobalState state);
     }
 

@@ -18,32 +18,35 @@ final class AssertionChecker {
 
     private final Instance instance;
     private final Stepper stepper;
-    private final StepResolver chooser;
+    private final StepResolver resolver;
     private final StateClaims claims;
-    private final Set<String> announced;
+    private final Set<String> expectedViolations;
 
-    /// @param announced the claims that may be violated, to which this object adds
+    /// @param expectedViolations the claims that may be violated; this object adds to the set
     AssertionChecker(
-            Instance instance, Stepper stepper, StepResolver chooser, Set<String> announced) {
-        this.announced = announced;
+            Instance instance,
+            Stepper stepper,
+            StepResolver resolver,
+            Set<String> expectedViolations) {
+        this.expectedViolations = expectedViolations;
         this.instance = instance;
         this.stepper = stepper;
-        this.chooser = chooser;
+        this.resolver = resolver;
         claims = new StateClaims(instance);
     }
 
-    /// What is found instead of what is asserted; empty when it is true.
+    /// Returns the failure message of an assertion, or empty if it holds.
     Optional<String> failure(Assertion assertion, Trace trace) {
         var state = trace.last();
         return switch (assertion) {
-            case Assertion.OfState seen -> seen.failure(state);
-            case Assertion.Enabled(var move) -> disabled(state, move);
-            case Assertion.NotEnabled(var move, var reason) -> enabled(state, move, reason);
-            case Assertion.Reaches(var goal) -> missed(state, goal);
-            case Assertion.Violates(var claim) -> holding(trace, claim);
+            case Assertion.OfState stateAssertion -> stateAssertion.failure(state);
+            case Assertion.Enabled(var move) -> checkEnabled(state, move);
+            case Assertion.NotEnabled(var move, var reason) -> checkDisabled(state, move, reason);
+            case Assertion.Reaches(var goal) -> checkGoal(state, goal);
+            case Assertion.Violates(var claim) -> checkViolated(trace, claim);
             case Assertion.Holds(var claim) ->
-                    unknown(claim).or(() -> violation(claim, trace).map(this::text));
-            case Assertion.Stuck() -> notStuck(state);
+                    checkClaimExists(claim).or(() -> violation(claim, trace).map(this::text));
+            case Assertion.Stuck() -> checkDeadlock(state);
             case Assertion.Finished() ->
                     claims.isFinal(state)
                             ? Optional.empty()
@@ -51,23 +54,24 @@ final class AssertionChecker {
         };
     }
 
-    private Optional<String> disabled(GlobalState state, StepPattern move) {
-        return switch (chooser.choose(state, move)) {
+    private Optional<String> checkEnabled(GlobalState state, StepPattern move) {
+        return switch (resolver.choose(state, move)) {
             case StepResolver.Choice.One _ -> Optional.empty();
             case StepResolver.Choice.None(var why, var _) ->
-                    chooser.enabled(state, move) ? Optional.empty() : Optional.of(why);
+                    resolver.enabled(state, move) ? Optional.empty() : Optional.of(why);
         };
     }
 
-    private Optional<String> enabled(GlobalState state, StepPattern move, Optional<String> reason) {
-        var wrong = chooser.misspelt(move);
-        if (wrong.isPresent()) {
-            return wrong;
+    private Optional<String> checkDisabled(
+            GlobalState state, StepPattern move, Optional<String> reason) {
+        var nameError = resolver.findUnknownName(move);
+        if (nameError.isPresent()) {
+            return nameError;
         }
-        if (chooser.enabled(state, move)) {
+        if (resolver.enabled(state, move)) {
             return Optional.of("the step is enabled");
         }
-        var reasons = chooser.reasons(state, move);
+        var reasons = resolver.reasons(state, move);
         return reason.isEmpty() || reasons.contains(reason.get())
                 ? Optional.empty()
                 : Optional.of(
@@ -75,20 +79,20 @@ final class AssertionChecker {
                                 + String.join("; ", reasons));
     }
 
-    private Optional<String> missed(GlobalState state, String goal) {
+    private Optional<String> checkGoal(GlobalState state, String goal) {
         if (!claims.goals().contains(goal)) {
             return Optional.of("unknown goal %s; use one of %s".formatted(goal, claims.goals()));
         }
-        var met = claims.goalsMet(state);
-        return met.contains(goal)
+        var satisfiedGoals = claims.goalsMet(state);
+        return satisfiedGoals.contains(goal)
                 ? Optional.empty()
-                : Optional.of("the goals satisfied in this state are " + met);
+                : Optional.of("the goals satisfied in this state are " + satisfiedGoals);
     }
 
-    /// From here on this claim may be false.
-    private Optional<String> holding(Trace trace, String claim) {
-        announced.add(claim);
-        return unknown(claim)
+    /// Checks a `violates` assertion, and allows the claim to be violated from then on.
+    private Optional<String> checkViolated(Trace trace, String claim) {
+        expectedViolations.add(claim);
+        return checkClaimExists(claim)
                 .or(() ->
                         violation(claim, trace).isPresent()
                                 ? Optional.empty()
@@ -101,7 +105,7 @@ final class AssertionChecker {
                 .findFirst();
     }
 
-    private Optional<String> unknown(String claim) {
+    private Optional<String> checkClaimExists(String claim) {
         return instance.model().claim(claim).isPresent()
                 ? Optional.empty()
                 : Optional.of(
@@ -113,7 +117,7 @@ final class AssertionChecker {
                                                 .toList()));
     }
 
-    private Optional<String> notStuck(GlobalState state) {
+    private Optional<String> checkDeadlock(GlobalState state) {
         if (claims.isFinal(state)) {
             return Optional.of("the state is final, so it is not a deadlock");
         }
@@ -122,15 +126,15 @@ final class AssertionChecker {
         return enabled == 0 ? Optional.empty() : Optional.of(enabled + " steps are enabled");
     }
 
-    /// The claims that are false at the end of the trace and were not announced; from now on they
-    /// are.
-    List<Violation> unannounced(Trace trace) {
+    /// Returns the unexpected violations at the end of the trace. Each claim is reported only
+    /// once.
+    List<Violation> newViolations(Trace trace) {
         return claims.violations(trace).stream()
-                .filter(each -> announced.add(each.property()))
+                .filter(each -> expectedViolations.add(each.property()))
                 .toList();
     }
 
-    /// The claim with the tuple that breaks it.
+    /// Formats a violated claim with its arguments.
     String text(Violation violation) {
         return new Labels(instance.bounds().getClass()).of(violation.tuple());
     }

@@ -19,7 +19,7 @@ public record Condition(String path, Comparison comparison, ValuePattern wanted)
         AT_LEAST(">="),
         LESS("<"),
         MORE(">"),
-        /// A list or set has an element that looks so, or a map a key.
+        /// A list or set has a matching element, or a map has a matching key.
         HAS("has"),
         HAS_NO("has no");
 
@@ -35,7 +35,7 @@ public record Condition(String path, Comparison comparison, ValuePattern wanted)
         }
     }
 
-    /// What was found instead; empty where the condition is true.
+    /// Returns the failure message, or empty if the condition holds in the state.
     public Optional<String> failure(GlobalState state) {
         return new Lookup(state).failure(this);
     }

@@ -17,7 +17,7 @@ final class Cursor {
     private final String file;
     private final int line;
     private final String text;
-    private int at;
+    private int position;
 
     Cursor(String file, int line, String text) {
         this.file = file;
@@ -29,93 +29,94 @@ final class Cursor {
         return line;
     }
 
-    /// The text that is left, without spaces around it.
+    /// Consumes the rest of the line, and returns it without surrounding spaces.
     String rest() {
-        var rest = text.substring(at).strip();
-        at = text.length();
+        var rest = text.substring(position).strip();
+        position = text.length();
         return rest;
     }
 
     boolean atEnd() {
-        skip();
-        return at == text.length();
+        skipSpaces();
+        return position == text.length();
     }
 
-    private void skip() {
-        var spaces = SPACE.matcher(text).region(at, text.length());
-        at = spaces.lookingAt() ? spaces.end() : at;
+    private void skipSpaces() {
+        var spaces = SPACE.matcher(text).region(position, text.length());
+        position = spaces.lookingAt() ? spaces.end() : position;
     }
 
-    /// True, and behind it, when this symbol is next.
+    /// Consumes the symbol and returns true if it comes next.
     boolean take(String symbol) {
-        skip();
-        if (!text.startsWith(symbol, at)) {
+        skipSpaces();
+        if (!text.startsWith(symbol, position)) {
             return false;
         }
-        at += symbol.length();
+        position += symbol.length();
         return true;
     }
 
-    /// True, and behind them, when these whole words are next.
+    /// Consumes the words and returns true if they come next as whole words.
     boolean takeWord(String word) {
-        skip();
-        int end = at + word.length();
-        boolean whole =
-                text.startsWith(word, at)
+        skipSpaces();
+        int end = position + word.length();
+        boolean isWholeWord =
+                text.startsWith(word, position)
                         && !WORD.matcher(text).region(end, text.length()).lookingAt();
-        at = whole ? end : at;
-        return whole;
+        position = isWholeWord ? end : position;
+        return isWholeWord;
     }
 
     boolean nextIsUpperCase() {
-        skip();
-        return at < text.length() && Character.isUpperCase(text.charAt(at));
+        skipSpaces();
+        return position < text.length() && Character.isUpperCase(text.charAt(position));
     }
 
     boolean nextIsNumber() {
-        skip();
-        return at < text.length() && Character.isDigit(text.charAt(at));
+        skipSpaces();
+        return position < text.length() && Character.isDigit(text.charAt(position));
     }
 
     boolean nextIsWord() {
-        skip();
-        return WORD.matcher(text).region(at, text.length()).lookingAt();
+        skipSpaces();
+        return WORD.matcher(text).region(position, text.length()).lookingAt();
     }
 
-    /// True when the symbol is next, without going behind it.
+    /// Returns whether the symbol comes next, without consuming it.
     boolean nextIs(String symbol) {
-        skip();
-        return text.startsWith(symbol, at);
+        skipSpaces();
+        return text.startsWith(symbol, position);
     }
 
-    /// A word, or any text in quotes.
-    String word(String what) {
-        skip();
-        var quoted = QuotedText.PATTERN.matcher(text).region(at, text.length());
+    /// Consumes a word or a quoted string.
+    String word(String expectedDescription) {
+        skipSpaces();
+        var quoted = QuotedText.PATTERN.matcher(text).region(position, text.length());
         if (quoted.lookingAt()) {
-            at = quoted.end();
+            position = quoted.end();
             return QuotedText.unescape(quoted.group(1));
         }
-        var word = WORD.matcher(text).region(at, text.length());
+        var word = WORD.matcher(text).region(position, text.length());
         if (!word.lookingAt()) {
-            throw unexpected(what);
+            throw unexpected(expectedDescription);
         }
-        at = word.end();
+        position = word.end();
         return word.group();
     }
 
-    /// A word with places in it, such as `replica0.log[2].value`.
-    String path(String what) {
-        var path = new StringBuilder(word(what));
-        while (at < text.length() && (text.charAt(at) == '[' || text.charAt(at) == '.')) {
-            var index = INDEX.matcher(text).region(at, text.length());
+    /// Consumes a path, such as `replica0.log[2].value`.
+    String path(String expectedDescription) {
+        var path = new StringBuilder(word(expectedDescription));
+        while (position < text.length()
+                && (text.charAt(position) == '[' || text.charAt(position) == '.')) {
+            var index = INDEX.matcher(text).region(position, text.length());
             if (index.lookingAt()) {
                 path.append(index.group());
-                at = index.end();
-            } else if (text.charAt(at) == '.') {
+                position = index.end();
+            } else if (text.charAt(position) == '.') {
                 path.append(word("a field"));
             } else {
-                throw wrong("expected ] to close the index, but found " + found());
+                throw syntaxError("expected ] to close the index, but found " + remainingText());
             }
         }
         return path.toString();
@@ -127,24 +128,25 @@ final class Cursor {
         }
     }
 
-    /// Nothing more stands on the line.
-    void expectEnd(String usual) {
+    /// Throws a syntax error unless the rest of the line is blank.
+    void expectEnd(String hint) {
         if (!atEnd()) {
-            throw wrong(
-                    "unexpected text `%s` at the end of the line; %s".formatted(found(), usual));
+            throw syntaxError(
+                    "unexpected text `%s` at the end of the line; %s"
+                            .formatted(remainingText(), hint));
         }
     }
 
-    ScenarioException unexpected(String wanted) {
-        return wrong("expected %s, but found %s".formatted(wanted, found()));
+    ScenarioException unexpected(String expected) {
+        return syntaxError("expected %s, but found %s".formatted(expected, remainingText()));
     }
 
-    private String found() {
-        var rest = text.substring(at).strip();
+    private String remainingText() {
+        var rest = text.substring(position).strip();
         return rest.isEmpty() ? "the end of the line" : InputText.excerpt(rest);
     }
 
-    ScenarioException wrong(String rule) {
-        return new ScenarioException(file, line, rule);
+    ScenarioException syntaxError(String message) {
+        return new ScenarioException(file, line, message);
     }
 }

@@ -14,44 +14,47 @@ final class HiddenStates {
 
     private HiddenStates() {}
 
-    /// The same replay, with the states alone that may be told.
-    static ReplayResult without(ReplayResult all) {
-        return all.next().map(next -> cut(all, last(all, next.position()))).orElse(all);
+    /// Returns the replay without the states that must stay hidden.
+    static ReplayResult without(ReplayResult result) {
+        return result.next()
+                .map(next -> truncate(result, lastVisiblePosition(result, next.position())))
+                .orElse(result);
     }
 
-    /// The last position that is told: that of the question before, or the start.
+    /// Returns the last position that may be shown: that of the previous question, or the
+    /// start.
     ///
     /// @param next the position of the first question without a right answer
-    /// @return -1 when not even the start is told
-    private static int last(ReplayResult all, int next) {
-        return all.questions().stream()
+    /// @return the position, or -1 if even the initial state is hidden
+    private static int lastVisiblePosition(ReplayResult result, int next) {
+        return result.questions().stream()
                 .mapToInt(ReplayResult.Question::position)
                 .filter(position -> position < next)
                 .max()
                 .orElse(next == 0 ? -1 : 0);
     }
 
-    private static ReplayResult cut(ReplayResult all, int last) {
+    private static ReplayResult truncate(ReplayResult result, int last) {
         return new ReplayResult(
-                all.scenario(),
-                all.trace().flatMap(trace -> until(trace, last)),
-                all.notes(),
-                all.checks().stream()
+                result.scenario(),
+                result.trace().flatMap(trace -> prefix(trace, last)),
+                result.notes(),
+                result.checks().stream()
                         .map(each ->
                                 each.position() <= last || each.passed()
                                         ? each
-                                        : new ReplayResult.Asked(
+                                        : new ReplayResult.CheckResult(
                                                 each.position(), each.line(), Optional.of(HIDDEN)))
                         .toList(),
-                all.questions(),
-                all.broken().stream()
+                result.questions(),
+                result.broken().stream()
                         .map(each ->
                                 each.position() <= last
                                         ? each
                                         : new ReplayResult.Broken(
                                                 each.position(), each.line(), each.claim(), HIDDEN))
                         .toList(),
-                all.stop()
+                result.stop()
                         .map(stop ->
                                 stop.position() <= last
                                         ? stop
@@ -59,7 +62,7 @@ final class HiddenStates {
                                                 stop.position(), stop.line(), HIDDEN, List.of())));
     }
 
-    private static Optional<Trace> until(Trace trace, int last) {
+    private static Optional<Trace> prefix(Trace trace, int last) {
         return last < 0
                 ? Optional.empty()
                 : Optional.of(

@@ -51,9 +51,9 @@ public final class LiftedBounds {
             if (exploring != null) {
                 var value = values.get(bound.name());
                 boolean isHigher =
-                        value instanceof Number now
-                                && bound.parse(exploring.value()) instanceof Number wanted
-                                && now.longValue() > wanted.longValue();
+                        value instanceof Number current
+                                && bound.parse(exploring.value()) instanceof Number lifted
+                                && current.longValue() > lifted.longValue();
                 // A protocol parameter that the user has set is deliberate.
                 boolean isChosen =
                         component.getDeclaringRecord() != type.record()
@@ -91,7 +91,7 @@ public final class LiftedBounds {
     private static Instance withoutConstraints(Instance instance) {
         var model = instance.model();
         var type = model.bounds();
-        boolean marked =
+        boolean hasExploringBounds =
                 type.bounds().stream()
                         .anyMatch(it ->
                                 component(type, it.name()).isAnnotationPresent(Exploring.class));
@@ -99,7 +99,7 @@ public final class LiftedBounds {
                 model.limits().stream()
                         .filter(limit ->
                                 AssumedBound.reasonFor(instance.setup(), limit.record()).isPresent()
-                                        || marked
+                                        || hasExploringBounds
                                                 && Records.components(limit.record()).stream()
                                                         .anyMatch(it ->
                                                                 it.getType() == type.record()))

@@ -5,12 +5,12 @@ import java.util.Optional;
 /// A line in the body of a scenario file.
 public sealed interface Line {
 
-    /// Its line in the file, from 1; 0 before it has one.
+    /// Returns the one-based line number, or 0 if the line is not in a file yet.
     int number();
 
-    /// Reads one line, such as somebody types into a field.
+    /// Parses a single line, such as one typed into a text field.
     ///
-    /// @throws ScenarioException when it is none
+    /// @throws ScenarioException if the line is malformed
     static Line parse(String text) {
         return LineReader.read("line", 1, text.strip());
     }
@@ -58,7 +58,7 @@ public sealed interface Line {
     /// @param answer the complete predicted value; empty if unanswered
     record Ask(int number, String place, Optional<ValuePattern> answer) implements Line {
 
-        /// The question with this answer.
+        /// Returns a copy of the question with the given answer.
         public Ask answered(Optional<ValuePattern> value) {
             return new Ask(number, place, value);
         }

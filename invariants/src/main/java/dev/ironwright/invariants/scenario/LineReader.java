@@ -10,10 +10,10 @@ import java.util.Optional;
 /// Parses one line of the body of a scenario file.
 final class LineReader {
 
-    private static final String STEP_LOOKS =
+    private static final String STEP_SYNTAX_HINT =
             "write a step as `host: Action(parameter=value) <- source Message[field=value]`";
 
-    private static final String PLACE = "a host and its field, such as replica0.log";
+    private static final String PATH_DESCRIPTION = "a host and its field, such as replica0.log";
 
     private final Cursor cursor;
     private final ValuePatternReader values;
@@ -23,7 +23,7 @@ final class LineReader {
         values = new ValuePatternReader(cursor);
     }
 
-    /// @throws ScenarioException when it is none
+    /// @throws ScenarioException if the line is malformed
     static Line read(String file, int number, String text) {
         if (text.isBlank() || text.startsWith("#")) {
             return new Line.Blank(number, text.strip());
@@ -40,10 +40,10 @@ final class LineReader {
             return new Line.Note(number, cursor.rest());
         }
         if (cursor.take("start:")) {
-            if (assertion() instanceof Assertion.OfState seen) {
-                return new Line.Start(number, seen);
+            if (assertion() instanceof Assertion.OfState stateAssertion) {
+                return new Line.Start(number, stateAssertion);
             }
-            throw cursor.wrong(
+            throw cursor.syntaxError(
                     "start: requires a condition on the state; write, for example, `start:"
                             + " host0.holds == true`");
         }
@@ -54,30 +54,31 @@ final class LineReader {
             return question(number);
         }
         var move = move();
-        cursor.expectEnd(STEP_LOOKS);
+        cursor.expectEnd(STEP_SYNTAX_HINT);
         return new Line.Play(number, move);
     }
 
     private Line.Ask question(int number) {
-        var place = cursor.path(PLACE);
+        var path = cursor.path(PATH_DESCRIPTION);
         var answer =
-                cursor.take("==") ? Optional.of(values.wanted()) : Optional.<ValuePattern>empty();
+                cursor.take("==") ? Optional.of(values.read()) : Optional.<ValuePattern>empty();
         cursor.expectEnd(
                 "write a question as `ask: replica0.log`, or with its answer as `ask:"
                         + " replica0.log == [1, 2]`");
-        return new Line.Ask(number, place, answer);
+        return new Line.Ask(number, path, answer);
     }
 
     private StepPattern move() {
         if (cursor.take("lose:")) {
-            return new StepPattern.Lose(letter(), place());
+            return new StepPattern.Lose(packetPattern(), queuePosition());
         }
         if (cursor.take("double:")) {
-            return new StepPattern.Doubled(letter(), place());
+            return new StepPattern.Doubled(packetPattern(), queuePosition());
         }
         if (cursor.take("crash:")) {
             var host = cursor.word("a host that crashes");
-            return new StepPattern.Happens("crash", host, cursor.take("=>") ? effects() : List.of());
+            return new StepPattern.Happens(
+                    "crash", host, cursor.take("=>") ? effects() : List.of());
         }
         for (var kind : StepPattern.Happens.KINDS) {
             if (cursor.take(kind + ":")) {
@@ -86,33 +87,35 @@ final class LineReader {
         }
         var host = cursor.word("a host that takes a step");
         if (!cursor.take(":")) {
-            throw cursor.wrong(
+            throw cursor.syntaxError(
                     "expected a step, note:, check:, ask:, start: or a fault such as lose:; "
-                            + STEP_LOOKS);
+                            + STEP_SYNTAX_HINT);
         }
         var action = cursor.word("an action");
         var parameters = cursor.take("(") ? values.fields(")") : List.<Field>of();
-        var received = cursor.take("<-") ? Optional.of(letter()) : Optional.<PacketPattern>empty();
-        var leads = cursor.take("=>") ? effects() : List.<StepPattern.Effect>of();
+        var received =
+                cursor.take("<-") ? Optional.of(packetPattern()) : Optional.<PacketPattern>empty();
+        var effects = cursor.take("=>") ? effects() : List.<StepPattern.Effect>of();
         return new StepPattern.Act(
                 host.equals(StepPattern.Act.SHARED) ? Optional.empty() : Optional.of(host),
                 action,
                 parameters,
                 received,
-                leads);
+                effects);
     }
 
-    private Optional<Integer> place() {
+    private Optional<Integer> queuePosition() {
         return cursor.takeWord("at") ? Optional.of(number("a queue position")) : Optional.empty();
     }
 
-    private Integer number(String what) {
-        var word = cursor.word(what);
+    private Integer number(String description) {
+        var word = cursor.word(description);
         try {
             return Integer.valueOf(word);
         } catch (NumberFormatException _) {
-            throw cursor.wrong(
-                    "expected %s (a non-negative integer), but found %s".formatted(what, word));
+            throw cursor.syntaxError(
+                    "expected %s (a non-negative integer), but found %s"
+                            .formatted(description, word));
         }
     }
 
@@ -134,7 +137,7 @@ final class LineReader {
         if (cursor.nextIsNumber()) {
             int packets = number("a number of packets");
             if (!cursor.takeWord("in all")) {
-                throw cursor.wrong(
+                throw cursor.syntaxError(
                         "incomplete sends clause; write `sends 2 in all` or `sends host Message`");
             }
             return new StepPattern.Effect.SendsInAll(packets);
@@ -143,7 +146,7 @@ final class LineReader {
         return new StepPattern.Effect.Sends(to, message());
     }
 
-    /// A host, whose name begins with a small letter, if one is next.
+    /// Consumes a host name, which begins with a lowercase letter, if one comes next.
     private Optional<String> host() {
         return cursor.nextIsWord() && !cursor.nextIsUpperCase()
                 ? Optional.of(cursor.word("a host"))
@@ -151,10 +154,10 @@ final class LineReader {
     }
 
     private Optional<ValuePattern> message() {
-        return cursor.nextIsUpperCase() ? Optional.of(values.wanted()) : Optional.empty();
+        return cursor.nextIsUpperCase() ? Optional.of(values.read()) : Optional.empty();
     }
 
-    private PacketPattern letter() {
+    private PacketPattern packetPattern() {
         var source = host();
         var destination =
                 cursor.take("->")
@@ -162,7 +165,7 @@ final class LineReader {
                         : Optional.<String>empty();
         var pattern = new PacketPattern(source, destination, message());
         if (pattern.toString().isEmpty()) {
-            throw cursor.wrong(
+            throw cursor.syntaxError(
                     "expected a packet; write `source -> destination Message[field=value]`");
         }
         return pattern;
@@ -172,17 +175,17 @@ final class LineReader {
         if (cursor.takeWord("not enabled")) {
             var move = move();
             var reason = cursor.takeWord("because") ? cursor.rest() : "";
-            cursor.expectEnd(STEP_LOOKS);
+            cursor.expectEnd(STEP_SYNTAX_HINT);
             return new Assertion.NotEnabled(
                     move, Optional.of(reason).filter(why -> !why.isEmpty()));
         }
-        var assertion = plain();
+        var assertion = positiveAssertion();
         cursor.expectEnd(
                 "write one assertion per check: line, or join state conditions with `and`");
         return assertion;
     }
 
-    private Assertion plain() {
+    private Assertion positiveAssertion() {
         if (cursor.takeWord("enabled")) {
             return new Assertion.Enabled(move());
         }
@@ -198,28 +201,28 @@ final class LineReader {
         if (cursor.takeWord("stuck")) {
             return new Assertion.Stuck();
         }
-        return cursor.takeWord("final") ? new Assertion.Finished() : ofState();
+        return cursor.takeWord("final") ? new Assertion.Finished() : stateAssertion();
     }
 
-    private Assertion.OfState ofState() {
+    private Assertion.OfState stateAssertion() {
         var parts = new ArrayList<Assertion.OfState>();
         do {
-            parts.add(part());
+            parts.add(conjunct());
         } while (cursor.takeWord("and"));
         return parts.size() == 1 ? parts.getFirst() : new Assertion.All(parts);
     }
 
-    private Assertion.OfState part() {
+    private Assertion.OfState conjunct() {
         if (cursor.takeWord("network has no")) {
-            return new Assertion.NotInNetwork(letter());
+            return new Assertion.NotInNetwork(packetPattern());
         }
         return cursor.takeWord("network has")
-                ? new Assertion.InNetwork(letter())
+                ? new Assertion.InNetwork(packetPattern())
                 : new Assertion.That(condition());
     }
 
     private Condition condition() {
-        var path = cursor.path(PLACE);
+        var path = cursor.path(PATH_DESCRIPTION);
         for (var comparison :
                 List.of(
                         Comparison.IS,
@@ -229,16 +232,16 @@ final class LineReader {
                         Comparison.LESS,
                         Comparison.MORE)) {
             if (cursor.take(comparison.toString())) {
-                return new Condition(path, comparison, values.wanted());
+                return new Condition(path, comparison, values.read());
             }
         }
         if (cursor.takeWord("has no")) {
-            return new Condition(path, Comparison.HAS_NO, values.wanted());
+            return new Condition(path, Comparison.HAS_NO, values.read());
         }
         if (cursor.takeWord("has")) {
-            return new Condition(path, Comparison.HAS, values.wanted());
+            return new Condition(path, Comparison.HAS, values.read());
         }
-        throw cursor.wrong(
+        throw cursor.syntaxError(
                 "expected a comparison after %s; use ==, !=, <, <=, >, >=, has or has no"
                         .formatted(path));
     }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /// them.
 final class Lookup {
 
-    private static final Pattern STEPS = Pattern.compile("\\.([^.\\[]+)|\\[([^\\]]*)\\]");
+    private static final Pattern PATH_SEGMENT = Pattern.compile("\\.([^.\\[]+)|\\[([^\\]]*)\\]");
 
     private final GlobalState state;
 
@@ -25,65 +25,69 @@ final class Lookup {
     }
 
     /// The value at a path in the state, or the reason why the path does not resolve.
-    private sealed interface There {
+    private sealed interface Resolution {
 
-        record Value(Object value) implements There {}
+        record Value(Object value) implements Resolution {}
 
-        record Nothing(String why) implements There {}
+        record Missing(String why) implements Resolution {}
     }
 
-    /// What was found instead; empty where the condition is true.
+    /// Returns the failure message of a condition, or empty if it holds.
     Optional<String> failure(Condition condition) {
-        return switch (at(condition.path())) {
-            case There.Nothing(var why) -> Optional.of(why);
-            case There.Value(var value) ->
+        return switch (resolve(condition.path())) {
+            case Resolution.Missing(var why) -> Optional.of(why);
+            case Resolution.Value(var value) ->
                     holds(condition, value)
                             ? Optional.empty()
                             : Optional.of(condition.path() + " is " + ValuePattern.of(value));
         };
     }
 
-    /// What came of a question. An answer is a value: no other place is looked at for it.
+    /// Grades the answer to a question. The answer must be a literal value, not another path.
     AnswerGrade answer(Line.Ask question) {
-        return switch (at(question.place())) {
-            case There.Nothing _ -> AnswerGrade.NO_SUCH_PLACE;
-            case There.Value(var value) ->
+        return switch (resolve(question.place())) {
+            case Resolution.Missing _ -> AnswerGrade.NO_SUCH_PLACE;
+            case Resolution.Value(var value) ->
                     question.answer()
-                            .map(answer -> answer.matchesWhole(value) ? AnswerGrade.RIGHT : AnswerGrade.WRONG)
+                            .map(answer ->
+                                    answer.matchesWhole(value)
+                                            ? AnswerGrade.RIGHT
+                                            : AnswerGrade.WRONG)
                             .orElse(AnswerGrade.OPEN);
         };
     }
 
     /// Returns the value at a path in scenario syntax, if the path exists.
     Optional<String> text(String path) {
-        return at(path) instanceof There.Value(var value)
+        return resolve(path) instanceof Resolution.Value(var value)
                 ? Optional.of(ValuePattern.of(value).toString())
                 : Optional.empty();
     }
 
     private boolean holds(Condition condition, Object value) {
         return switch (condition.comparison()) {
-            case IS -> is(condition.wanted(), value);
-            case IS_NOT -> !is(condition.wanted(), value);
-            case HAS -> has(condition.wanted(), value);
-            case HAS_NO -> !has(condition.wanted(), value);
+            case IS -> isEqual(condition.wanted(), value);
+            case IS_NOT -> !isEqual(condition.wanted(), value);
+            case HAS -> contains(condition.wanted(), value);
+            case HAS_NO -> !contains(condition.wanted(), value);
             case AT_MOST, AT_LEAST, LESS, MORE ->
-                    compared(value, condition.wanted())
-                            .filter(order -> inOrder(condition.comparison(), order))
+                    compare(value, condition.wanted())
+                            .filter(order -> satisfies(condition.comparison(), order))
                             .isPresent();
         };
     }
 
-    /// True of a value that is as wanted, or equal to what is wanted where that is a path too.
-    private boolean is(ValuePattern pattern, Object value) {
+    /// Returns whether a value matches a pattern. A pattern that is itself a path matches the
+    /// value at that path.
+    private boolean isEqual(ValuePattern pattern, Object value) {
         return pattern.matches(value)
                 || pattern instanceof ValuePattern.Word(var path)
                         && path.contains(".")
-                        && at(path) instanceof There.Value(var other)
+                        && resolve(path) instanceof Resolution.Value(var other)
                         && unwrapped(value).equals(unwrapped(other));
     }
 
-    private static boolean has(ValuePattern pattern, Object value) {
+    private static boolean contains(ValuePattern pattern, Object value) {
         return switch (unwrapped(value)) {
             case Collection<?> all -> all.stream().anyMatch(pattern::matches);
             case Map<?, ?> map -> map.keySet().stream().anyMatch(pattern::matches);
@@ -91,12 +95,15 @@ final class Lookup {
         };
     }
 
-    private Optional<Integer> compared(Object value, ValuePattern pattern) {
+    private Optional<Integer> compare(Object value, ValuePattern pattern) {
         if (!(unwrapped(value) instanceof Number number)
                 || !(pattern instanceof ValuePattern.Word(var text))) {
             return Optional.empty();
         }
-        var other = at(text) instanceof There.Value(var found) ? unwrapped(found).toString() : text;
+        var other =
+                resolve(text) instanceof Resolution.Value(var found)
+                        ? unwrapped(found).toString()
+                        : text;
         try {
             return Optional.of(Long.compare(number.longValue(), Long.parseLong(other)));
         } catch (NumberFormatException _) {
@@ -104,7 +111,7 @@ final class Lookup {
         }
     }
 
-    private static boolean inOrder(Comparison comparison, int order) {
+    private static boolean satisfies(Comparison comparison, int order) {
         return switch (comparison) {
             case AT_MOST -> order <= 0;
             case AT_LEAST -> order >= 0;
@@ -114,37 +121,41 @@ final class Lookup {
         };
     }
 
-    private There at(String path) {
+    private Resolution resolve(String path) {
         var end = path.split("[.\\[]", 2)[0].length();
-        var at = head(path.substring(0, end));
-        var steps = STEPS.matcher(path).region(end, path.length());
-        while (steps.lookingAt() && at instanceof There.Value(var value)) {
+        var at = resolveRoot(path.substring(0, end));
+        var segments = PATH_SEGMENT.matcher(path).region(end, path.length());
+        while (segments.lookingAt() && at instanceof Resolution.Value(var value)) {
             at =
-                    steps.group(1) == null
-                            ? element(unwrapped(value), steps.group(2))
-                            : member(unwrapped(value), steps.group(1));
-            steps.region(steps.end(), path.length());
+                    segments.group(1) == null
+                            ? element(unwrapped(value), segments.group(2))
+                            : member(unwrapped(value), segments.group(1));
+            segments.region(segments.end(), path.length());
         }
         return at;
     }
 
-    private There head(String name) {
+    private Resolution resolveRoot(String name) {
         return switch (name) {
-            case "shared" -> state.shared().<There>map(There.Value::new).orElse(none(name));
-            case "ghost" -> state.ghost().<There>map(There.Value::new).orElse(none(name));
+            case "shared" ->
+                    state.shared().<Resolution>map(Resolution.Value::new).orElse(missingRoot(name));
+            case "ghost" ->
+                    state.ghost().<Resolution>map(Resolution.Value::new).orElse(missingRoot(name));
             case "environment" ->
-                    state.environment().<There>map(There.Value::new).orElse(none(name));
+                    state.environment()
+                            .<Resolution>map(Resolution.Value::new)
+                            .orElse(missingRoot(name));
             default ->
                     state.hosts().stream()
                             .filter(at -> at.id().toString().equals(name))
                             .findFirst()
-                            .<There>map(at -> new There.Value(at.state()))
-                            .orElse(none(name));
+                            .<Resolution>map(at -> new Resolution.Value(at.state()))
+                            .orElse(missingRoot(name));
         };
     }
 
-    private There.Nothing none(String name) {
-        return new There.Nothing(
+    private Resolution.Missing missingRoot(String name) {
+        return new Resolution.Missing(
                 "there is no %s in the state; use one of %s"
                         .formatted(name, state.hosts().stream().map(at -> at.id()).toList()));
     }
@@ -155,45 +166,48 @@ final class Lookup {
                 : value;
     }
 
-    private static There member(Object value, String name) {
+    private static Resolution member(Object value, String name) {
         return switch (value) {
-            case Collection<?> all when name.equals("size") -> new There.Value(all.size());
-            case Map<?, ?> map when name.equals("size") -> new There.Value(map.size());
-            case Map<?, ?> map when name.equals("keys") -> new There.Value(map.keySet());
+            case Collection<?> all when name.equals("size") -> new Resolution.Value(all.size());
+            case Map<?, ?> map when name.equals("size") -> new Resolution.Value(map.size());
+            case Map<?, ?> map when name.equals("keys") -> new Resolution.Value(map.keySet());
             case List<?> list when name.equals("last") && !list.isEmpty() ->
-                    new There.Value(list.getLast());
-            case Record row -> memberOf(row, name);
+                    new Resolution.Value(list.getLast());
+            case Record record -> memberOf(record, name);
             default ->
-                    new There.Nothing(
+                    new Resolution.Missing(
                             "there is no %s in %s".formatted(name, ValuePattern.of(value)));
         };
     }
 
-    private static There memberOf(Record row, String name) {
-        return Matching.component(row, name)
-                .or(() -> method(row, name).map(method -> answer(method, row)))
-                .<There>map(There.Value::new)
+    private static Resolution memberOf(Record record, String name) {
+        return Matching.component(record, name)
+                .or(() -> method(record, name).map(method -> invoke(method, record)))
+                .<Resolution>map(Resolution.Value::new)
                 .orElseGet(() ->
-                        new There.Nothing(
+                        new Resolution.Missing(
                                 "there is no %s in %s; use one of %s"
-                                        .formatted(name, row.getClass().getSimpleName(), of(row))));
+                                        .formatted(
+                                                name,
+                                                record.getClass().getSimpleName(),
+                                                fieldNames(record))));
     }
 
-    private static List<String> of(Record row) {
-        return ValueWriter.fields(row).stream().map(ValuePattern.Field::name).toList();
+    private static List<String> fieldNames(Record record) {
+        return ValueWriter.fields(record).stream().map(ValuePattern.Field::name).toList();
     }
 
-    private static Optional<Method> method(Record row, String name) {
-        return Arrays.stream(row.getClass().getDeclaredMethods())
+    private static Optional<Method> method(Record record, String name) {
+        return Arrays.stream(record.getClass().getDeclaredMethods())
                 .filter(method -> method.getName().equals(name) && method.getParameterCount() == 0)
                 .filter(method -> method.getReturnType() != void.class)
                 .findFirst();
     }
 
-    private static Object answer(Method method, Record row) {
+    private static Object invoke(Method method, Record record) {
         try {
             method.setAccessible(true);
-            return method.invoke(row);
+            return method.invoke(record);
         } catch (ReflectiveOperationException e) {
             var cause = Objects.requireNonNullElse(e.getCause(), e);
             throw new IllegalArgumentException(
@@ -201,32 +215,32 @@ final class Lookup {
                             .formatted(
                                     method.getName(),
                                     cause.getClass().getSimpleName(),
-                                    ValuePattern.of(row),
+                                    ValuePattern.of(record),
                                     cause.getMessage()),
                     e);
         }
     }
 
-    private static There element(Object value, String key) {
+    private static Resolution element(Object value, String key) {
         return switch (value) {
             case List<?> list when key.matches("\\d{1,9}") ->
                     Integer.parseInt(key) < list.size()
-                            ? new There.Value(list.get(Integer.parseInt(key)))
-                            : new There.Nothing("there is no [%s] in %s".formatted(key, list));
+                            ? new Resolution.Value(list.get(Integer.parseInt(key)))
+                            : new Resolution.Missing("there is no [%s] in %s".formatted(key, list));
             case Map<?, ?> map -> entry(map, key);
             default ->
-                    new There.Nothing(
+                    new Resolution.Missing(
                             "there is no [%s] in %s".formatted(key, ValuePattern.of(value)));
         };
     }
 
-    private static There entry(Map<?, ?> map, String key) {
+    private static Resolution entry(Map<?, ?> map, String key) {
         return map.entrySet().stream()
                 .filter(entry -> entry.getKey().toString().equals(key))
                 .findFirst()
-                .<There>map(entry -> new There.Value(entry.getValue()))
+                .<Resolution>map(entry -> new Resolution.Value(entry.getValue()))
                 .orElseGet(() ->
-                        new There.Nothing(
+                        new Resolution.Missing(
                                 "there is no [%s] in %s".formatted(key, ValuePattern.of(map))));
     }
 }

@@ -21,10 +21,10 @@ record Matching(boolean whole) {
 
     static final String NONE = "none";
 
-    /// What is not said of a value may be anything.
+    /// Fields that a pattern omits match anything.
     static final Matching LOOSE = new Matching(false);
 
-    /// All of a value has to be said.
+    /// A pattern must specify every field.
     static final Matching WHOLE = new Matching(true);
 
     boolean matches(ValuePattern pattern, Object value) {
@@ -35,9 +35,9 @@ record Matching(boolean whole) {
             case ValuePattern.Word(var text) -> isWord(text, value);
             case ValuePattern.Text(var text) -> isWord(text, value);
             case ValuePattern.Fields(var name, var fields) ->
-                    value instanceof Record row
-                            && name.stream().allMatch(it -> it.equals(nameOf(row)))
-                            && haveAll(row, fields);
+                    value instanceof Record record
+                            && name.stream().allMatch(it -> it.equals(nameOf(record)))
+                            && matchesFields(record, fields);
             case ValuePattern.Sequence(var elements) ->
                     value instanceof List<?> list && inOrder(elements, list);
             case ValuePattern.Group(var elements) ->
@@ -46,7 +46,7 @@ record Matching(boolean whole) {
                                     && elements.isEmpty()
                                     && map.isEmpty();
             case ValuePattern.Table(var entries) ->
-                    value instanceof Map<?, ?> map && has(map, entries);
+                    value instanceof Map<?, ?> map && matchesEntries(map, entries);
         };
     }
 
@@ -58,78 +58,80 @@ record Matching(boolean whole) {
     private boolean isWord(String text, Object value) {
         return value.toString().equals(text)
                 || value instanceof Enum<?> constant && constant.name().equals(text)
-                || value instanceof Record row
-                        && nameOf(row).equals(text)
-                        && (!whole || Records.components(row.getClass()).isEmpty());
+                || value instanceof Record record
+                        && nameOf(record).equals(text)
+                        && (!whole || Records.components(record.getClass()).isEmpty());
     }
 
-    private static String nameOf(Record row) {
-        return row.getClass().getSimpleName();
+    private static String nameOf(Record record) {
+        return record.getClass().getSimpleName();
     }
 
     /// Counts the components that a complete value must name.
-    private static long required(Record row, List<Field> fields) {
-        return Records.components(row.getClass()).stream()
+    private static long requiredFieldCount(Record record, List<Field> fields) {
+        return Records.components(record.getClass()).stream()
                 .filter(each ->
-                        !Records.isOmitted(each, Records.get(each, row))
+                        !Records.isOmitted(each, Records.get(each, record))
                                 || fields.stream()
                                         .anyMatch(field -> field.name().equals(each.getName())))
                 .count();
     }
 
-    boolean haveAll(Record row, List<Field> fields) {
-        return (!whole || names(fields) == required(row, fields))
+    boolean matchesFields(Record record, List<Field> fields) {
+        return (!whole || distinctNameCount(fields) == requiredFieldCount(record, fields))
                 && fields.stream()
                         .allMatch(field ->
-                                component(row, field.name())
+                                component(record, field.name())
                                         .filter(value -> matches(field.value(), value))
                                         .isPresent());
     }
 
-    private static long names(List<Field> fields) {
+    private static long distinctNameCount(List<Field> fields) {
         return fields.stream().map(Field::name).distinct().count();
     }
 
-    /// The component with this name.
-    static Optional<Object> component(Record row, String name) {
-        return Records.components(row.getClass()).stream()
+    /// Returns the value of the record component with the given name, if there is one.
+    static Optional<Object> component(Record record, String name) {
+        return Records.components(record.getClass()).stream()
                 .filter(component -> component.getName().equals(name))
                 .findFirst()
-                .map((RecordComponent component) -> Records.get(component, row));
+                .map((RecordComponent component) -> Records.get(component, record));
     }
 
-    private boolean inOrder(List<ValuePattern> wanted, List<?> values) {
-        if (wanted.size() != values.size()) {
+    private boolean inOrder(List<ValuePattern> patterns, List<?> values) {
+        if (patterns.size() != values.size()) {
             return false;
         }
         Iterator<?> value = values.iterator();
-        return wanted.stream().allMatch(each -> matches(each, value.next()));
+        return patterns.stream().allMatch(each -> matches(each, value.next()));
     }
 
-    /// Each wanted element takes one value; what says more should be written first.
-    private boolean inAnyOrder(List<ValuePattern> wanted, Collection<?> values) {
-        if (wanted.size() != values.size()) {
+    /// Matches each pattern to a distinct value. Matching is greedy, so more specific
+    /// patterns must be written first.
+    private boolean inAnyOrder(List<ValuePattern> patterns, Collection<?> values) {
+        if (patterns.size() != values.size()) {
             return false;
         }
-        var left = new ArrayList<Object>(values);
-        for (var each : wanted) {
-            var found = left.stream().filter(value -> matches(each, value)).findFirst();
+        var unmatched = new ArrayList<Object>(values);
+        for (var each : patterns) {
+            var found = unmatched.stream().filter(value -> matches(each, value)).findFirst();
             if (found.isEmpty()) {
                 return false;
             }
-            left.remove(found.get());
+            unmatched.remove(found.get());
         }
         return true;
     }
 
-    private boolean has(Map<?, ?> map, List<Entry> entries) {
+    private boolean matchesEntries(Map<?, ?> map, List<Entry> entries) {
         return map.size() == entries.size()
                 && entries.stream()
-                        .allMatch(wanted ->
+                        .allMatch(expected ->
                                 map.entrySet().stream()
                                         .anyMatch(entry ->
-                                                matches(wanted.key(), entry.getKey())
+                                                matches(expected.key(), entry.getKey())
                                                         && matches(
-                                                                wanted.value(), entry.getValue())));
+                                                                expected.value(),
+                                                                entry.getValue())));
     }
 }

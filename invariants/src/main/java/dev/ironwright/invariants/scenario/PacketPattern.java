@@ -9,14 +9,14 @@ import java.util.stream.Stream;
 public record PacketPattern(
         Optional<String> source, Optional<String> destination, Optional<ValuePattern> message) {
 
-    /// True of a packet that looks so.
+    /// Returns whether a packet matches this pattern.
     public boolean matches(Packet<?> packet) {
         return source.stream().allMatch(it -> it.equals(packet.source().toString()))
                 && destination.stream().allMatch(it -> it.equals(packet.destination().toString()))
                 && message.stream().allMatch(it -> it.matches(packet.message()));
     }
 
-    /// All of a packet.
+    /// Returns the pattern that specifies a packet completely.
     static PacketPattern of(Packet<?> packet) {
         return new PacketPattern(
                 Optional.of(packet.source().toString()),

@@ -56,31 +56,34 @@ public final class PathFinder {
     private final Instance instance;
     private final Plan plan;
 
-    /// @param plan the limits of a search; deadlocks are of no interest
+    /// @param plan the limits of each search; deadlocks are not reported
     public PathFinder(Instance instance, Plan plan) {
         this.instance = instance;
         this.plan = plan.withDeadlock(false);
     }
 
-    /// The shortest way to a state that meets a goal.
+    /// Finds a shortest path to a state that satisfies a goal.
     ///
-    /// @throws IllegalArgumentException naming the goals there are when it is none
+    /// @throws IllegalArgumentException if the goal is unknown
     @CheckReturnValue
     public Way toGoal(GlobalState from, String goal, Control control, Progress.Listener listener) {
         requireGoal(goal);
         return toGoal(tables(from, List.of(goal)), goal, control, listener);
     }
 
-    /// The shortest way to a state that meets a goal, from the initial states or after an execution,
-    /// with which the way begins then.
+    /// Finds a shortest path to a goal from the initial states, or from the end of an
+    /// execution, which then becomes the path's prefix.
     ///
-    /// @throws IllegalArgumentException naming the goals there are when it is none
+    /// @throws IllegalArgumentException if the goal is unknown
     @CheckReturnValue
     public Way toGoal(
             Optional<Trace> execution, String goal, Control control, Progress.Listener listener) {
         requireGoal(goal);
-        var only = instance.claiming(List.of(goal));
-        var tables = execution.map(it -> Tables.after(only, it)).orElseGet(() -> new Tables(only));
+        var goalInstance = instance.claiming(List.of(goal));
+        var tables =
+                execution
+                        .map(it -> Tables.after(goalInstance, it))
+                        .orElseGet(() -> new Tables(goalInstance));
         return toGoal(tables, goal, control, listener);
     }
 
@@ -98,36 +101,37 @@ public final class PathFinder {
 
     private Way toGoal(Tables tables, String goal, Control control, Progress.Listener listener) {
         var claims = Monitors.of(tables);
-        return search(tables, until(tables, goal, s -> claims.meets(0, s), control), listener);
+        return search(
+                tables, searchUntil(tables, goal, s -> claims.meets(0, s), control), listener);
     }
 
-    /// The shortest way to a state of which this is true.
+    /// Finds a shortest path to a state that satisfies an assertion.
     @CheckReturnValue
     public Way to(
             GlobalState from,
-            Assertion.OfState wanted,
+            Assertion.OfState target,
             Control control,
             Progress.Listener listener) {
         var tables = tables(from, List.of());
         var values = new Values(tables);
         Predicate<Arrival> reached =
-                arrival -> wanted.failure(values.of(arrival.state())).isEmpty();
-        return search(tables, until(tables, wanted.toString(), reached, control), listener);
+                arrival -> target.failure(values.of(arrival.state())).isEmpty();
+        return search(tables, searchUntil(tables, target.toString(), reached, control), listener);
     }
 
-    /// The shortest way to a state or step of which one of these claims is false.
+    /// Finds a shortest path to a state or step that violates one of the given claims.
     ///
-    /// @param claims all of them when there are none
-    /// @throws IllegalArgumentException naming the claims there are when one is unknown
+    /// @param claims the names of the claims; an empty list selects all
+    /// @throws IllegalArgumentException if a claim is unknown
     @CheckReturnValue
     public Way toViolation(
             GlobalState from, List<String> claims, Control control, Progress.Listener listener) {
-        var wanted =
+        var selectedClaims =
                 claims.isEmpty()
                         ? instance.model().claims().stream().map(ClaimType::name).toList()
                         : claims;
-        var tables = tables(from, wanted);
-        return search(tables, until(tables, "", _ -> false, control), listener);
+        var tables = tables(from, selectedClaims);
+        return search(tables, searchUntil(tables, "", _ -> false, control), listener);
     }
 
     private Tables tables(GlobalState from, List<String> claims) {
@@ -136,21 +140,21 @@ public final class PathFinder {
 
     /// The monitor that detects a search's target, and the control that it uses to stop the
     /// search.
-    private record Search(TargetMonitor until, Control control) {}
+    private record Search(TargetMonitor monitor, Control control) {}
 
-    private static Search until(
-            Tables tables, String wanted, Predicate<Arrival> reached, Control control) {
+    private static Search searchUntil(
+            Tables tables, String target, Predicate<Arrival> reached, Control control) {
         var types = tables.instance().model().claims();
         return new Search(
-                new TargetMonitor(Monitors.of(tables), types, wanted, reached, control::stop),
+                new TargetMonitor(Monitors.of(tables), types, target, reached, control::stop),
                 control);
     }
 
     private Way search(Tables tables, Search search, Progress.Listener listener) {
-        var report = Explorer.explore(tables, search.until, plan, search.control, listener);
-        var met = Optional.ofNullable(report.goals().get(search.until.wanted()));
-        if (met.isPresent()) {
-            return new Way.Found(met.get(), Optional.empty());
+        var report = Explorer.explore(tables, search.monitor, plan, search.control, listener);
+        var goalTrace = Optional.ofNullable(report.goals().get(search.monitor.wanted()));
+        if (goalTrace.isPresent()) {
+            return new Way.Found(goalTrace.get(), Optional.empty());
         }
         return switch (report.verdict()) {
             case Verdict.Violated violated ->

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /// characters.
 final class QuotedText {
 
-    /// Possessive, so that a long text takes no stack.
+    /// The quantifiers are possessive, so that a long string does not overflow the stack.
     static final Pattern PATTERN = Pattern.compile("\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\(u[0-9a-fA-F]{4}|.)");
@@ -20,51 +20,53 @@ final class QuotedText {
 
     static String quote(String text) {
         var quoted = new StringBuilder("\"");
-        text.codePoints().forEach(sign -> append(quoted, sign));
+        text.codePoints().forEach(codePoint -> append(quoted, codePoint));
         return quoted.append('"').toString();
     }
 
-    private static void append(StringBuilder quoted, int sign) {
-        switch (sign) {
-            case '"', '\\' -> quoted.append('\\').appendCodePoint(sign);
+    private static void append(StringBuilder quoted, int codePoint) {
+        switch (codePoint) {
+            case '"', '\\' -> quoted.append('\\').appendCodePoint(codePoint);
             case '\n' -> quoted.append("\\n");
             case '\r' -> quoted.append("\\r");
             case '\t' -> quoted.append("\\t");
             default -> {
-                if (isUnseen(sign)) {
-                    for (char unit : Character.toChars(sign)) {
+                if (isInvisible(codePoint)) {
+                    for (char unit : Character.toChars(codePoint)) {
                         quoted.append("\\u").append(HexFormat.of().toHexDigits(unit));
                     }
                 } else {
-                    quoted.appendCodePoint(sign);
+                    quoted.appendCodePoint(codePoint);
                 }
             }
         }
     }
 
-    /// Controls, line separators, marks of direction and order, halves of a pair.
+    /// Returns whether a code point is a control character, line separator, format character
+    /// or lone surrogate. Joiners are exempt, because scripts and emoji need them.
     ///
     /// The joiners stay: scripts and emoji are written with them.
-    private static boolean isUnseen(int sign) {
-        return switch (Character.getType(sign)) {
+    private static boolean isInvisible(int codePoint) {
+        return switch (Character.getType(codePoint)) {
             case Character.CONTROL,
                     Character.LINE_SEPARATOR,
                     Character.PARAGRAPH_SEPARATOR,
                     Character.SURROGATE ->
                     true;
-            case Character.FORMAT -> sign != ZERO_WIDTH_NON_JOINER && sign != ZERO_WIDTH_JOINER;
+            case Character.FORMAT ->
+                    codePoint != ZERO_WIDTH_NON_JOINER && codePoint != ZERO_WIDTH_JOINER;
             default -> false;
         };
     }
 
-    /// True when a text can stand on a line as it is.
-    static boolean isSeen(String text) {
-        return text.codePoints().noneMatch(QuotedText::isUnseen);
+    /// Returns whether a text can be written on one line without escapes.
+    static boolean isPrintable(String text) {
+        return text.codePoints().noneMatch(QuotedText::isInvisible);
     }
 
-    /// The text that stands between the quotes.
-    static String unescape(String inside) {
-        return ESCAPE.matcher(inside)
+    /// Decodes the escapes in the contents of a quoted string.
+    static String unescape(String escapedText) {
+        return ESCAPE.matcher(escapedText)
                 .replaceAll(match -> {
                     var escaped = match.group(1);
                     return Matcher.quoteReplacement(

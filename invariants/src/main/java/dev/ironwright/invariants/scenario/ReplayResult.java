@@ -21,19 +21,19 @@ import java.util.Optional;
 public record ReplayResult(
         Scenario scenario,
         Optional<Trace> trace,
-        List<Told> notes,
-        List<Asked> checks,
+        List<Note> notes,
+        List<CheckResult> checks,
         List<Question> questions,
         List<Broken> broken,
         Optional<Stop> stop) {
 
     /// A scenario's note and the number of steps after which it is shown.
-    public record Told(int position, Line.Note line) {}
+    public record Note(int position, Line.Note line) {}
 
     /// A scenario's assertion and its result.
     ///
     /// @param found the failure message; empty if the assertion holds
-    public record Asked(int position, Line.Check line, Optional<String> found) {
+    public record CheckResult(int position, Line.Check line, Optional<String> found) {
 
         public boolean passed() {
             return found.isEmpty();
@@ -62,44 +62,47 @@ public record ReplayResult(
         broken = List.copyOf(broken);
     }
 
-    /// True when it was followed to its end and everything that it says is true. A question may be open.
+    /// Returns whether the replay reached the end and all assertions hold. Questions may be
+    /// unanswered.
     public boolean passed() {
         return problems().isEmpty();
     }
 
-    /// The first question without a right answer; the states that lead to it are not told.
+    /// Returns the first question without a correct answer. The states that lead to it are
+    /// hidden.
     public Optional<Question> next() {
         return questions.stream().filter(each -> each.answer() != AnswerGrade.RIGHT).findFirst();
     }
 
-    /// The first question that came to this.
+    /// Returns the first question with the given grade.
     public Optional<Question> first(AnswerGrade answer) {
         return questions.stream().filter(each -> each.answer() == answer).findFirst();
     }
 
-    /// How many questions came to this.
+    /// Returns the number of questions with the given grade.
     public int count(AnswerGrade answer) {
         return (int) questions.stream().filter(each -> each.answer() == answer).count();
     }
 
-    /// What is wrong, each with the file and line.
+    /// Describes each failure, with its file and line.
     public List<String> problems() {
         var problems = new ArrayList<String>();
         for (var check : checks) {
             check.found()
                     .ifPresent(found ->
                             problems.add(
-                                    at(check.line().number())
+                                    location(check.line().number())
                                             + check.line()
                                             + " failed: "
                                             + found));
         }
         for (var each : questions) {
             switch (each.answer()) {
-                case WRONG -> problems.add(at(each.line().number()) + each.line() + " is wrong");
+                case WRONG ->
+                        problems.add(location(each.line().number()) + each.line() + " is wrong");
                 case NO_SUCH_PLACE ->
                         problems.add(
-                                at(each.line().number())
+                                location(each.line().number())
                                         + each.line()
                                         + " cannot be answered: the path does not exist"
                                         + " in the state");
@@ -108,23 +111,23 @@ public record ReplayResult(
         }
         for (var each : broken) {
             problems.add(
-                    at(each.line())
+                    location(each.line())
                             + ("claim %s is violated by %s; if this is expected, add"
                                             + " `check: violates %s`")
                                     .formatted(each.claim(), each.tuple(), each.claim()));
         }
-        stop.ifPresent(it -> problems.add(at(it.line().number()) + words(it)));
+        stop.ifPresent(it -> problems.add(location(it.line().number()) + describe(it)));
         return problems;
     }
 
-    private static String words(Stop stop) {
+    private static String describe(Stop stop) {
         var words = "%s is not possible: %s".formatted(stop.line(), stop.why());
         return stop.instead().isEmpty()
                 ? words
                 : words + "; try one of:\n    " + String.join("\n    ", stop.instead());
     }
 
-    private String at(int line) {
+    private String location(int line) {
         return scenario.name() + ":" + line + ": ";
     }
 }

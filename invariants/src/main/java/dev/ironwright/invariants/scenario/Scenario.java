@@ -51,15 +51,15 @@ public record Scenario(
 
     /// Reads a scenario.
     ///
-    /// @param name of its file, for messages
-    /// @throws ScenarioException naming the line that is wrong
+    /// @param name the file name, for error messages
+    /// @throws ScenarioException if a line is malformed
     public static Scenario parse(String name, String text) {
         return ScenarioReader.read(name, text);
     }
 
-    /// The steps of an execution, as a scenario of which nothing is noted or asserted yet.
+    /// Creates a scenario from the steps of a trace, without notes or assertions.
     ///
-    /// @param model as one names it on the command line
+    /// @param model the model's name, as on the command line
     public static Scenario of(
             String title, String story, String model, Instance instance, Trace trace) {
         var head =
@@ -74,11 +74,11 @@ public record Scenario(
         return head.withLines(new ScenarioWriter(instance).lines(trace));
     }
 
-    /// Its text, which [#parse] reads back.
+    /// Returns the scenario's text, which [#parse] reads back.
     public String text() {
         var text = new StringBuilder(title).append('\n');
         if (!story.isEmpty()) {
-            text.append(apartFromHead(story)).append('\n');
+            text.append(escapeModelLines(story)).append('\n');
         }
         text.append("\nmodel: ").append(model).append('\n');
         settings.forEach((bound, value) ->
@@ -91,18 +91,19 @@ public record Scenario(
         return text.toString();
     }
 
-    /// A line of a story that begins as the head does would be taken for it.
-    private static String apartFromHead(String story) {
+    /// Indents the description's lines that begin with `model:`, which would otherwise be
+    /// parsed as the header.
+    private static String escapeModelLines(String story) {
         return story.replaceAll("(?m)^model:", " model:");
     }
 
-    /// This scenario with other lines, numbered as its text would be.
-    public Scenario withLines(List<Line> others) {
-        var changed = new Scenario(name, title, story, model, settings, network, others);
+    /// Returns a copy with other lines, renumbered to match its text.
+    public Scenario withLines(List<Line> newLines) {
+        var changed = new Scenario(name, title, story, model, settings, network, newLines);
         return parse(name, changed.text());
     }
 
-    /// This scenario in the bounds and over the network of an instance.
+    /// Returns a copy with the bounds and network of an instance.
     public Scenario within(Instance instance) {
         var changed =
                 new Scenario(
@@ -128,34 +129,36 @@ public record Scenario(
                 : OptionalInt.empty();
     }
 
-    /// This scenario with one more line at its end.
+    /// Returns a copy with a line appended.
     public Scenario and(Line line) {
         return withLines(Stream.concat(lines.stream(), Stream.of(line)).toList());
     }
 
-    /// This scenario and then the steps of a way that goes on from its end.
-    public Scenario then(Instance instance, Trace way) {
-        return withLines(Stream.concat(lines.stream(), steps(instance, way).stream()).toList());
+    /// Returns a copy extended by a trace that starts in its last state.
+    public Scenario then(Instance instance, Trace continuation) {
+        return withLines(
+                Stream.concat(lines.stream(), steps(instance, continuation).stream()).toList());
     }
 
-    /// A line for each step of a trace, wherever it begins.
+    /// Returns a line for each step of a trace, which may start in any state.
     public static List<Line> steps(Instance instance, Trace trace) {
         return new ScenarioWriter(instance).steps(trace);
     }
 
-    /// This scenario under another title and story.
+    /// Returns a copy with another title and description.
     public Scenario told(String newTitle, String newStory) {
         var changed = new Scenario(name, newTitle, newStory, model, settings, network, lines);
         return parse(name, changed.text());
     }
 
-    /// The model within this scenario's bounds and over its network.
+    /// Instantiates a model with this scenario's bounds and network.
     ///
-    /// @param suggested bounds for where the scenario sets none: those of a seeded bug
+    /// @param suggested defaults for the bounds that the scenario omits, such as those of a
+    ///   variant
     /// @throws IllegalArgumentException when a setting is unknown, unreadable or out of range
-    public Instance instance(Model of, Map<String, String> suggested) {
+    public Instance instance(Model loadedModel, Map<String, String> suggested) {
         var all = new LinkedHashMap<>(suggested);
         all.putAll(settings);
-        return of.within(all, network);
+        return loadedModel.within(all, network);
     }
 }

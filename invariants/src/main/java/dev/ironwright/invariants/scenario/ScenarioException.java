@@ -16,17 +16,17 @@ public final class ScenarioException extends RuntimeException {
         this.rule = rule;
     }
 
-    /// The file's name, as it was given.
+    /// Returns the file name, as it was given.
     public String file() {
         return file;
     }
 
-    /// The line, from 1.
+    /// Returns the one-based line number.
     public int line() {
         return line;
     }
 
-    /// What is wrong and what to write instead, without the place.
+    /// Returns the problem and its remedy, without the location.
     public String rule() {
         return rule;
     }

@@ -17,7 +17,7 @@ final class ScenarioReader {
     private final Map<String, String> settings = new LinkedHashMap<>();
     private final List<Line> body = new ArrayList<>();
     private Optional<Network> network = Optional.empty();
-    private int at;
+    private int lineIndex;
 
     private ScenarioReader(String file, List<String> lines) {
         this.file = file;
@@ -25,96 +25,99 @@ final class ScenarioReader {
     }
 
     static Scenario read(String file, String text) {
-        return new ScenarioReader(file, text.lines().map(String::stripTrailing).toList()).all();
+        return new ScenarioReader(file, text.lines().map(String::stripTrailing).toList())
+                .readScenario();
     }
 
-    private Scenario all() {
-        var story = new ArrayList<String>();
-        while (at < lines.size() && !lines.get(at).startsWith("model:")) {
-            story.add(lines.get(at++));
+    private Scenario readScenario() {
+        var introLines = new ArrayList<String>();
+        while (lineIndex < lines.size() && !lines.get(lineIndex).startsWith("model:")) {
+            introLines.add(lines.get(lineIndex++));
         }
-        if (at == lines.size()) {
-            throw wrong(
-                    Math.max(1, at),
+        if (lineIndex == lines.size()) {
+            throw syntaxError(
+                    Math.max(1, lineIndex),
                     "the scenario does not name a model; add a line such as `model:"
                             + " paxos` below the description");
         }
-        var title = story.stream().filter(line -> !line.isBlank()).findFirst();
+        var title = introLines.stream().filter(line -> !line.isBlank()).findFirst();
         if (title.isEmpty()) {
-            throw wrong(1, "the scenario has no title; add one as the first line");
+            throw syntaxError(1, "the scenario has no title; add one as the first line");
         }
-        var model = after("model:");
-        head();
-        while (at < lines.size()) {
-            bodyLine();
+        var model = valueAfter("model:");
+        readHeader();
+        while (lineIndex < lines.size()) {
+            readBodyLine();
         }
         dropTrailingBlanks();
-        var told = String.join("\n", story).strip();
+        var introduction = String.join("\n", introLines).strip();
         return new Scenario(
                 file,
                 title.get(),
-                told.substring(title.get().strip().length()).strip(),
+                introduction.substring(title.get().strip().length()).strip(),
                 model,
                 settings,
                 network,
                 body);
     }
 
-    private String after(String key) {
-        var value = lines.get(at).substring(key.length()).strip();
+    private String valueAfter(String key) {
+        var value = lines.get(lineIndex).substring(key.length()).strip();
         if (value.isEmpty()) {
-            throw wrong(at + 1, "expected a value after " + key);
+            throw syntaxError(lineIndex + 1, "expected a value after " + key);
         }
-        at++;
+        lineIndex++;
         return value;
     }
 
-    private void head() {
-        while (at < lines.size()) {
-            if (lines.get(at).startsWith("set:")) {
+    private void readHeader() {
+        while (lineIndex < lines.size()) {
+            if (lines.get(lineIndex).startsWith("set:")) {
                 setting();
-            } else if (lines.get(at).startsWith("network:")) {
-                network = Optional.of(network(at + 1, after("network:")));
+            } else if (lines.get(lineIndex).startsWith("network:")) {
+                network = Optional.of(network(lineIndex + 1, valueAfter("network:")));
             } else {
                 break;
             }
         }
-        while (at < lines.size() && lines.get(at).isBlank()) {
-            at++;
+        while (lineIndex < lines.size() && lines.get(lineIndex).isBlank()) {
+            lineIndex++;
         }
     }
 
     private void setting() {
-        int number = at + 1;
-        var setting = after("set:").split("=", 2);
+        int lineNumber = lineIndex + 1;
+        var setting = valueAfter("set:").split("=", 2);
         if (setting.length < 2) {
-            throw wrong(number, "the setting has no value; write `set: name=value`");
+            throw syntaxError(lineNumber, "the setting has no value; write `set: name=value`");
         }
-        settings.put(setting[0].strip(), value(setting[1].strip()));
+        settings.put(setting[0].strip(), decodeSetting(setting[1].strip()));
     }
 
-    /// The value of a bound as [#setting] wrote it. Quotes without an escape in them are its own.
-    private static String value(String written) {
+    /// Decodes a bound's value that [#setting] wrote. Quotes are removed only if the value
+    /// contains an escape.
+    private static String decodeSetting(String written) {
         var quoted = QuotedText.PATTERN.matcher(written);
         return written.contains("\\") && quoted.matches()
                 ? QuotedText.unescape(quoted.group(1))
                 : written;
     }
 
-    /// The value of a bound on one line: as it is, unless it would not come back so.
+    /// Encodes a bound's value on one line, quoting it only if it would not be read back
+    /// unchanged.
     static String setting(String value) {
-        return QuotedText.isSeen(value) && value(value).equals(value)
+        return QuotedText.isPrintable(value) && decodeSetting(value).equals(value)
                 ? value
                 : QuotedText.quote(value);
     }
 
-    private Network network(int number, String label) {
+    private Network network(int lineNumber, String label) {
         return Arrays.stream(Network.values())
                 .filter(each -> each.label().equals(label))
                 .findFirst()
                 .orElseThrow(() ->
-                        wrong(
-                                number,
+                        syntaxError(
+                                lineNumber,
                                 "unknown network %s; use one of %s"
                                         .formatted(
                                                 label,
@@ -123,26 +126,26 @@ final class ScenarioReader {
                                                         .toList())));
     }
 
-    private void bodyLine() {
-        int number = at + 1;
-        var text = new StringBuilder(lines.get(at++));
+    private void readBodyLine() {
+        int lineNumber = lineIndex + 1;
+        var text = new StringBuilder(lines.get(lineIndex++));
         if (text.toString().startsWith("note:")) {
-            for (int end = endOfNote(); at < end; at++) {
-                text.append('\n').append(lines.get(at).strip());
+            for (int end = endOfNote(); lineIndex < end; lineIndex++) {
+                text.append('\n').append(lines.get(lineIndex).strip());
             }
         }
         if (text.toString().startsWith("set:") || text.toString().startsWith("network:")) {
-            throw wrong(
-                    number,
+            throw syntaxError(
+                    lineNumber,
                     "set: and network: are not allowed here; move the line directly below model:");
         }
-        body.add(LineReader.read(file, number, text.toString()));
+        body.add(LineReader.read(file, lineNumber, text.toString()));
     }
 
     /// Returns the index after a note's last indented line. Blank lines may separate such lines.
     private int endOfNote() {
-        int end = at;
-        for (int next = at; next < lines.size(); next++) {
+        int end = lineIndex;
+        for (int next = lineIndex; next < lines.size(); next++) {
             if (lines.get(next).startsWith(" ")) {
                 end = next + 1;
             } else if (!lines.get(next).isBlank()) {
@@ -160,7 +163,7 @@ final class ScenarioReader {
         }
     }
 
-    private ScenarioException wrong(int line, String rule) {
-        return new ScenarioException(file, line, rule);
+    private ScenarioException syntaxError(int line, String message) {
+        return new ScenarioException(file, line, message);
     }
 }

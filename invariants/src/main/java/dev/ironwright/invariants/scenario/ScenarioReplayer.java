@@ -24,24 +24,24 @@ public final class ScenarioReplayer {
 
     private final Instance instance;
     private final Stepper stepper;
-    private final StepResolver chooser;
+    private final StepResolver defaultResolver;
 
     public ScenarioReplayer(Instance instance) {
         this.instance = instance;
         stepper = new Stepper(instance);
-        chooser = new StepResolver(instance, stepper);
+        defaultResolver = new StepResolver(instance, stepper);
     }
 
-    /// Follows a scenario until a line is not possible.
+    /// Replays a scenario to its end, or to the first line that cannot be executed.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException when a step or claim of the model fails
     public ReplayResult follow(Scenario scenario) {
         return HiddenStates.without(followOpenly(scenario));
     }
 
-    /// The same for who may know the answers to its questions: all states are told.
+    /// Like [#follow], but also reveals the states that give away the answers to questions.
     public ReplayResult followOpenly(Scenario scenario) {
-        return new Walk(scenario).all();
+        return new ReplayRun(scenario).run();
     }
 
     /// Returns the correct answer to a question in scenario syntax, unless the replay stops before
@@ -55,91 +55,92 @@ public final class ScenarioReplayer {
                                 .text(question.line().place()));
     }
 
-    /// One step from a state, as a line of a scenario says it.
+    /// Returns the transition from a state that a step pattern selects.
     ///
-    /// @return empty when it says none or several
+    /// @return the transition, or empty unless exactly one matches
     public Optional<Trace.Transition> step(GlobalState state, StepPattern move) {
-        return chooser.choose(state, move) instanceof StepResolver.Choice.One(var transition)
+        return defaultResolver.choose(state, move)
+                        instanceof StepResolver.Choice.One(var transition)
                 ? Optional.of(transition)
                 : Optional.empty();
     }
 
     /// The mutable state of one scenario replay.
-    private final class Walk {
+    private final class ReplayRun {
 
         private final Scenario scenario;
-        private final Set<String> announced = new HashSet<>();
-        private StepResolver resolver = chooser;
-        private AssertionChecker watch =
-                new AssertionChecker(instance, stepper, chooser, announced);
-        private final List<ReplayResult.Told> notes = new ArrayList<>();
-        private final List<ReplayResult.Asked> checks = new ArrayList<>();
+        private final Set<String> expectedViolations = new HashSet<>();
+        private StepResolver resolver = defaultResolver;
+        private AssertionChecker checker =
+                new AssertionChecker(instance, stepper, defaultResolver, expectedViolations);
+        private final List<ReplayResult.Note> notes = new ArrayList<>();
+        private final List<ReplayResult.CheckResult> checks = new ArrayList<>();
         private final List<ReplayResult.Question> questions = new ArrayList<>();
         private final List<ReplayResult.Broken> broken = new ArrayList<>();
 
-        Walk(Scenario scenario) {
+        ReplayRun(Scenario scenario) {
             this.scenario = scenario;
         }
 
-        ReplayResult all() {
-            var starts = starts();
+        ReplayResult run() {
+            var starts = matchingInitialStates();
             if (starts.size() != 1) {
-                return ended(Optional.empty(), Optional.of(unclear(starts)));
+                return result(Optional.empty(), Optional.of(ambiguousStart(starts)));
             }
             var trace = new Trace(starts.getFirst(), List.of());
-            int number = 1;
+            int lastStepLine = 1;
             for (var line : scenario.lines()) {
-                if (line instanceof Line.Play(var at, var move)) {
-                    look(trace, number);
-                    number = at;
+                if (line instanceof Line.Play(var lineNumber, var move)) {
+                    recordViolations(trace, lastStepLine);
+                    lastStepLine = lineNumber;
                     switch (resolver.choose(trace.last(), move)) {
                         case StepResolver.Choice.One(var next) -> trace = trace.then(next);
                         case StepResolver.Choice.None(var why, var instead) -> {
                             var stop = new ReplayResult.Stop(steps(trace), line, why, instead);
-                            return ended(Optional.of(trace), Optional.of(stop));
+                            return result(Optional.of(trace), Optional.of(stop));
                         }
                     }
                 } else {
-                    tell(line, trace);
+                    processAnnotation(line, trace);
                 }
             }
-            look(trace, number);
-            return ended(Optional.of(trace), Optional.empty());
+            recordViolations(trace, lastStepLine);
+            return result(Optional.of(trace), Optional.empty());
         }
 
-        private void tell(Line line, Trace trace) {
+        private void processAnnotation(Line line, Trace trace) {
             switch (line) {
-                case Line.Note note -> notes.add(new ReplayResult.Told(steps(trace), note));
+                case Line.Note note -> notes.add(new ReplayResult.Note(steps(trace), note));
                 case Line.Check check ->
                         checks.add(
-                                new ReplayResult.Asked(
+                                new ReplayResult.CheckResult(
                                         steps(trace),
                                         check,
-                                        watch.failure(check.assertion(), trace)));
+                                        checker.failure(check.assertion(), trace)));
                 case Line.Ask ask ->
                         questions.add(
                                 new ReplayResult.Question(
                                         steps(trace), ask, new Lookup(trace.last()).answer(ask)));
                 case Line.Lift _ -> {
                     var lifted = new ScenarioReplayer(LiftedBounds.of(instance));
-                    resolver = lifted.chooser;
-                    watch =
+                    resolver = lifted.defaultResolver;
+                    checker =
                             new AssertionChecker(
-                                    lifted.instance, lifted.stepper, resolver, announced);
+                                    lifted.instance, lifted.stepper, resolver, expectedViolations);
                 }
                 case Line.Start _, Line.Play _, Line.Blank _ -> {}
             }
         }
 
-        private void look(Trace trace, int line) {
-            watch.unannounced(trace)
+        private void recordViolations(Trace trace, int line) {
+            checker.newViolations(trace)
                     .forEach(it ->
                             broken.add(
                                     new ReplayResult.Broken(
-                                            steps(trace), line, it.property(), watch.text(it))));
+                                            steps(trace), line, it.property(), checker.text(it))));
         }
 
-        private List<GlobalState> starts() {
+        private List<GlobalState> matchingInitialStates() {
             return stepper.initial().stream()
                     .filter(state ->
                             scenario.lines().stream()
@@ -149,7 +150,7 @@ public final class ScenarioReplayer {
                     .toList();
         }
 
-        private ReplayResult.Stop unclear(List<GlobalState> starts) {
+        private ReplayResult.Stop ambiguousStart(List<GlobalState> starts) {
             var all = stepper.initial();
             var line =
                     scenario.lines().stream()
@@ -167,13 +168,13 @@ public final class ScenarioReplayer {
                             new ScenarioWriter(instance).startsOf(starts));
         }
 
-        private ReplayResult ended(Optional<Trace> trace, Optional<ReplayResult.Stop> stop) {
-            questions.addAll(unasked());
+        private ReplayResult result(Optional<Trace> trace, Optional<ReplayResult.Stop> stop) {
+            questions.addAll(unreachedQuestions());
             return new ReplayResult(scenario, trace, notes, checks, questions, broken, stop);
         }
 
-        /// The questions behind the line at which it stopped.
-        private List<ReplayResult.Question> unasked() {
+        /// Returns the questions after the line at which the replay stopped.
+        private List<ReplayResult.Question> unreachedQuestions() {
             var all = new ArrayList<ReplayResult.Question>();
             int position = 0;
             for (var line : scenario.lines()) {

@@ -29,15 +29,16 @@ final class ScenarioWriter {
         writer = new StepPatternWriter(instance);
     }
 
-    /// A line for the start, where there are several, and one for each step.
+    /// Returns the `start:` lines, if the model has several initial states, and a line for
+    /// each step.
     List<Line> lines(Trace trace) {
         var lines = new ArrayList<Line>();
-        starts(trace.initial()).forEach(it -> lines.add(new Line.Start(0, it)));
+        startAssertions(trace.initial()).forEach(it -> lines.add(new Line.Start(0, it)));
         lines.addAll(steps(trace));
         return lines;
     }
 
-    /// A line for each step.
+    /// Returns a line for each step.
     List<Line> steps(Trace trace) {
         var lines = new ArrayList<Line>();
         var state = trace.initial();
@@ -49,18 +50,19 @@ final class ScenarioWriter {
         return lines;
     }
 
-    /// How each of these initial states is told from the others.
+    /// Returns, for each initial state, the `start:` lines that distinguish it from the
+    /// others.
     List<String> startsOf(List<GlobalState> states) {
         return states.stream()
                 .map(state ->
-                        starts(state).stream()
+                        startAssertions(state).stream()
                                 .map(each -> "start: " + each)
                                 .collect(joining("   ")))
                 .toList();
     }
 
-    /// What is true together of this initial state alone.
-    private List<Assertion.OfState> starts(GlobalState initial) {
+    /// Returns assertions whose conjunction holds in this initial state and in no other.
+    private List<Assertion.OfState> startAssertions(GlobalState initial) {
         var others = new ArrayList<>(stepper.initial());
         others.remove(initial);
         var chosen = new ArrayList<Assertion.OfState>();
@@ -74,7 +76,7 @@ final class ScenarioWriter {
         return chosen;
     }
 
-    /// Everything that could tell one initial state from another.
+    /// Returns all assertions that could distinguish an initial state from the others.
     private List<Assertion.OfState> assertions(GlobalState state) {
         var all = new ArrayList<Assertion.OfState>();
         state.hosts().forEach(at -> all.addAll(fields(at.id().toString(), at.state())));
@@ -90,20 +92,21 @@ final class ScenarioWriter {
     }
 
     private static List<Assertion.OfState> fields(String path, Object value) {
-        return value instanceof Record row
-                ? Records.components(row.getClass()).stream()
-                        .map(c -> is(path + "." + c.getName(), Records.get(c, row)))
+        return value instanceof Record record
+                ? Records.components(record.getClass()).stream()
+                        .map(c ->
+                                equalityAssertion(path + "." + c.getName(), Records.get(c, record)))
                         .toList()
-                : List.of(is(path, value));
+                : List.of(equalityAssertion(path, value));
     }
 
-    private static Assertion.OfState is(String path, Object value) {
+    private static Assertion.OfState equalityAssertion(String path, Object value) {
         return new Assertion.That(
                 new Condition(path, Condition.Comparison.IS, ValuePattern.of(value)));
     }
 
-    /// The bounds to write down: those that differ from the defaults, and all of them for a seeded
-    /// bug, which has bounds of its own.
+    /// Returns the bounds that differ from the defaults, or all bounds for a variant, which
+    /// has its own defaults.
     static Map<String, String> settings(String model, Instance instance) {
         var settings = new LinkedHashMap<String, String>();
         var values = instance.model().bounds().values(instance.bounds());
@@ -117,19 +120,23 @@ final class ScenarioWriter {
         return settings;
     }
 
-    /// The network, where it is not the protocol's own.
+    /// Returns the instance's network if it differs from the protocol's default.
     static Optional<Network> network(Instance instance) {
         var network = instance.setup().network();
         try {
-            var own = instance.model().within(all(instance), Optional.empty()).setup().network();
-            return network == own ? Optional.empty() : Optional.of(network);
+            var defaultNetwork =
+                    instance.model()
+                            .within(allSettings(instance), Optional.empty())
+                            .setup()
+                            .network();
+            return network == defaultNetwork ? Optional.empty() : Optional.of(network);
         } catch (MistakeException _) {
             // Some settings, such as a capacity, are valid only on the network that was chosen.
             return Optional.of(network);
         }
     }
 
-    private static Map<String, String> all(Instance instance) {
+    private static Map<String, String> allSettings(Instance instance) {
         var all = new LinkedHashMap<String, String>();
         instance.model()
                 .bounds()

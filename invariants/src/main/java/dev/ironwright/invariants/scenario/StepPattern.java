@@ -20,21 +20,21 @@ public sealed interface StepPattern {
     /// @param host the acting host; empty (written `shared`) for an action without a host
     /// @param parameters the action parameters to match
     /// @param received the packet that the host receives
-    /// @param leads selects one outcome of a nondeterministic action
+    /// @param effects selects one outcome of a nondeterministic action
     record Act(
             Optional<String> host,
             String action,
             List<ValuePattern.Field> parameters,
             Optional<PacketPattern> received,
-            List<Effect> leads)
+            List<Effect> effects)
             implements StepPattern {
 
-        /// What stands for the host of an action that has none.
+        /// The host name that is written for an action without a host.
         public static final String SHARED = "shared";
 
         public Act {
             parameters = List.copyOf(parameters);
-            leads = List.copyOf(leads);
+            effects = List.copyOf(effects);
         }
 
         @Override
@@ -50,7 +50,7 @@ public sealed interface StepPattern {
                     + action
                     + arguments
                     + received.map(pattern -> " <- " + pattern).orElse("")
-                    + StepPattern.text(leads);
+                    + StepPattern.text(effects);
         }
     }
 
@@ -82,22 +82,23 @@ public sealed interface StepPattern {
     ///
     /// @param kind one of [#KINDS]
     /// @param about a host, or both sides of a partition: `host0 host1 | host2`
-    /// @param leads selects one of several outcomes of a crash
-    record Happens(String kind, String about, List<Effect> leads) implements StepPattern {
+    /// @param effects selects one of several outcomes of a crash
+    record Happens(String kind, String about, List<Effect> effects) implements StepPattern {
 
         public Happens {
-            leads = List.copyOf(leads);
+            effects = List.copyOf(effects);
         }
 
         public Happens(String kind, String about) {
             this(kind, about, List.of());
         }
 
-        /// The words with which such lines begin.
+        /// The keywords that begin such lines.
         public static final List<String> KINDS =
                 List.of("crash", "restart", "tick", "partition", "heal");
 
-        /// How a scenario says a step; empty for one that is about a packet.
+        /// Returns the pattern for an environment step, or empty if it drops or duplicates a
+        /// packet.
         static Optional<Happens> of(Step.Environmental step) {
             return switch (step) {
                 case Step.Crash(var host) -> Optional.of(new Happens("crash", host.toString()));
@@ -118,7 +119,7 @@ public sealed interface StepPattern {
 
         @Override
         public String toString() {
-            return about.isEmpty() ? kind + ":" : kind + ": " + about + StepPattern.text(leads);
+            return about.isEmpty() ? kind + ":" : kind + ": " + about + StepPattern.text(effects);
         }
     }
 

@@ -31,58 +31,64 @@ public final class StepPatternWriter {
         bounds = instance.bounds().getClass();
     }
 
-    /// What a scenario says of a step.
+    /// Returns the pattern that identifies a transition.
     ///
-    /// @param among every step that is enabled in the state before it, as a stepper gives them
-    public StepPattern write(Trace.Transition transition, List<Trace.Transition> among) {
+    /// @param enabled all transitions that are enabled in the preceding state
+    public StepPattern write(Trace.Transition transition, List<Trace.Transition> enabled) {
         return switch (transition.step()) {
             case Step.Drop(var packet, var position) ->
-                    letter(packet, position, transition, among, StepPattern.Lose::new);
+                    packetFault(packet, position, transition, enabled, StepPattern.Lose::new);
             case Step.Duplicate(var packet, var position) ->
-                    letter(packet, position, transition, among, StepPattern.Doubled::new);
+                    packetFault(packet, position, transition, enabled, StepPattern.Doubled::new);
             case Step.Crash(var host) ->
                     withEffects(
                             effects -> new StepPattern.Happens("crash", host.toString(), effects),
                             transition,
-                            among);
+                            enabled);
             case Step.Environmental step -> StepPattern.Happens.of(step).orElseThrow();
             case Step.Shared(var action) ->
-                    plain(Optional.empty(), action, Optional.empty(), transition, among);
+                    actionStep(Optional.empty(), action, Optional.empty(), transition, enabled);
             case Step.Taken(var host, var action, var received, var _) ->
-                    plain(Optional.of(host.toString()), action, received, transition, among);
+                    actionStep(Optional.of(host.toString()), action, received, transition, enabled);
         };
     }
 
-    private static StepPattern letter(
+    private static StepPattern packetFault(
             Packet<?> packet,
             int position,
             Trace.Transition transition,
-            List<Trace.Transition> among,
+            List<Trace.Transition> enabled,
             BiFunction<PacketPattern, Optional<Integer>, StepPattern> move) {
         var pattern = PacketPattern.of(packet);
-        var brief = move.apply(pattern, Optional.empty());
-        return isUnique(brief, transition, among)
-                ? brief
+        var withoutPosition = move.apply(pattern, Optional.empty());
+        return isUnique(withoutPosition, transition, enabled)
+                ? withoutPosition
                 : move.apply(pattern, Optional.of(position));
     }
 
-    private StepPattern plain(
+    private StepPattern actionStep(
             Optional<String> host,
             Action<?> action,
             Optional<Packet<?>> received,
             Trace.Transition transition,
-            List<Trace.Transition> among) {
+            List<Trace.Transition> enabled) {
         var name = action.getClass().getSimpleName();
         var parameters = parameters(action);
         var moves =
-                letters(received).stream()
-                        .map(letter -> new StepPattern.Act(host, name, parameters, letter, List.of()))
+                packetPatterns(received).stream()
+                        .map(packetPattern ->
+                                new StepPattern.Act(
+                                        host, name, parameters, packetPattern, List.of()))
                         .toList();
-        var clearest = moves.stream().min(Comparator.comparingLong(move -> fitting(move, among)));
-        return withEffects(effects -> with(clearest.orElseThrow(), effects), transition, among);
+        var mostSpecific =
+                moves.stream().min(Comparator.comparingLong(move -> countMatches(move, enabled)));
+        return withEffects(
+                effects -> replaceEffects(mostSpecific.orElseThrow(), effects),
+                transition,
+                enabled);
     }
 
-    /// The parameters but for the bounds, of which there is one.
+    /// Returns the parameters of an action, omitting the model's bounds.
     private List<Field> parameters(Action<?> action) {
         return Records.components(action.getClass()).stream()
                 .filter(component -> !BoundsType.isPart(bounds, component.getType()))
@@ -90,32 +96,34 @@ public final class StepPatternWriter {
                 .toList();
     }
 
-    /// What may be said of a received packet, the shortest first.
-    private static List<Optional<PacketPattern>> letters(Optional<Packet<?>> received) {
+    /// Returns the candidate patterns for a received packet, shortest first.
+    private static List<Optional<PacketPattern>> packetPatterns(Optional<Packet<?>> received) {
         if (received.isEmpty()) {
             return List.of(Optional.empty());
         }
         var packet = received.get();
         var name = packet.message().getClass().getSimpleName();
         var fields =
-                packet.message() instanceof Record row ? ValueWriter.fields(row) : List.<Field>of();
-        var letters = new ArrayList<Optional<PacketPattern>>();
-        letters.add(letter(packet, new ValuePattern.Word(name)));
+                packet.message() instanceof Record record
+                        ? ValueWriter.fields(record)
+                        : List.<Field>of();
+        var patterns = new ArrayList<Optional<PacketPattern>>();
+        patterns.add(packetPattern(packet, new ValuePattern.Word(name)));
         fields.forEach(field ->
-                letters.add(
-                        letter(
+                patterns.add(
+                        packetPattern(
                                 packet,
                                 new ValuePattern.Fields(Optional.of(name), List.of(field)))));
         for (int count = 2; count <= fields.size(); count++) {
-            letters.add(
-                    letter(
+            patterns.add(
+                    packetPattern(
                             packet,
                             new ValuePattern.Fields(Optional.of(name), fields.subList(0, count))));
         }
-        return letters;
+        return patterns;
     }
 
-    private static Optional<PacketPattern> letter(Packet<?> packet, ValuePattern message) {
+    private static Optional<PacketPattern> packetPattern(Packet<?> packet, ValuePattern message) {
         return Optional.of(
                 new PacketPattern(
                         Optional.of(packet.source().toString()),
@@ -126,15 +134,15 @@ public final class StepPatternWriter {
     private static StepPattern withEffects(
             Function<List<StepPattern.Effect>, StepPattern> move,
             Trace.Transition transition,
-            List<Trace.Transition> among) {
-        if (isUnique(move.apply(List.of()), transition, among)) {
+            List<Trace.Transition> enabled) {
+        if (isUnique(move.apply(List.of()), transition, enabled)) {
             return move.apply(List.of());
         }
         var effects = new ArrayList<StepPattern.Effect>();
         for (var effect : effects(transition)) {
-            long before = fitting(move.apply(effects), among);
+            long before = countMatches(move.apply(effects), enabled);
             effects.add(effect);
-            long after = fitting(move.apply(effects), among);
+            long after = countMatches(move.apply(effects), enabled);
             if (after == before) {
                 effects.removeLast();
             } else if (after == 1) {
@@ -144,12 +152,14 @@ public final class StepPatternWriter {
         return move.apply(effects);
     }
 
-    private static StepPattern.Act with(StepPattern.Act move, List<StepPattern.Effect> effects) {
+    private static StepPattern.Act replaceEffects(
+            StepPattern.Act move, List<StepPattern.Effect> effects) {
         return new StepPattern.Act(
                 move.host(), move.action(), move.parameters(), move.received(), effects);
     }
 
-    /// Everything that could tell one answer from another.
+    /// Returns all postconditions that could distinguish a transition from other outcomes of
+    /// the same action.
     private static List<StepPattern.Effect> effects(Trace.Transition transition) {
         var effects = new ArrayList<StepPattern.Effect>();
         var after = transition.after();
@@ -179,26 +189,28 @@ public final class StepPatternWriter {
     }
 
     private static List<StepPattern.Effect> fields(String path, Object state) {
-        if (!(state instanceof Record row)) {
-            return List.of(then(path, ValuePattern.of(state)));
+        if (!(state instanceof Record record)) {
+            return List.of(equalityEffect(path, ValuePattern.of(state)));
         }
-        return Records.components(row.getClass()).stream()
-                .map(c -> then(path + "." + c.getName(), ValuePattern.of(Records.get(c, row))))
+        return Records.components(record.getClass()).stream()
+                .map(c ->
+                        equalityEffect(
+                                path + "." + c.getName(), ValuePattern.of(Records.get(c, record))))
                 .toList();
     }
 
-    private static StepPattern.Effect then(String path, ValuePattern pattern) {
+    private static StepPattern.Effect equalityEffect(String path, ValuePattern pattern) {
         return new StepPattern.Effect.Then(new Condition(path, Condition.Comparison.IS, pattern));
     }
 
     private static boolean isUnique(
-            StepPattern move, Trace.Transition transition, List<Trace.Transition> among) {
-        return among.stream()
-                .filter(each -> StepResolver.fits(move, each))
+            StepPattern move, Trace.Transition transition, List<Trace.Transition> enabled) {
+        return enabled.stream()
+                .filter(each -> StepResolver.matches(move, each))
                 .allMatch(transition::equals);
     }
 
-    private static long fitting(StepPattern move, List<Trace.Transition> among) {
-        return among.stream().filter(each -> StepResolver.fits(move, each)).distinct().count();
+    private static long countMatches(StepPattern move, List<Trace.Transition> enabled) {
+        return enabled.stream().filter(each -> StepResolver.matches(move, each)).distinct().count();
     }
 }

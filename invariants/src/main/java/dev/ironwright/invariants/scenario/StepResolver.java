@@ -18,7 +18,7 @@ import java.util.Optional;
 /// Resolves a step written in a scenario file to an enabled transition of the model.
 final class StepResolver {
 
-    private static final int SHOWN = 12;
+    private static final int MAX_SUGGESTIONS = 12;
 
     private final Instance instance;
     private final Stepper stepper;
@@ -48,48 +48,48 @@ final class StepResolver {
     }
 
     Choice choose(GlobalState state, StepPattern move) {
-        var wrong = misspelt(move);
-        if (wrong.isPresent()) {
-            return Choice.None.of(wrong.get());
+        var nameError = findUnknownName(move);
+        if (nameError.isPresent()) {
+            return Choice.None.of(nameError.get());
         }
         var all = stepper.successors(state);
-        var fitting = all.stream().filter(each -> fits(move, each)).distinct().toList();
-        if (fitting.size() == 1) {
-            return new Choice.One(fitting.getFirst());
+        var matching = all.stream().filter(each -> matches(move, each)).distinct().toList();
+        if (matching.size() == 1) {
+            return new Choice.One(matching.getFirst());
         }
-        return fitting.isEmpty()
-                ? new Choice.None(whyNot(state, move), alike(move, all))
+        return matching.isEmpty()
+                ? new Choice.None(describeNoMatch(state, move), suggestions(move, all))
                 : new Choice.None(
                         "the line matches %d steps, so it needs more detail"
-                                .formatted(fitting.size()),
-                        written(fitting, all));
+                                .formatted(matching.size()),
+                        format(matching, all));
     }
 
-    /// Why a step that is not among the enabled ones cannot be taken, as the model says it.
+    /// Returns the reasons why the steps that match a pattern are disabled.
     List<String> reasons(GlobalState state, StepPattern move) {
         if (!(move instanceof StepPattern.Act act)) {
-            return List.of(cannot(state, move));
+            return List.of(whyFaultIsDisabled(state, move));
         }
         var reasons =
                 stepper.disabled(state).stream()
-                        .filter(each -> fits(act, each))
+                        .filter(each -> matches(act, each))
                         .map(Disabled::reason)
                         .distinct()
                         .toList();
-        return reasons.isEmpty() && unsent(state, act)
+        return reasons.isEmpty() && lacksPacket(state, act)
                 ? List.of("no such packet is in the network")
                 : reasons;
     }
 
-    private static String cannot(GlobalState state, StepPattern move) {
-        var left = state.environment().map(Environment::left);
+    private static String whyFaultIsDisabled(GlobalState state, StepPattern move) {
+        var budgets = state.environment().map(Environment::left);
         return switch (move) {
             case StepPattern.Lose _ ->
-                    left.filter(it -> it.drops() == 0).isPresent()
+                    budgets.filter(it -> it.drops() == 0).isPresent()
                             ? "the packet cannot be lost, because the drops budget is exhausted"
                             : "no matching packet can be lost in this state";
             case StepPattern.Doubled _ ->
-                    left.filter(it -> it.duplicates() == 0).isPresent()
+                    budgets.filter(it -> it.duplicates() == 0).isPresent()
                             ? "the packet cannot be duplicated, because the duplicates"
                                     + " budget is exhausted"
                             : "no matching packet can be duplicated in this state";
@@ -101,19 +101,20 @@ final class StepResolver {
         };
     }
 
-    /// True when a step that looks so is enabled.
+    /// Returns whether a step that matches the pattern is enabled.
     boolean enabled(GlobalState state, StepPattern move) {
-        return stepper.successors(state).stream().anyMatch(each -> fits(move, each));
+        return stepper.successors(state).stream().anyMatch(each -> matches(move, each));
     }
 
-    /// What no step of this model could be called; empty when nothing is wrong.
-    Optional<String> misspelt(StepPattern move) {
+    /// Returns an error message if the pattern names a host, action, parameter or fault that
+    /// the model does not have.
+    Optional<String> findUnknownName(StepPattern move) {
         return switch (move) {
-            case StepPattern.Doubled(var packet, var _) -> hostOf(packet);
+            case StepPattern.Doubled(var packet, var _) -> unknownHostIn(packet);
             case StepPattern.Happens _ -> Optional.empty();
             case StepPattern.Lose(var packet, var _) ->
                     instance.setup().network().loses() || mayBeLost()
-                            ? hostOf(packet)
+                            ? unknownHostIn(packet)
                             : Optional.of(
                                     ("the %s network does not lose packets; select a"
                                                             + " lossy network")
@@ -122,7 +123,7 @@ final class StepResolver {
             case StepPattern.Act act ->
                     act.host()
                             .flatMap(this::unknownHost)
-                            .or(() -> act.received().flatMap(this::hostOf))
+                            .or(() -> act.received().flatMap(this::unknownHostIn))
                             .or(() -> unknownAction(act));
         };
     }
@@ -132,7 +133,7 @@ final class StepResolver {
         return faults.drops() + faults.partitions() > 0;
     }
 
-    private Optional<String> hostOf(PacketPattern pattern) {
+    private Optional<String> unknownHostIn(PacketPattern pattern) {
         return pattern.source()
                 .flatMap(this::unknownHost)
                 .or(() -> pattern.destination().flatMap(this::unknownHost));
@@ -163,33 +164,34 @@ final class StepResolver {
                 .map(name -> "action %s has no parameter named %s".formatted(act.action(), name));
     }
 
-    private String whyNot(GlobalState state, StepPattern move) {
+    private String describeNoMatch(GlobalState state, StepPattern move) {
         var reasons = reasons(state, move);
         return reasons.isEmpty()
                 ? "no enabled step matches the line"
                 : "the step is not enabled: " + String.join("; ", reasons);
     }
 
-    /// True when a packet is to be received that is not in the network.
-    private static boolean unsent(GlobalState state, StepPattern.Act act) {
+    /// Returns whether the step must receive a packet that is not in the network.
+    private static boolean lacksPacket(GlobalState state, StepPattern.Act act) {
         return act.received().stream()
                 .anyMatch(pattern ->
                         state.network().stream()
-                                .filter(p -> isFor(act, p.destination()))
+                                .filter(p -> isReceiver(act, p.destination()))
                                 .noneMatch(pattern::matches));
     }
 
-    private static boolean isFor(StepPattern.Act act, HostId destination) {
+    private static boolean isReceiver(StepPattern.Act act, HostId destination) {
         return act.host().stream().allMatch(destination.toString()::equals);
     }
 
-    /// The steps that were probably meant: those of the host, those of the action first.
-    private List<String> alike(StepPattern move, List<Trace.Transition> all) {
+    /// Suggests the enabled steps that the author probably meant: those with the same host
+    /// and action, or else all steps of the host.
+    private List<String> suggestions(StepPattern move, List<Trace.Transition> all) {
         return switch (move) {
             case StepPattern.Lose _ ->
-                    written(all.stream().filter(t -> t.step() instanceof Step.Drop).toList(), all);
+                    format(all.stream().filter(t -> t.step() instanceof Step.Drop).toList(), all);
             case StepPattern.Doubled _, StepPattern.Happens _ ->
-                    written(
+                    format(
                             all.stream()
                                     .filter(t -> t.step() instanceof Step.Environmental)
                                     .toList(),
@@ -198,42 +200,42 @@ final class StepResolver {
                 var ofHost = all.stream().filter(t -> hostIs(act, t.step())).toList();
                 var ofAction =
                         ofHost.stream().filter(t -> nameOf(t.step()).equals(act.action())).toList();
-                yield written(ofAction.isEmpty() ? ofHost : ofAction, all);
+                yield format(ofAction.isEmpty() ? ofHost : ofAction, all);
             }
         };
     }
 
-    private List<String> written(List<Trace.Transition> transitions, List<Trace.Transition> all) {
-        var shown = new ArrayList<String>();
+    private List<String> format(List<Trace.Transition> transitions, List<Trace.Transition> all) {
+        var lines = new ArrayList<String>();
         for (var each : transitions) {
-            if (shown.size() == SHOWN) {
-                shown.add("and %d more".formatted(transitions.size() - SHOWN));
-                return shown;
+            if (lines.size() == MAX_SUGGESTIONS) {
+                lines.add("and %d more".formatted(transitions.size() - MAX_SUGGESTIONS));
+                return lines;
             }
-            shown.add(writer.write(each, all).toString());
+            lines.add(writer.write(each, all).toString());
         }
-        return shown;
+        return lines;
     }
 
-    static boolean fits(StepPattern move, Trace.Transition transition) {
+    static boolean matches(StepPattern move, Trace.Transition transition) {
         return switch (move) {
-            case StepPattern.Lose(var packet, var place) ->
+            case StepPattern.Lose(var packet, var queuePosition) ->
                     transition.step() instanceof Step.Drop(var lost, var position)
                             && packet.matches(lost)
-                            && place.stream().allMatch(at -> at == position);
-            case StepPattern.Doubled(var packet, var place) ->
+                            && queuePosition.stream().allMatch(at -> at == position);
+            case StepPattern.Doubled(var packet, var queuePosition) ->
                     transition.step() instanceof Step.Duplicate(var doubled, var position)
                             && packet.matches(doubled)
-                            && place.stream().allMatch(at -> at == position);
-            case StepPattern.Happens(var kind, var about, var leads) ->
+                            && queuePosition.stream().allMatch(at -> at == position);
+            case StepPattern.Happens(var kind, var about, var effects) ->
                     transition.step() instanceof Step.Environmental step
                             && StepPattern.Happens.of(step)
                                     .equals(Optional.of(new StepPattern.Happens(kind, about)))
-                            && leads.stream().allMatch(e -> does(e, transition));
+                            && effects.stream().allMatch(e -> satisfies(e, transition));
             case StepPattern.Act act ->
                     hostIs(act, transition.step())
                             && actionIs(act, transition.step())
-                            && act.leads().stream().allMatch(e -> does(e, transition));
+                            && act.effects().stream().allMatch(e -> satisfies(e, transition));
         };
     }
 
@@ -256,24 +258,25 @@ final class StepResolver {
     private static boolean actionIs(StepPattern.Act act, Step step) {
         return switch (step) {
             case Step.Taken(var _, var action, var received, var _) ->
-                    isCalled(act, action)
+                    matchesAction(act, action)
                             && act.received().stream()
                                     .allMatch(pattern ->
                                             received.filter(pattern::matches).isPresent());
-            case Step.Shared(var action) -> isCalled(act, action);
+            case Step.Shared(var action) -> matchesAction(act, action);
             case Step.Environmental _ -> false;
         };
     }
 
-    private static boolean isCalled(StepPattern.Act act, Action<?> action) {
+    private static boolean matchesAction(StepPattern.Act act, Action<?> action) {
         return action.getClass().getSimpleName().equals(act.action())
-                && action instanceof Record row
-                && Matching.LOOSE.haveAll(row, act.parameters());
+                && action instanceof Record record
+                && Matching.LOOSE.matchesFields(record, act.parameters());
     }
 
-    private static boolean does(StepPattern.Effect effect, Trace.Transition transition) {
+    private static boolean satisfies(StepPattern.Effect effect, Trace.Transition transition) {
         return switch (effect) {
-            case StepPattern.Effect.Then(var condition) -> condition.failure(transition.after()).isEmpty();
+            case StepPattern.Effect.Then(var condition) ->
+                    condition.failure(transition.after()).isEmpty();
             case StepPattern.Effect.Sends(var to, var message) ->
                     transition.step() instanceof Step.Taken taken
                             && taken.sent().stream()
@@ -285,9 +288,9 @@ final class StepResolver {
         };
     }
 
-    private static boolean fits(StepPattern.Act act, Disabled disabled) {
+    private static boolean matches(StepPattern.Act act, Disabled disabled) {
         return act.host().equals(disabled.host().map(Object::toString))
-                && isCalled(act, disabled.action())
+                && matchesAction(act, disabled.action())
                 && act.received().stream()
                         .allMatch(pattern ->
                                 disabled.packet().stream().allMatch(p -> pattern.matches(p)));

@@ -44,19 +44,19 @@ record TargetMonitor(
         return claims.constraints();
     }
 
-    /// Where the search begins need not be where a specification does.
+    /// Ignores a refinement's initial condition, because the search may start in any state.
     @Override
     public int violation(Arrival state) {
         int claim = claims.violation(state);
-        return claim != NONE && begins(claim, state) ? NONE : claim;
+        return claim != NONE && isRefinementAtStart(claim, state) ? NONE : claim;
     }
 
     @Override
     public boolean breaks(int claim, Arrival state) {
-        return !begins(claim, state) && claims.breaks(claim, state);
+        return !isRefinementAtStart(claim, state) && claims.breaks(claim, state);
     }
 
-    private boolean begins(int claim, Arrival state) {
+    private boolean isRefinementAtStart(int claim, Arrival state) {
         return state.before() == null
                 && Refinement.class.isAssignableFrom(types.get(claim).record());
     }

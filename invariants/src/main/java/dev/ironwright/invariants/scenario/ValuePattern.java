@@ -41,8 +41,8 @@ public sealed interface ValuePattern {
 
         @Override
         public String toString() {
-            var inside = fields.stream().map(Field::toString).collect(joining(", "));
-            return name.map(it -> it + "[" + inside + "]").orElse("(" + inside + ")");
+            var fieldsText = fields.stream().map(Field::toString).collect(joining(", "));
+            return name.map(it -> it + "[" + fieldsText + "]").orElse("(" + fieldsText + ")");
         }
     }
 
@@ -103,17 +103,18 @@ public sealed interface ValuePattern {
         }
     }
 
-    /// True of a value that looks so.
+    /// Returns whether a value matches this pattern.
     default boolean matches(Object value) {
         return Matching.LOOSE.matches(this, value);
     }
 
-    /// True of a value that looks so, when nothing of it is left out: a record has all of its fields.
+    /// Returns whether a value matches, and this pattern specifies every field of each
+    /// record.
     default boolean matchesWhole(Object value) {
         return Matching.WHOLE.matches(this, value);
     }
 
-    /// The whole value, written so that a person can read it.
+    /// Returns a readable pattern that specifies a value completely.
     static ValuePattern of(Object value) {
         return ValueWriter.of(value);
     }

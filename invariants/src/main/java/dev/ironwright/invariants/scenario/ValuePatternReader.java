@@ -21,9 +21,10 @@ final class ValuePatternReader {
     }
 
     /// Parses the next pattern.
-    ValuePattern wanted() {
+    ValuePattern read() {
         if (depth > InputText.MAX_DEPTH) {
-            throw cursor.wrong(InputText.TOO_DEEP + "; check the brackets, or omit inner fields");
+            throw cursor.syntaxError(
+                    InputText.TOO_DEEP + "; check the brackets, or omit inner fields");
         }
         depth++;
         var pattern = pattern();
@@ -36,7 +37,7 @@ final class ValuePatternReader {
             return new ValuePattern.Sequence(elements("]"));
         }
         if (cursor.take("{")) {
-            return braces();
+            return setOrMap();
         }
         if (cursor.take("(")) {
             return new ValuePattern.Fields(Optional.empty(), fields(")"));
@@ -54,48 +55,48 @@ final class ValuePatternReader {
                 : new ValuePattern.Fields(Optional.of(path), fields);
     }
 
-    /// Named values up to this bracket, which is read too.
-    List<Field> fields(String end) {
+    /// Parses `name=value` pairs up to and including the closing bracket.
+    List<Field> fields(String closingBracket) {
         var fields = new ArrayList<Field>();
-        while (!cursor.take(end)) {
+        while (!cursor.take(closingBracket)) {
             var name = cursor.word("a name, as in field=value");
             cursor.expect("=");
-            fields.add(new Field(name, wanted()));
-            comma(end);
+            fields.add(new Field(name, read()));
+            expectSeparator(closingBracket);
         }
         return fields;
     }
 
-    private void comma(String end) {
-        if (!cursor.nextIs(end) && !cursor.take(",")) {
+    private void expectSeparator(String closingBracket) {
+        if (!cursor.nextIs(closingBracket) && !cursor.take(",")) {
             throw cursor.unexpected(
-                    "a comma or " + end + " (quote strings that contain punctuation)");
+                    "a comma or " + closingBracket + " (quote strings that contain punctuation)");
         }
     }
 
-    private List<ValuePattern> elements(String end) {
+    private List<ValuePattern> elements(String closingBracket) {
         var elements = new ArrayList<ValuePattern>();
-        while (!cursor.take(end)) {
-            elements.add(wanted());
-            comma(end);
+        while (!cursor.take(closingBracket)) {
+            elements.add(read());
+            expectSeparator(closingBracket);
         }
         return elements;
     }
 
-    private ValuePattern braces() {
+    private ValuePattern setOrMap() {
         var elements = new ArrayList<ValuePattern>();
         var entries = new ArrayList<Entry>();
         while (!cursor.take("}")) {
-            var element = wanted();
+            var element = read();
             if (cursor.take(":")) {
-                entries.add(new Entry(element, wanted()));
+                entries.add(new Entry(element, read()));
             } else {
                 elements.add(element);
             }
-            comma("}");
+            expectSeparator("}");
         }
         if (!entries.isEmpty() && !elements.isEmpty()) {
-            throw cursor.wrong(
+            throw cursor.syntaxError(
                     "set elements and map entries cannot be mixed; write a set {a, b} or a"
                             + " map {a: 1, b: 2}");
         }

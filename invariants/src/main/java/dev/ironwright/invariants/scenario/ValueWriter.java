@@ -31,7 +31,7 @@ final class ValueWriter {
                     new ValuePattern.Sequence(list.stream().map(ValueWriter::of).toList());
             case Map<?, ?> map when map.isEmpty() -> new ValuePattern.Group(List.of());
             case Map<?, ?> map -> new ValuePattern.Table(entries(map));
-            case Record row when printsAsRecordsDo(row) -> ofRecord(row);
+            case Record record when hasDefaultToString(record) -> ofRecord(record);
             default -> new ValuePattern.Word(value.toString());
         };
     }
@@ -50,29 +50,31 @@ final class ValueWriter {
                 .toList();
     }
 
-    private static boolean printsAsRecordsDo(Record row) {
-        return row.toString().startsWith(row.getClass().getSimpleName() + "[");
+    private static boolean hasDefaultToString(Record record) {
+        return record.toString().startsWith(record.getClass().getSimpleName() + "[");
     }
 
-    private static ValuePattern ofRecord(Record row) {
-        var name = row.getClass().getSimpleName();
-        var fields = fields(row);
+    private static ValuePattern ofRecord(Record record) {
+        var name = record.getClass().getSimpleName();
+        var fields = fields(record);
         if (fields.isEmpty()) {
             return new ValuePattern.Word(name);
         }
         return new ValuePattern.Fields(
-                isOneOfSeveral(row.getClass()) ? Optional.of(name) : Optional.empty(), fields);
+                needsTypeName(record.getClass()) ? Optional.of(name) : Optional.empty(), fields);
     }
 
-    /// The fields of a record, in the order of its header.
-    static List<Field> fields(Record row) {
-        return Records.components(row.getClass()).stream()
-                .map(component -> new Field(component.getName(), of(Records.get(component, row))))
+    /// Returns the fields of a record, in declaration order.
+    static List<Field> fields(Record record) {
+        return Records.components(record.getClass()).stream()
+                .map(component ->
+                        new Field(component.getName(), of(Records.get(component, record))))
                 .toList();
     }
 
-    /// True when the class does not follow from where the value stands.
-    private static boolean isOneOfSeveral(Class<?> type) {
+    /// Returns whether a record's class must be written, because it is a message or a case of
+    /// a sealed type.
+    private static boolean needsTypeName(Class<?> type) {
         return Message.class.isAssignableFrom(type)
                 || Arrays.stream(type.getInterfaces()).anyMatch(Class::isSealed);
     }

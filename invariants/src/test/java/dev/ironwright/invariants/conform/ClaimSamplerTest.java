@@ -53,18 +53,18 @@ class ClaimSamplerTest {
     @Test
     void claimsThatTakeTooLongAreNamedAndAskedNoMore() {
         var claims = new ClaimSampler(instance, Duration.ofNanos(-1));
-        assertThrows(SlowClaimException.class, () -> claims.ask(state, everybody));
-        assertThrows(SlowClaimException.class, () -> claims.ask(state, everybody));
-        assertEquals(0, claims.asked());
+        assertThrows(SlowClaimException.class, () -> claims.check(state, everybody));
+        assertThrows(SlowClaimException.class, () -> claims.check(state, everybody));
+        assertEquals(0, claims.checkedStates());
         assertEquals(List.of("Heavy", "Light"), claims.slow());
-        assertTrue(claims.ask(state, everybody).isEmpty());
-        assertEquals(1, claims.asked());
+        assertTrue(claims.check(state, everybody).isEmpty());
+        assertEquals(1, claims.checkedStates());
     }
 
     @Test
     void otherwiseAllAreAsked() {
         var claims = new ClaimSampler(instance, Duration.ofHours(1));
-        assertEquals("Light", claims.ask(state, everybody).orElseThrow().property());
+        assertEquals("Light", claims.check(state, everybody).orElseThrow().property());
         assertEquals(List.of(), claims.slow());
     }
 }

@@ -55,7 +55,7 @@ class ClaimDeciderTest {
         var tables = new Tables(instance, Plan.DEFAULT.optimizations());
         var control = new Control();
         var limits = new LivenessLimits(Plan.DEFAULT, control);
-        var graph = new StateGraph(tables, Monitors.of(tables), limits).explored();
+        var graph = new StateGraph(tables, Monitors.of(tables), limits).explore();
         var decider = new ClaimDecider(graph, instance.setup().fairness());
         assertEquals(1, decider.idle().size());
         control.stop();

@@ -98,7 +98,7 @@ class RandomGraphLivenessTest {
                     holds ? "holds" : "liveness",
                     claim.answer().label(),
                     claim.claim() + " seed=" + seed);
-            if (claim.answer() instanceof LivenessVerdict.Evaded(var _, var lasso)) {
+            if (claim.answer() instanceof LivenessVerdict.Violated(var _, var lasso)) {
                 assertEvades(claim.claim(), bounds, lasso);
             }
         }

@@ -95,7 +95,7 @@ class RandomProtocolLivenessTest {
             for (var claim : found.claims()) {
                 assertEquals(
                         holds(claim.claim()),
-                        !(claim.answer() instanceof LivenessVerdict.Evaded),
+                        !(claim.answer() instanceof LivenessVerdict.Violated),
                         () -> claim.claim() + " " + this);
                 seen.add(claim.claim() + (holds(claim.claim()) ? "" : "-not"));
                 claim.chains().forEach(this::compare);

@@ -33,7 +33,10 @@ class PathFinderTest {
 
     private static Trace after(String... lines) {
         var text = "T\n\nmodel: parcels\nset: weights=2\n\n" + String.join("\n", lines) + "\n";
-        return new ScenarioReplayer(PARCELS).follow(Scenario.parse("t", text)).trace().orElseThrow();
+        return new ScenarioReplayer(PARCELS)
+                .follow(Scenario.parse("t", text))
+                .trace()
+                .orElseThrow();
     }
 
     private static final String[] ONE_TAKEN = {

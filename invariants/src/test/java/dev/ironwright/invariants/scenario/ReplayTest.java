@@ -185,7 +185,11 @@ class ReplayTest {
         assertTrue(trace.orElseThrow().initial().toString().contains("eager=false"));
 
         var silent = Scenario.parse("p", text.replaceFirst("start:.*\n", ""));
-        var stop = new ScenarioReplayer(silent.instance(model, Map.of())).follow(silent).stop().orElseThrow();
+        var stop =
+                new ScenarioReplayer(silent.instance(model, Map.of()))
+                        .follow(silent)
+                        .stop()
+                        .orElseThrow();
         assertEquals("2 of 2 initial states match; select one with `start:` lines", stop.why());
         assertEquals(
                 List.of("start: sender0.eager == true", "start: sender0.eager == false"),

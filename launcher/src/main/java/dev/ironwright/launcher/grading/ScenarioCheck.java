@@ -3,10 +3,10 @@ package dev.ironwright.launcher.grading;
 import dev.ironwright.invariants.scenario.AnswerGrade;
 import dev.ironwright.invariants.scenario.Assertion;
 import dev.ironwright.invariants.scenario.Line;
-import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioException;
+import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
@@ -140,7 +140,7 @@ record ScenarioCheck(Lab lab, Submission submission) {
                 Stream.concat(
                                 replayed.broken().stream().map(ReplayResult.Broken::claim),
                                 replayed.checks().stream()
-                                        .filter(ReplayResult.Asked::passed)
+                                        .filter(ReplayResult.CheckResult::passed)
                                         .flatMap(each -> broken(each.line().assertion())))
                         .toList();
         var found =
@@ -210,7 +210,8 @@ record ScenarioCheck(Lab lab, Submission submission) {
         try {
             var loaded = loaded(folder, scenario.model());
             var bounds = loaded.variant().map(Variant::settings).orElse(Map.<String, String>of());
-            return new ScenarioReplayer(scenario.instance(loaded.model(), bounds)).followOpenly(scenario);
+            return new ScenarioReplayer(scenario.instance(loaded.model(), bounds))
+                    .followOpenly(scenario);
         } catch (IllegalArgumentException | MistakeException e) {
             throw new LabException(
                     "%s cannot be replayed: %s".formatted(scenario.model(), e.getMessage()));

@@ -71,7 +71,7 @@ public final class ScenarioJson {
         return lines.stream().filter(Line.Play.class::isInstance).map(Line::toString).toList();
     }
 
-    private static JsonArray notes(List<ReplayResult.Told> notes) {
+    private static JsonArray notes(List<ReplayResult.Note> notes) {
         var array = new JsonArray();
         for (var note : notes) {
             var json = new JsonObject();
@@ -82,7 +82,7 @@ public final class ScenarioJson {
         return array;
     }
 
-    private static JsonArray checks(List<ReplayResult.Asked> checks) {
+    private static JsonArray checks(List<ReplayResult.CheckResult> checks) {
         var array = new JsonArray();
         for (var check : checks) {
             var json = new JsonObject();

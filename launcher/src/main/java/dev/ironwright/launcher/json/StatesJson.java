@@ -5,8 +5,8 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.report.ValueText;
-import dev.ironwright.invariants.report.machine.TransitionLabel;
 import dev.ironwright.invariants.report.machine.StateMachine;
+import dev.ironwright.invariants.report.machine.TransitionLabel;
 
 import java.util.Collection;
 

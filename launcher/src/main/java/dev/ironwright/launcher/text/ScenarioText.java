@@ -149,7 +149,7 @@ public final class ScenarioText {
                 INDENT + mark, "", List.of(question.line().toString().replaceFirst("ask: ", "")));
     }
 
-    private List<String> check(ReplayResult.Asked check) {
+    private List<String> check(ReplayResult.CheckResult check) {
         var text = check.line().assertion().toString();
         var mark = check.passed() ? style.good("✓ ") : style.bad("✗ ");
         return fold(

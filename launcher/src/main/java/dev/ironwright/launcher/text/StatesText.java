@@ -2,9 +2,9 @@ package dev.ironwright.launcher.text;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.machine.TransitionLabel;
 import dev.ironwright.invariants.report.machine.StateMachine;
 import dev.ironwright.invariants.report.machine.StateMachine.Node;
+import dev.ironwright.invariants.report.machine.TransitionLabel;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.LineWrapper;
 

@@ -77,7 +77,7 @@ public record ClaimFinding(
                 switch (result.answer()) {
                     case LivenessVerdict.Holds _ ->
                             result.notes().isEmpty() ? ClaimVerdict.HOLDS : ClaimVerdict.VACUOUS;
-                    case LivenessVerdict.Evaded _ -> ClaimVerdict.VIOLATED;
+                    case LivenessVerdict.Violated _ -> ClaimVerdict.VIOLATED;
                     case LivenessVerdict.Broken _ -> ClaimVerdict.BROKEN_CHAIN;
                     case LivenessVerdict.Undecided _ -> ClaimVerdict.UNKNOWN;
                 };

@@ -1,8 +1,8 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.text.DocumentText;
 import dev.ironwright.workbench.run.Subject;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;

@@ -2,8 +2,8 @@ package dev.ironwright.workbench.machine;
 
 import atlantafx.base.theme.Styles;
 
-import dev.ironwright.invariants.report.machine.TransitionLabel;
 import dev.ironwright.invariants.report.machine.StateMachine;
+import dev.ironwright.invariants.report.machine.TransitionLabel;
 
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.css.PseudoClass;
@@ -70,7 +70,8 @@ final class MachineTable extends TableView<MachineTable.Line> {
         refresh();
     }
 
-    private static Line line(StateMachine machine, int edge, int from, TransitionLabel step, String next) {
+    private static Line line(
+            StateMachine machine, int edge, int from, TransitionLabel step, String next) {
         return new Line(edge, name(machine, from), step.text(), next);
     }
 

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.joining;
 
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 
 import java.util.ArrayList;
 

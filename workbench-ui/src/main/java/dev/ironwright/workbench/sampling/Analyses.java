@@ -8,8 +8,8 @@ import dev.ironwright.invariants.internal.estimate.Estimation;
 import dev.ironwright.invariants.internal.generate.Generation;
 import dev.ironwright.invariants.internal.mutate.MutationDocument;
 import dev.ironwright.invariants.internal.mutate.MutationTesting;
-import dev.ironwright.invariants.internal.simulate.SimulationRequest;
 import dev.ironwright.invariants.internal.simulate.SimulationDocument;
+import dev.ironwright.invariants.internal.simulate.SimulationRequest;
 import dev.ironwright.invariants.mutation.Trial;
 import dev.ironwright.invariants.report.Words;
 import dev.ironwright.workbench.claims.ReportLine;
@@ -189,7 +189,8 @@ public final class Analyses {
                         subject.plan(),
                         command.apply(WalkFormViewModel.flags(plan)));
         var request =
-                new SimulationRequest(subject.instance(), plan, Plan.DEFAULT.maxTime(), Optional.empty());
+                new SimulationRequest(
+                        subject.instance(), plan, Plan.DEFAULT.maxTime(), Optional.empty());
         simulation.start(
                 "Simulating",
                 (control, progress) -> {

@@ -2,8 +2,8 @@ package dev.ironwright.workbench.sampling;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.reduction.Interleaving;
-import dev.ironwright.invariants.reduction.Obligation;
 import dev.ironwright.invariants.reduction.LiptonReduction;
+import dev.ironwright.invariants.reduction.Obligation;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.ReductionText;
 import dev.ironwright.workbench.claims.ReportLine;

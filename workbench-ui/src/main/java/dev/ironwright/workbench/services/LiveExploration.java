@@ -9,9 +9,9 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.scenario.PathFinder;
-import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;

@@ -125,7 +125,7 @@ final class LogFollower implements AutoCloseable {
         settings.putAll(logs.get().settings());
         settings.putAll(logs.get().counts(model.model(), settings));
         var network = Optional.of(configuredInstance.setup().network());
-        var claims = logs.get().askable(model.model().within(settings, network));
+        var claims = logs.get().checkableClaims(model.model().within(settings, network));
         var instance = model.model().claiming(claims).within(settings, network);
         var replayer = logs.get().follower(instance, MEMORY);
         return Optional.of(new Session(logs.get(), instance, replayer));

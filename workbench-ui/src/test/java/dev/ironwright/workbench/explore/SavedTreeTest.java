@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableMultiset;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.testing.Seeds;
@@ -88,7 +88,9 @@ class SavedTreeTest {
         explore.scenario().save(file, () -> {});
         settle();
         assertFalse(explore.scenario().findUnsaved().isPresent());
-        var replayed = new ScenarioReplayer(instance).follow(Scenario.parse("saved", Files.readString(file)));
+        var replayed =
+                new ScenarioReplayer(instance)
+                        .follow(Scenario.parse("saved", Files.readString(file)));
         assertEquals(List.of(), replayed.problems());
         assertEquals(tree.path().size(), replayed.trace().orElseThrow().length());
 

@@ -6,10 +6,10 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.counterexample.Counterexample;
+import dev.ironwright.invariants.induction.counterexample.CounterexampleReplayer;
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.counterexample.Reachability;
 import dev.ironwright.invariants.induction.counterexample.Relevance;
-import dev.ironwright.invariants.induction.counterexample.CounterexampleReplayer;
 import dev.ironwright.invariants.induction.domain.GlobalStates;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
 import dev.ironwright.invariants.induction.lemma.JavaText;
@@ -21,9 +21,9 @@ import dev.ironwright.invariants.induction.moves.FactStep;
 import dev.ironwright.invariants.induction.moves.TransitionSet;
 import dev.ironwright.invariants.induction.sample.NearbyBounds;
 import dev.ironwright.invariants.induction.sample.Sample;
-import dev.ironwright.invariants.induction.solver.SolverResult;
 import dev.ironwright.invariants.induction.solver.InductionProblem;
 import dev.ironwright.invariants.induction.solver.Query;
+import dev.ironwright.invariants.induction.solver.SolverResult;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Environment;
 
@@ -49,20 +49,21 @@ final class Diagnosis {
     private final InductionProblem problem;
     private final Reachability reachability;
     private final Supplier<LemmaFinder> finder;
-    private final JavaText java;
-    private final Set<String> taken;
+    private final JavaText javaText;
+    private final Set<String> usedNames;
     private final Map<String, Reach> searches = new HashMap<>();
     private final Map<Lemma, String> suggested = new LinkedHashMap<>();
 
     /// A broken proof obligation, with the solver's query and its confirmed solution.
-    record Failure(ClaimObligation ask, Query query, FactStep step, Counterexample example) {}
+    record Failure(
+            ClaimObligation obligation, Query query, FactStep step, Counterexample example) {}
 
     Diagnosis(InductionProblem problem, Reachability reachability, Supplier<Sample> sample) {
         this.problem = problem;
         this.reachability = reachability;
         var instance = problem.space().instance();
-        java = new JavaText(instance.model().type(), _ -> true);
-        taken = LemmaFinder.takenNames(instance.model());
+        javaText = new JavaText(instance.model().type(), _ -> true);
+        usedNames = LemmaFinder.takenNames(instance.model());
         finder =
                 Suppliers.memoize(() -> {
                     var samples = new ArrayList<>(List.of(sample.get()));
@@ -70,51 +71,53 @@ final class Diagnosis {
                             .training().stream()
                                     .limit(TRAINING_INSTANCES)
                                     .forEach(other -> samples.add(new Sample(other)));
-                    return new LemmaFinder(problem.space(), samples, java, Language.STAGES.get(1));
+                    return new LemmaFinder(
+                            problem.space(), samples, javaText, Language.STAGES.get(1));
                 });
     }
 
-    void explain(List<Failure> failures, BiConsumer<ClaimObligation, InductionAnswer> out) {
+    void explain(
+            List<Failure> failures, BiConsumer<ClaimObligation, InductionAnswer> resultConsumer) {
         var claims =
                 failures.stream()
-                        .map(failure -> failure.ask.claim())
+                        .map(failure -> failure.obligation.claim())
                         .filter(name -> !name.equals(InductionReport.TYPES))
                         .distinct()
                         .toList();
         if (!claims.isEmpty()) {
-            var together = reachability.ofViolation(claims);
-            if (claims.size() == 1 || !(together instanceof Reach.Reachable)) {
-                claims.forEach(claim -> searches.put(claim, together));
+            var combinedReach = reachability.ofViolation(claims);
+            if (claims.size() == 1 || !(combinedReach instanceof Reach.Reachable)) {
+                claims.forEach(claim -> searches.put(claim, combinedReach));
             }
         }
         var explained = new LinkedHashMap<Failure, Counterexample>();
         for (var failure : failures) {
-            var example = classified(failure);
+            var example = classify(failure);
             explained.put(failure, example);
-            out.accept(failure.ask, new InductionAnswer.Broken(example));
+            resultConsumer.accept(failure.obligation, new InductionAnswer.Broken(example));
         }
         explained.values().removeIf(example -> example.reach() instanceof Reach.Reachable);
         HangGuard.within(
                 reachability.budget().part(TIME_FOR_SUGGESTIONS),
                 () ->
                         explained.forEach((failure, example) ->
-                                out.accept(
-                                        failure.ask,
+                                resultConsumer.accept(
+                                        failure.obligation,
                                         new InductionAnswer.Broken(
                                                 example.withSkeleton(suggestion(failure))))));
     }
 
-    private Counterexample classified(Failure failure) {
-        var claim = failure.ask.claim();
+    private Counterexample classify(Failure failure) {
+        var claim = failure.obligation.claim();
         var reach = searches.computeIfAbsent(claim, this::search);
         if (reach instanceof Reach.Reachable(var trace)) {
             var last =
                     trace.transitions().isEmpty()
                             ? Optional.<Step>empty()
                             : Optional.of(trace.transitions().getLast().step());
-            if (failure.ask.action().isEmpty()
-                    || failure.ask.action().equals(last.map(TransitionSet::actionOf))) {
-                return reached(failure, trace).withReach(reach);
+            if (failure.obligation.action().isEmpty()
+                    || failure.obligation.action().equals(last.map(TransitionSet::actionOf))) {
+                return fromReachableTrace(failure, trace).withReach(reach);
             }
             reach =
                     new Reach.Unknown(
@@ -137,11 +140,11 @@ final class Diagnosis {
                 });
     }
 
-    /// Replaces the solver's counterexample by the end of a real execution.
-    private Counterexample reached(Failure failure, Trace trace) {
-        boolean stepped = failure.query.actions().isPresent() && trace.length() > 1;
-        var end =
-                stepped
+    /// Replaces the solver's counterexample with the last step of a real execution.
+    private Counterexample fromReachableTrace(Failure failure, Trace trace) {
+        boolean endsInStep = failure.query.actions().isPresent() && trace.length() > 1;
+        var lastStep =
+                endsInStep
                         ? new Trace(
                                 trace.states().get(trace.length() - 2),
                                 List.of(trace.transitions().getLast()))
@@ -149,28 +152,28 @@ final class Diagnosis {
         var replay = new CounterexampleReplayer(problem.space());
         var step =
                 new GlobalStates(problem.space())
-                        .facts(end.initial())
+                        .facts(lastStep.initial())
                         .flatMap(facts -> problem.solver().evaluate(failure.query, facts));
         var pattern =
                 step.map(it -> problem.solver().simplify(failure.query, it))
                         .map(it -> Relevance.of(problem, failure.query, it))
                         .orElse(List.of());
-        return replay.violating(end, failure.ask.claim())
-                .or(() -> step.flatMap(it -> replay.of(it, failure.ask.claim())))
-                .orElseGet(() -> Counterexample.of(end, Optional.empty(), Optional.empty()))
+        return replay.violating(lastStep, failure.obligation.claim())
+                .or(() -> step.flatMap(it -> replay.of(it, failure.obligation.claim())))
+                .orElseGet(() -> Counterexample.of(lastStep, Optional.empty(), Optional.empty()))
                 .withPattern(pattern);
     }
 
     private String suggestion(Failure failure) {
         var step = failure.step;
         var space = problem.space();
-        for (var known : suggested.entrySet()) {
-            if (known.getKey().violation(space).holds(step.before())) {
-                return known.getValue();
+        for (var entry : suggested.entrySet()) {
+            if (entry.getKey().violation(space).holds(step.before())) {
+                return entry.getValue();
             }
         }
         return lemma(step)
-                .map(first -> sufficient(failure, first).orElse(first))
+                .map(first -> lemmaExcludingAll(failure, first).orElse(first))
                 .map(lemma -> suggested.computeIfAbsent(lemma, this::text))
                 .orElse("");
     }
@@ -183,13 +186,14 @@ final class Diagnosis {
 
     /// Looks for a lemma that excludes all counterexamples to an obligation. The shortest lemma for
     /// one of them may be about a field that does not matter.
-    private Optional<Lemma> sufficient(Failure failure, Lemma first) {
+    private Optional<Lemma> lemmaExcludingAll(Failure failure, Lemma first) {
         var solver = problem.solver();
         var candidate = Optional.of(first);
         var remaining = failure.query;
         for (int i = 0; i < MAX_CANDIDATES && candidate.isPresent(); i++) {
             var violation = candidate.get().violation(problem.space());
-            if (solver.solve(failure.query.alsoExcluding(violation)) instanceof SolverResult.Impossible) {
+            if (solver.solve(failure.query.alsoExcluding(violation))
+                    instanceof SolverResult.Impossible) {
                 return candidate;
             }
             remaining = remaining.alsoExcluding(violation);
@@ -203,6 +207,6 @@ final class Diagnosis {
 
     private String text(Lemma lemma) {
         var text = new LemmaText(lemma);
-        return text.record(text.name(taken), java);
+        return text.record(text.name(usedNames), javaText);
     }
 }

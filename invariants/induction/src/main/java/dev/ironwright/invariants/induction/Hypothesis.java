@@ -7,9 +7,9 @@ import dev.ironwright.invariants.induction.domain.GlobalStates;
 import dev.ironwright.invariants.induction.formula.Facts;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.moves.FactStep;
-import dev.ironwright.invariants.induction.solver.SolverResult;
 import dev.ironwright.invariants.induction.solver.InductionProblem;
 import dev.ironwright.invariants.induction.solver.Query;
+import dev.ironwright.invariants.induction.solver.SolverResult;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -36,7 +36,10 @@ final class Hypothesis {
     private final Set<Class<?>> searched = new HashSet<>();
 
     /// @param searchForCopies searches for a state with two copies of a packet of a message class
-    Hypothesis(InductionProblem problem, List<String> names, Function<Class<?>, Reach> searchForCopies) {
+    Hypothesis(
+            InductionProblem problem,
+            List<String> names,
+            Function<Class<?>, Reach> searchForCopies) {
         this.problem = problem;
         this.searchForCopies = searchForCopies;
         names.forEach(name -> problem.violation(name).ifPresent(it -> invariants.put(name, it)));
@@ -45,7 +48,8 @@ final class Hypothesis {
         }
     }
 
-    /// Starts by assuming single copies of everything, and drops what a step fails to preserve.
+    /// Finds the message classes that are never in flight twice: assumes this of all classes,
+    /// then drops each assumption that a step fails to preserve.
     private void boundCopies() {
         var states = new GlobalStates(problem.space());
         for (var kind : problem.space().kinds()) {
@@ -105,9 +109,9 @@ final class Hypothesis {
             if (!(problem.solver().solve(query) instanceof SolverResult.Found(var found))) {
                 return Optional.empty();
             }
-            var simple = problem.solver().simplify(query, found);
-            if (!excludesCopiesIn(simple.before())) {
-                return Optional.of(simple);
+            var simplified = problem.solver().simplify(query, found);
+            if (!ruleOutCopiesIn(simplified.before())) {
+                return Optional.of(simplified);
             }
         }
     }
@@ -134,8 +138,9 @@ final class Hypothesis {
                 : found;
     }
 
-    /// Searches the reachable states for the second copies that a counterexample needs.
-    private boolean excludesCopiesIn(BitSet state) {
+    /// Searches the reachable states for the duplicate packets that a counterexample
+    /// contains. Returns true if one is unreachable, which strengthens the hypothesis.
+    private boolean ruleOutCopiesIn(BitSet state) {
         for (var kind : List.copyOf(copies.keySet())) {
             if (problem.secondCopy(kind).holds(state) && searched.add(kind)) {
                 var reach = searchForCopies.apply(kind);

@@ -25,36 +25,37 @@ public final class Induction {
     public interface Listener {
         Listener SILENT = (_, _, _) -> {};
 
-        /// The next question is asked.
+        /// Reports that work on the next obligation begins.
         ///
-        /// @param done how many questions are answered
-        /// @param of of how many; 0 when there are none yet
-        /// @param what what is being asked now
-        void on(int done, int of, String what);
+        /// @param done the number of obligations decided so far
+        /// @param total the total number of obligations; 0 if it is not known yet
+        /// @param task a description of the current task
+        void on(int done, int total, String task);
     }
 
-    /// Answers the three questions: whether the invariants hold initially, whether every step keeps
-    /// them, and whether they imply the properties.
+    /// Decides whether the invariants hold initially, whether every step preserves them, and
+    /// whether they imply the properties. After a timeout or cancellation, returns the
+    /// partial result.
     ///
     /// When the time is over or the control says stop, this returns what was decided until then.
     ///
     /// @throws dev.ironwright.invariants.induction.domain.InductionException
     ///   if the instance is too large, or no claim is supported
-    /// @throws dev.ironwright.protocols.model.MistakeException when code of the model does not return
-    /// @throws IllegalArgumentException when there is no such claim
+    /// @throws dev.ironwright.protocols.model.MistakeException if model code hangs
+    /// @throws IllegalArgumentException if a claim is unknown
     @CheckReturnValue
     public static InductionReport decide(
-            Instance instance, InductionRequest question, Control control, Listener listener) {
-        var budget = new TimeBudget(question.limits(), control);
-        var narrowed =
-                new RelevantModel(instance).to(question.invariants(), question.properties(), true);
-        var findings = new InductionResults(narrowed, question, budget);
-        findings.expectRefinements(instance.model());
+            Instance instance, InductionRequest request, Control control, Listener listener) {
+        var budget = new TimeBudget(request.limits(), control);
+        var sliced =
+                new RelevantModel(instance).to(request.invariants(), request.properties(), true);
+        var results = new InductionResults(sliced, request, budget);
+        results.expectRefinements(instance.model());
         HangGuard.runWithWatchdog(
                 Plan.DEFAULT.stepTime(),
                 budget,
-                () -> new Obligations(narrowed, question, budget, findings, listener).decide());
-        return findings.report();
+                () -> new Obligations(sliced, request, budget, results, listener).decide());
+        return results.report();
     }
 
     /// Searches for lemmas that make the properties inductive, ignoring the model's other claims.
@@ -70,10 +71,10 @@ public final class Induction {
             Control control,
             Consumer<String> progress) {
         var budget = new TimeBudget(request.limits(), control);
-        var narrowed = new RelevantModel(instance).to(request.properties(), List.of(), false);
+        var sliced = new RelevantModel(instance).to(request.properties(), List.of(), false);
         var inferrer =
                 new Inferrer(
-                        narrowed,
+                        sliced,
                         request,
                         budget,
                         LemmaFinder.takenNames(instance.model()),

@@ -49,7 +49,7 @@ public record InductionReport(
         Duration elapsed,
         boolean cancelled) {
 
-    /// What stands in the matrix for the states being type-correct.
+    /// The name of the matrix row for type correctness.
     public static final String TYPES = "(types)";
 
     public InductionReport {
@@ -92,26 +92,27 @@ public record InductionReport(
     /// The result of checking that the invariants imply a property.
     public record Implication(String property, InductionAnswer answer, Duration time) {}
 
-    /// Every answer about steps and properties.
+    /// Returns the results of all consecution and implication obligations.
     public Stream<InductionAnswer> answers() {
         return Stream.concat(
                 matrix.stream().map(Consecution::answer),
                 implications.stream().map(Implication::answer));
     }
 
-    /// True when everything asked was answered with yes.
+    /// Returns whether every obligation holds.
     public boolean isInductive() {
         return initiation.stream().allMatch(each -> each.label().equals("holds"))
                 && answers().allMatch(InductionAnswer.Holds.class::isInstance);
     }
 
-    /// True when something asked was answered with no.
+    /// Returns whether any obligation has a counterexample.
     public boolean isRefuted() {
         return initiation.stream().anyMatch(each -> each.failure().isPresent())
                 || answers().anyMatch(InductionAnswer.Broken.class::isInstance);
     }
 
-    /// What the answers assume that no invariant says, in words; it is so in all reachable states.
+    /// Describes the assumptions that hold in all reachable states but that no invariant
+    /// implies.
     public List<String> assumptions() {
         return copies.stream()
                 .filter(each -> each.most() instanceof PacketCopyBound.Most.OneWhereExplored)
@@ -119,12 +120,13 @@ public record InductionReport(
                 .toList();
     }
 
-    /// What is not known, by the reason: claims, with the actions after which it is not unless that is
-    /// so of all.
+    /// Returns the undecided claims, grouped by reason. A claim's actions are listed unless
+    /// all of them are undecided.
     public Map<String, List<String>> undecided() {
         var all = new LinkedHashMap<String, List<String>>();
         for (var each : initiation) {
-            each.undecided().ifPresent(why -> note(all, why, each.invariant() + " initially"));
+            each.undecided()
+                    .ifPresent(why -> addUndecided(all, why, each.invariant() + " initially"));
         }
         var rows = new LinkedHashMap<String, List<String>>();
         for (var each : matrix) {
@@ -136,27 +138,27 @@ public record InductionReport(
         rows.forEach((row, actions) -> {
             int end = row.lastIndexOf('\n');
             var claim = row.substring(end + 1);
-            boolean always =
+            boolean forAllActions =
                     matrix.stream().filter(each -> each.invariant().equals(claim)).count()
                             == actions.size();
-            note(
+            addUndecided(
                     all,
                     row.substring(0, end),
-                    always ? claim : claim + " after " + String.join(", ", actions));
+                    forAllActions ? claim : claim + " after " + String.join(", ", actions));
         });
         for (var each : implications) {
             if (each.answer() instanceof InductionAnswer.Unknown(var why)) {
-                note(all, why, "whether the invariants imply " + each.property());
+                addUndecided(all, why, "whether the invariants imply " + each.property());
             }
         }
         return all;
     }
 
-    private static void note(Map<String, List<String>> all, String why, String what) {
-        all.computeIfAbsent(why, _ -> new ArrayList<>()).add(what);
+    private static void addUndecided(Map<String, List<String>> all, String why, String subject) {
+        all.computeIfAbsent(why, _ -> new ArrayList<>()).add(subject);
     }
 
-    /// The names of the claims that are broken somewhere.
+    /// Returns the names of the claims that have a counterexample.
     public Set<String> broken() {
         var all = new TreeSet<String>();
         initiation.stream()

@@ -26,9 +26,9 @@ import java.util.Optional;
 final class InductionResults {
 
     private final Instance instance;
-    private final InductionRequest question;
+    private final InductionRequest request;
     private final TimeBudget budget;
-    private final Map<ClaimObligation, Told> told = new HashMap<>();
+    private final Map<ClaimObligation, ObligationResult> progress = new HashMap<>();
     private final Map<String, Initiation> initiation = new HashMap<>();
     private List<PacketCopyBound> copies = List.of();
     private List<Size> sizes = List.of();
@@ -36,52 +36,53 @@ final class InductionResults {
     private List<FieldDomain> domains = List.of();
     private final Map<String, List<String>> needs = new LinkedHashMap<>();
     private final Map<String, InductionAnswer> refinements = new LinkedHashMap<>();
-    private long problems;
+    private long solverCallCount;
 
     /// The result of one proof obligation, with the number of cases examined and the time
     /// spent.
-    private record Told(InductionAnswer answer, long cases, Duration time) {
+    private record ObligationResult(InductionAnswer answer, long cases, Duration time) {
 
-        static final Told NOTHING = new Told(new InductionAnswer.Unknown(""), 0, Duration.ZERO);
+        static final ObligationResult NOT_STARTED =
+                new ObligationResult(new InductionAnswer.Unknown(""), 0, Duration.ZERO);
     }
 
-    InductionResults(Instance instance, InductionRequest question, TimeBudget budget) {
+    InductionResults(Instance instance, InductionRequest request, TimeBudget budget) {
         this.instance = instance;
-        this.question = question;
+        this.request = request;
         this.budget = budget;
     }
 
-    /// Everything that is asked, in the order of reports.
-    List<ClaimObligation> asks() {
+    /// Returns all proof obligations, in report order.
+    List<ClaimObligation> obligations() {
         var actions = TransitionSet.actions(instance);
-        var rows = new LinkedHashSet<>(question.invariants());
+        var rows = new LinkedHashSet<>(request.invariants());
         rows.add(InductionReport.TYPES);
         var all = new ArrayList<ClaimObligation>();
         rows.forEach(row ->
                 actions.forEach(action -> all.add(new ClaimObligation(row, Optional.of(action)))));
-        question.properties().forEach(name -> all.add(new ClaimObligation(name, Optional.empty())));
+        request.properties().forEach(name -> all.add(new ClaimObligation(name, Optional.empty())));
         return all;
     }
 
-    synchronized void tell(Initiation each) {
+    synchronized void record(Initiation each) {
         initiation.put(each.invariant(), each);
     }
 
-    synchronized void tell(StateSpace space) {
+    synchronized void record(StateSpace space) {
         sizes = space.sizes();
         states = space.states();
         domains = space.derived();
     }
 
-    synchronized void tell(List<PacketCopyBound> all, long solverCalls) {
+    synchronized void record(List<PacketCopyBound> all, long solverCalls) {
         copies = all;
-        problems = solverCalls;
+        solverCallCount = solverCalls;
     }
 
     /// Lists the model's refinements that were not requested as not checked.
-    synchronized void expectRefinements(Model whole) {
-        for (var claim : whole.claims()) {
-            if (claim.is(Refinement.class) && !question.properties().contains(claim.name())) {
+    synchronized void expectRefinements(Model model) {
+        for (var claim : model.claims()) {
+            if (claim.is(Refinement.class) && !request.properties().contains(claim.name())) {
                 var why =
                         instance.model().claim(claim.name()).isPresent()
                                 ? "it is checked only after the invariants are shown to be"
@@ -100,65 +101,78 @@ final class InductionResults {
         needs.put(invariant, others);
     }
 
-    synchronized boolean isDecided(ClaimObligation ask) {
-        return !told.getOrDefault(ask, Told.NOTHING).answer.equals(Told.NOTHING.answer);
+    synchronized boolean isDecided(ClaimObligation obligation) {
+        return !progress.getOrDefault(obligation, ObligationResult.NOT_STARTED)
+                .answer
+                .equals(ObligationResult.NOT_STARTED.answer);
     }
 
     synchronized int decided() {
-        return told.size();
+        return progress.size();
     }
 
     /// Returns whether every action is known to preserve an invariant.
     synchronized boolean isPreserved(String invariant) {
         return TransitionSet.actions(instance).stream()
                 .map(action ->
-                        told.getOrDefault(
-                                new ClaimObligation(invariant, Optional.of(action)), Told.NOTHING))
+                        progress.getOrDefault(
+                                new ClaimObligation(invariant, Optional.of(action)),
+                                ObligationResult.NOT_STARTED))
                 .allMatch(each -> each.answer instanceof InductionAnswer.Holds);
     }
 
     /// Records the size of an obligation and the time spent on it.
-    synchronized void spent(ClaimObligation ask, long cases, Duration time) {
-        told.put(ask, new Told(told.getOrDefault(ask, Told.NOTHING).answer, cases, time));
+    synchronized void spent(ClaimObligation obligation, long cases, Duration time) {
+        progress.put(
+                obligation,
+                new ObligationResult(
+                        progress.getOrDefault(obligation, ObligationResult.NOT_STARTED).answer,
+                        cases,
+                        time));
     }
 
-    synchronized void tell(ClaimObligation ask, InductionAnswer answer) {
-        var sofar = told.getOrDefault(ask, Told.NOTHING);
-        told.put(ask, new Told(answer, sofar.cases, sofar.time));
+    synchronized void record(ClaimObligation obligation, InductionAnswer answer) {
+        var previous = progress.getOrDefault(obligation, ObligationResult.NOT_STARTED);
+        progress.put(obligation, new ObligationResult(answer, previous.cases, previous.time));
     }
 
     synchronized InductionReport report() {
         var matrix = new ArrayList<Consecution>();
         var implications = new ArrayList<Implication>();
-        for (var ask : asks()) {
-            var known = told.getOrDefault(ask, Told.NOTHING);
-            var answer = known.answer.equals(Told.NOTHING.answer) ? undecided() : known.answer;
-            ask.action()
+        for (var obligation : obligations()) {
+            var recorded = progress.getOrDefault(obligation, ObligationResult.NOT_STARTED);
+            var answer =
+                    recorded.answer.equals(ObligationResult.NOT_STARTED.answer)
+                            ? undecided()
+                            : recorded.answer;
+            obligation
+                    .action()
                     .ifPresentOrElse(
                             action ->
                                     matrix.add(
                                             new Consecution(
-                                                    ask.claim(),
+                                                    obligation.claim(),
                                                     action,
                                                     answer,
-                                                    known.cases,
-                                                    known.time)),
+                                                    recorded.cases,
+                                                    recorded.time)),
                             () ->
                                     implications.add(
-                                            new Implication(ask.claim(), answer, known.time)));
+                                            new Implication(
+                                                    obligation.claim(), answer, recorded.time)));
         }
         return new InductionReport(
                 instance,
                 sizes,
                 states,
-                question.invariants().stream().map(this::initially).toList(),
+                request.invariants().stream().map(this::initially).toList(),
                 matrix,
                 implications,
                 copies,
                 domains,
                 needs,
                 refinements,
-                problems,
+                solverCallCount,
                 budget.elapsed(),
                 budget.isCancelled());
     }

@@ -5,9 +5,9 @@ import com.google.common.base.Suppliers;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
+import dev.ironwright.invariants.induction.counterexample.CounterexampleReplayer;
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.counterexample.Reachability;
-import dev.ironwright.invariants.induction.counterexample.CounterexampleReplayer;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.ObservedValues;
 import dev.ironwright.invariants.induction.encoding.RefinementEncoder;
@@ -68,18 +68,19 @@ final class Obligations {
     void decide() {
         HangGuard.checkDeadline();
         listener.on(0, 0, "initial states");
-        new InitiationCheck(instance).of(request.invariants()).forEach(results::tell);
+        new InitiationCheck(instance).of(request.invariants()).forEach(results::record);
         var hypothesis = closedHypothesis();
         var problem = hypothesis.problem();
         var replay = new CounterexampleReplayer(problem.space());
         var names = new LinkedHashSet<>(request.invariants());
         names.add(InductionReport.TYPES);
-        var open = new ArrayList<Runnable>();
-        names.forEach(name -> open.add(() -> consecution(hypothesis, replay, name)));
-        request.properties().forEach(name -> open.add(() -> implication(hypothesis, replay, name)));
+        var pending = new ArrayList<Runnable>();
+        names.forEach(name -> pending.add(() -> consecution(hypothesis, replay, name)));
+        request.properties()
+                .forEach(name -> pending.add(() -> implication(hypothesis, replay, name)));
         // A hard obligation must not use up the time of the easy ones.
-        open.removeIf(task -> HangGuard.within(budget.part(request.limits().problem()), task));
-        open.forEach(Runnable::run);
+        pending.removeIf(task -> HangGuard.within(budget.part(request.limits().problem()), task));
+        pending.forEach(Runnable::run);
 
         if (request.dependencies()) {
             listener.on(0, 0, "dependencies between invariants");
@@ -89,15 +90,15 @@ final class Obligations {
         if (results.report().isInductive()) {
             refinements(hypothesis, replay);
         }
-        results.tell(hypothesis.copies(), problem.solver().calls());
+        results.record(hypothesis.copies(), problem.solver().calls());
         if (!failures.isEmpty()) {
             listener.on(0, 0, "reachable states");
-            new Diagnosis(problem, reachability, sample).explain(failures, results::tell);
+            new Diagnosis(problem, reachability, sample).explain(failures, results::record);
         }
     }
 
-    /// Prepares the problem, and enlarges derived domains until the steps stay within them. That is
-    /// pointless once an invariant is known to be broken.
+    /// Prepares the problem, and enlarges derived domains until no step leaves them. Stops
+    /// enlarging once an invariant is known to be broken.
     private Hypothesis closedHypothesis() {
         var observed = new ObservedValues(sample);
         var hypothesis = prepare(observed);
@@ -133,7 +134,7 @@ final class Obligations {
         if (claims.stream().allMatch(it -> !isRefinement(it) && problem.violation(it).isEmpty())) {
             throw new InductionException(problem.refusal(claims.getFirst()));
         }
-        results.tell(problem.space());
+        results.record(problem.space());
         return new Hypothesis(problem, request.invariants(), this::searchForCopies);
     }
 
@@ -150,58 +151,63 @@ final class Obligations {
         return instance.model().claim(name).orElseThrow().is(Refinement.class);
     }
 
-    /// Asks for a violating step of any action, and then of any action that is still undecided.
+    /// Decides whether each action preserves a claim, by repeatedly querying the solver for a
+    /// violating step of any undecided action.
     private void consecution(Hypothesis hypothesis, CounterexampleReplayer replay, String claim) {
         var problem = hypothesis.problem();
-        var open = new LinkedHashSet<>(TransitionSet.actions(instance));
-        open.removeIf(action -> results.isDecided(new ClaimObligation(claim, Optional.of(action))));
+        var pending = new LinkedHashSet<>(TransitionSet.actions(instance));
+        pending.removeIf(
+                action -> results.isDecided(new ClaimObligation(claim, Optional.of(action))));
         var goal =
                 claim.equals(InductionReport.TYPES)
                         ? Optional.of(Formula.ESCAPES)
                         : problem.violation(claim).map(Formula::next);
-        listener.on(results.decided(), results.asks().size(), claim);
-        while (!open.isEmpty()) {
+        listener.on(results.decided(), results.obligations().size(), claim);
+        while (!pending.isEmpty()) {
             var start = budget.elapsed();
-            var found = goal.flatMap(it -> hypothesis.solve(it, Optional.of(Set.copyOf(open))));
-            var decided = found.flatMap(FactStep::action).map(List::of).orElse(List.copyOf(open));
+            var found = goal.flatMap(it -> hypothesis.solve(it, Optional.of(Set.copyOf(pending))));
+            var decided =
+                    found.flatMap(FactStep::action).map(List::of).orElse(List.copyOf(pending));
             var time = budget.elapsed().minus(start).dividedBy(decided.size());
             for (var action : decided) {
-                var ask = new ClaimObligation(claim, Optional.of(action));
-                results.spent(ask, problem.moves().count(action), time);
-                results.tell(hypothesis.copies(), problem.solver().calls());
-                results.tell(
-                        ask,
+                var obligation = new ClaimObligation(claim, Optional.of(action));
+                results.spent(obligation, problem.moves().count(action), time);
+                results.record(hypothesis.copies(), problem.solver().calls());
+                results.record(
+                        obligation,
                         goal.isEmpty()
                                 ? new InductionAnswer.Unknown(problem.refusal(claim))
-                                : answer(hypothesis, replay, ask, goal.get(), found));
-                open.remove(action);
+                                : confirm(hypothesis, replay, obligation, goal.get(), found));
+                pending.remove(action);
             }
         }
     }
 
-    private void implication(Hypothesis hypothesis, CounterexampleReplayer replay, String property) {
-        var ask = new ClaimObligation(property, Optional.empty());
-        listener.on(results.decided(), results.asks().size(), property);
+    private void implication(
+            Hypothesis hypothesis, CounterexampleReplayer replay, String property) {
+        var obligation = new ClaimObligation(property, Optional.empty());
+        listener.on(results.decided(), results.obligations().size(), property);
         var start = budget.elapsed();
         var answer =
                 request.invariants().contains(property)
                         ? new InductionAnswer.Holds()
-                        : implied(hypothesis, replay, ask);
-        results.spent(ask, 0, budget.elapsed().minus(start));
-        results.tell(hypothesis.copies(), hypothesis.problem().solver().calls());
-        results.tell(ask, answer);
+                        : decideImplication(hypothesis, replay, obligation);
+        results.spent(obligation, 0, budget.elapsed().minus(start));
+        results.record(hypothesis.copies(), hypothesis.problem().solver().calls());
+        results.record(obligation, answer);
     }
 
-    private InductionAnswer implied(Hypothesis hypothesis, CounterexampleReplayer replay, ClaimObligation ask) {
+    private InductionAnswer decideImplication(
+            Hypothesis hypothesis, CounterexampleReplayer replay, ClaimObligation obligation) {
         var problem = hypothesis.problem();
-        var name = ask.claim();
+        var name = obligation.claim();
         if (!isRefinement(name)) {
             return problem.violation(name)
                     .map(it ->
-                            answer(
+                            confirm(
                                     hypothesis,
                                     replay,
-                                    ask,
+                                    obligation,
                                     it,
                                     hypothesis.solve(it, Optional.empty())))
                     .orElseGet(() -> new InductionAnswer.Unknown(problem.refusal(name)));
@@ -219,31 +225,36 @@ final class Obligations {
                     RefinementEncoder.violation(
                             problem.space(), instance.model().claim(name).orElseThrow());
             var found =
-                    hypothesis.solve(goal, Optional.of(Set.copyOf(TransitionSet.actions(instance))));
-            return answer(hypothesis, replay, ask, goal, found);
+                    hypothesis.solve(
+                            goal, Optional.of(Set.copyOf(TransitionSet.actions(instance))));
+            return confirm(hypothesis, replay, obligation, goal, found);
         } catch (InductionException e) {
             return new InductionAnswer.Unknown(String.valueOf(e.getMessage()));
         }
     }
 
-    /// Tries the refinements that were not requested. They do not affect the verdict.
+    /// Checks the refinements that were not requested. Their results do not affect the
+    /// verdict.
     private void refinements(Hypothesis hypothesis, CounterexampleReplayer replay) {
         for (var claim : instance.model().claims()) {
             if (claim.is(Refinement.class) && !request.properties().contains(claim.name())) {
                 listener.on(0, 0, "refinement " + claim.name());
-                var ask = new ClaimObligation(claim.name(), Optional.empty());
+                var obligation = new ClaimObligation(claim.name(), Optional.empty());
                 HangGuard.within(
                         budget.part(request.limits().problem()),
-                        () -> results.refines(claim.name(), implied(hypothesis, replay, ask)));
+                        () ->
+                                results.refines(
+                                        claim.name(),
+                                        decideImplication(hypothesis, replay, obligation)));
             }
         }
         failures.clear();
     }
 
-    private InductionAnswer answer(
+    private InductionAnswer confirm(
             Hypothesis hypothesis,
             CounterexampleReplayer replay,
-            ClaimObligation ask,
+            ClaimObligation obligation,
             Formula goal,
             Optional<FactStep> found) {
         if (found.isEmpty()) {
@@ -270,20 +281,20 @@ final class Obligations {
                 Stream.concat(request.invariants().stream(), constraints)
                         .filter(name -> problem.violation(name).isEmpty())
                         .toList();
-        var excluding = replay.violated(replay.before(step), unsupported);
-        if (!excluding.isEmpty()) {
+        var violatedClaims = replay.violated(replay.before(step), unsupported);
+        if (!violatedClaims.isEmpty()) {
             return new InductionAnswer.Unknown(
                     "the counterexample found is excluded by %s, which induction does not support"
-                            .formatted(String.join(", ", excluding)));
+                            .formatted(String.join(", ", violatedClaims)));
         }
-        var confirmed = replay.of(step, ask.claim());
+        var confirmed = replay.of(step, obligation.claim());
         if (confirmed.isEmpty()) {
             return new InductionAnswer.Unknown(
                     "the model cannot take the step that was found, since induction ignores the"
                             + " order of packets and the capacity of channels");
         }
         var query = new Query(hypothesis.excluded(), goal, step.action().map(Set::of));
-        failures.add(new Diagnosis.Failure(ask, query, step, confirmed.get()));
+        failures.add(new Diagnosis.Failure(obligation, query, step, confirmed.get()));
         return new InductionAnswer.Broken(confirmed.get());
     }
 
@@ -295,14 +306,18 @@ final class Obligations {
             if (broken.contains(name) || !results.isPreserved(name)) {
                 continue;
             }
-            var own = Objects.requireNonNull(invariants.get(name));
+            var violation = Objects.requireNonNull(invariants.get(name));
             var others =
-                    invariants.values().stream().filter(it -> !it.equals(own)).distinct().toList();
+                    invariants.values().stream()
+                            .filter(it -> !it.equals(violation))
+                            .distinct()
+                            .toList();
             var core =
                     new HashSet<>(
                             problem.solver()
                                     .smallCore(
-                                            problem.step(hypothesis.excluded(), Formula.next(own)),
+                                            problem.step(
+                                                    hypothesis.excluded(), Formula.next(violation)),
                                             others));
             results.needs(
                     name,

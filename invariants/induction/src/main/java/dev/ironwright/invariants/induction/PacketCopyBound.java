@@ -25,7 +25,7 @@ public record PacketCopyBound(String message, Most most) {
         record Any(String why) implements Most {}
     }
 
-    /// What that means, in words.
+    /// Describes the bound in a sentence.
     public String words() {
         return switch (most) {
             case Most.One _ ->

@@ -29,20 +29,20 @@ record RelevantModel(Instance whole) {
             throw new InductionException(
                     "the model has no state invariants. Add a claim that implements Invariant.");
         }
-        var requested = asking(names);
-        invariants.forEach(name -> check(requested.claim(name).orElseThrow()));
+        var requested = withOnlyClaims(names);
+        invariants.forEach(name -> requireStateInvariant(requested.claim(name).orElseThrow()));
         properties.stream()
                 .map(name -> requested.claim(name).orElseThrow())
                 .filter(claim -> !claim.is(Refinement.class))
-                .forEach(RelevantModel::check);
-        boolean ghost = requested.claims().stream().anyMatch(RelevantModel::readsGhost);
+                .forEach(RelevantModel::requireStateInvariant);
+        boolean needsGhost = requested.claims().stream().anyMatch(RelevantModel::readsGhost);
         whole.model().claims().stream()
                 .filter(claim -> withRefinements && claim.is(Refinement.class))
-                .filter(claim -> ghost || !readsGhost(claim))
+                .filter(claim -> needsGhost || !readsGhost(claim))
                 .forEach(claim -> names.add(claim.name()));
-        var setup = ghost ? whole.setup() : whole.setup().withoutGhost();
+        var setup = needsGhost ? whole.setup() : whole.setup().withoutGhost();
         return new Instance(
-                asking(names),
+                withOnlyClaims(names),
                 whole.bounds(),
                 setup,
                 whole.hosts(),
@@ -50,8 +50,9 @@ record RelevantModel(Instance whole) {
                 whole.domains());
     }
 
-    /// Final states are irrelevant too, and so are the ghost variables that they may read.
-    private Model asking(List<String> names) {
+    /// Returns the model with only the named claims. Final-state declarations are removed
+    /// too, because they may read ghost variables.
+    private Model withOnlyClaims(List<String> names) {
         var model = whole.model().claiming(names);
         return new Model(
                 model.type(),
@@ -65,7 +66,7 @@ record RelevantModel(Instance whole) {
                 model.protocol());
     }
 
-    private static void check(ClaimType claim) {
+    private static void requireStateInvariant(ClaimType claim) {
         if (!claim.is(Invariant.class) && !claim.is(Witnessed.class)) {
             throw new InductionException(
                     ("induction supports only state invariants, and %s is not one."

@@ -16,7 +16,7 @@ public record Advice(
         Optional<String> write,
         Optional<SearchOverride> change) {
 
-    /// The most gain first; what is measured comes before an estimate of the same gain.
+    /// Orders by descending gain, with measured gains before equal estimated ones.
     static final Comparator<Advice> BEST_FIRST =
             Comparator.comparingDouble((Advice each) -> -each.gain.factor())
                     .thenComparing(each -> !each.gain.measured())
@@ -24,11 +24,11 @@ public record Advice(
 
     /// The techniques that can be suggested for reducing a state space.
     public enum Kind {
-        /// Give a field an end that grows without one.
+        /// Bound a field that grows without limit.
         LIMIT_FIELD("limit-field"),
         /// Declare hosts or values interchangeable.
         DECLARE_SYMMETRY("declare-symmetry"),
-        /// Switch a reduction on.
+        /// Enable a reduction.
         REDUCE("reduce"),
         /// Remove a field that nothing reads.
         REMOVE_FIELD("remove-field"),
@@ -43,7 +43,7 @@ public record Advice(
             this.label = label;
         }
 
-        /// Its name for programs, such as `lower-bound`.
+        /// Returns the machine-readable name, such as `lower-bound`.
         public String label() {
             return label;
         }

@@ -15,7 +15,7 @@ public final class AdviceText {
 
     private AdviceText() {}
 
-    /// Such as `28 times fewer states, measured` or `about 4,900 times fewer states`.
+    /// Formats a gain, such as `28 times fewer states, measured`.
     public static String gain(Advice.Gain gain) {
         if (Double.isInfinite(gain.factor())) {
             return "it grows without bound";
@@ -43,7 +43,8 @@ public final class AdviceText {
                                                 "diagram node"));
     }
 
-    /// With two digits, or all before the point where it is below a thousand.
+    /// Formats a factor with one decimal below 10, as an integer below 1,000, and with two
+    /// significant digits above.
     private static String factor(double factor) {
         return factor < 10
                 ? String.format(Locale.ROOT, "%.1f", factor)
@@ -53,8 +54,8 @@ public final class AdviceText {
                                 : new BigDecimal(factor).round(new MathContext(2)).longValue());
     }
 
-    /// What to write and what to type, such as `write .symmetric(Acceptor.class) in the setup, and check
-    /// with --symmetry on`.
+    /// Describes how to apply advice, such as `write .symmetric(Acceptor.class) in the setup,
+    /// and check with --symmetry on`.
     public static String how(Advice advice) {
         var parts = new ArrayList<String>();
         advice.write()
@@ -62,23 +63,25 @@ public final class AdviceText {
                 .ifPresent(it -> parts.add("write " + it));
         advice.change()
                 .map(it ->
-                        typed(it.settings(), it.options())
-                                + (checksLess(it) ? " (covers fewer behaviours)" : ""))
+                        commandLineOptions(it.settings(), it.options())
+                                + (reducesCoverage(it) ? " (covers fewer behaviours)" : ""))
                 .ifPresent(it -> parts.add("check with " + it));
         return String.join(", and ", parts);
     }
 
-    /// Reductions answer for the same states, smaller bounds for fewer.
-    private static boolean checksLess(SearchOverride override) {
+    /// Returns whether an override covers fewer behaviours. Smaller bounds do, whereas
+    /// reductions do not.
+    private static boolean reducesCoverage(SearchOverride override) {
         return override instanceof SearchOverride.Bound;
     }
 
-    private static String typed(Map<String, String> settings, Map<String, String> options) {
+    private static String commandLineOptions(
+            Map<String, String> settings, Map<String, String> options) {
         var all = new CommandLineBuilder("").settings(settings).options(options);
         return String.join(" ", all.words());
     }
 
-    /// What was found before a change, or after it, such as `988,874 states in 10.0 s, of about 11.00 M`.
+    /// Describes a state count, such as `988,874 states in 10.0 s, of an estimated 11.00 M`.
     public static String found(StateCount count) {
         var found = Words.count(count.census().distinct(), "state");
         var time = Words.duration(count.census().elapsed());

@@ -25,17 +25,17 @@ import java.util.stream.Stream;
 /// each with a short search before suggesting it.
 final class Advisor {
 
-    /// What gains less is not worth an advice.
-    private static final double WORTH = 1.2;
+    /// Changes with a smaller gain are not suggested.
+    private static final double MIN_GAIN = 1.2;
 
-    private static final int MOST = 6;
+    private static final int MAX_SUGGESTIONS = 6;
 
-    private static final String LATE =
+    private static final String TIMEOUT_NOTE =
             "The time limit was reached before all reductions were tried. Increase"
                     + " --max-time to try more.";
 
-    /// So many states tell whether a reduction is possible at all.
-    private static final long FEW = 10_000;
+    /// The number of states that suffices to find out whether a reduction applies at all.
+    private static final long PROBE_STATES = 10_000;
 
     private final Instance instance;
     private final Plan plan;
@@ -43,14 +43,14 @@ final class Advisor {
     private final Progress.Listener listener;
     private final Estimate estimate;
     private final List<Growth> growths;
-    private final StateCount whole;
-    private final long end;
-    private boolean late;
+    private final StateCount baseline;
+    private final long deadline;
+    private boolean timedOut;
     private final List<Advice> advice = new ArrayList<>();
     private final List<String> obstacles = new ArrayList<>();
 
-    /// @param plan all attempts together take about as long as it allows
-    /// @param found the estimate of the protocol as it is, without advice
+    /// @param plan the search options; its time limit applies to all trials together
+    /// @param found the estimate of the unchanged model, without advice
     Advisor(
             Instance instance,
             Plan plan,
@@ -63,41 +63,41 @@ final class Advisor {
         this.listener = listener;
         estimate = found.whole();
         growths = found.growths();
-        whole = found.explored();
-        end = System.nanoTime() + plan.maxTime().toNanos();
+        baseline = found.explored();
+        deadline = System.nanoTime() + plan.maxTime().toNanos();
     }
 
-    /// What to do, in order of gain.
+    /// Returns the suggestions, largest gain first.
     List<Advice> advise() {
-        growing();
-        // What is quick comes first: with these bounds all states were found in a part of the time.
-        bounds(this::isKnown);
-        symmetry();
-        partialOrder();
-        unread();
-        bounds(name -> !isKnown(name));
-        return advice.stream().sorted(Advice.BEST_FIRST).limit(MOST).toList();
+        adviseOnUnboundedFields();
+        // Bounds with a measured growth come first, because their searches finish quickly.
+        adviseOnBounds(this::hasMeasuredGrowth);
+        adviseOnSymmetry();
+        adviseOnPartialOrder();
+        adviseOnUnreadParts();
+        adviseOnBounds(name -> !hasMeasuredGrowth(name));
+        return advice.stream().sorted(Advice.BEST_FIRST).limit(MAX_SUGGESTIONS).toList();
     }
 
-    /// Why a reduction is not possible.
+    /// Returns the reasons why reductions could not be applied.
     List<String> obstacles() {
-        return late
-                ? Stream.concat(obstacles.stream(), Stream.of(LATE)).toList()
+        return timedOut
+                ? Stream.concat(obstacles.stream(), Stream.of(TIMEOUT_NOTE)).toList()
                 : List.copyOf(obstacles);
     }
 
     private void add(
             Kind kind,
-            String what,
+            String description,
             Gain gain,
             Optional<String> write,
             Optional<SearchOverride> change) {
-        if (gain.factor() >= WORTH) {
-            advice.add(new Advice(kind, what, gain, write, change));
+        if (gain.factor() >= MIN_GAIN) {
+            advice.add(new Advice(kind, description, gain, write, change));
         }
     }
 
-    private void growing() {
+    private void adviseOnUnboundedFields() {
         var growing = estimate.forecast().map(Forecast::growing).orElse(List.of());
         for (var part : estimate.complete() ? List.<String>of() : growing) {
             add(
@@ -109,15 +109,15 @@ final class Advisor {
         }
     }
 
-    private void symmetry() {
-        double reached = 1;
+    private void adviseOnSymmetry() {
+        double declaredGain = 1;
         if (!instance.setup().symmetries().isEmpty()) {
             var declared = new SearchOverride.Symmetry(Optional.empty());
-            var gain = reduction("Symmetry reduction is not possible.", declared);
+            var gain = measureReduction("Symmetry reduction is not possible.", declared);
             if (gain.isEmpty()) {
-                return; // more of it would be refused, too
+                return; // additional symmetries would be rejected too
             }
-            reached = gain.get().factor();
+            declaredGain = gain.get().factor();
             add(
                     Kind.REDUCE,
                     "Enable symmetry reduction",
@@ -127,16 +127,16 @@ final class Advisor {
         }
         for (var candidate : SymmetryCandidates.of(instance)) {
             var change = new SearchOverride.Symmetry(Optional.of(candidate.symmetry()));
-            var what = "%s interchangeable".formatted(candidate.what());
-            var refused =
+            var description = "%s interchangeable".formatted(candidate.what());
+            var obstaclePrefix =
                     candidate.symmetry() instanceof Setup.Symmetry.OfHosts
-                            ? "Declaring " + what + " is not recommended."
+                            ? "Declaring " + description + " is not recommended."
                             : "";
-            var gain = reduction(refused, change);
-            if (gain.isPresent() && gain.get().factor() >= WORTH * reached) {
+            var gain = measureReduction(obstaclePrefix, change);
+            if (gain.isPresent() && gain.get().factor() >= MIN_GAIN * declaredGain) {
                 add(
                         Kind.DECLARE_SYMMETRY,
-                        "Declare " + what,
+                        "Declare " + description,
                         gain.get(),
                         Optional.of(candidate.write()),
                         Optional.of(change));
@@ -144,9 +144,9 @@ final class Advisor {
         }
     }
 
-    private void partialOrder() {
+    private void adviseOnPartialOrder() {
         var change = new SearchOverride.PartialOrder();
-        reduction("Partial-order reduction is not possible.", change)
+        measureReduction("Partial-order reduction is not possible.", change)
                 .ifPresent(gain ->
                         add(
                                 Kind.REDUCE,
@@ -156,32 +156,39 @@ final class Advisor {
                                 Optional.of(change)));
     }
 
-    /// The gain of a reduction; empty when it is refused, or nobody can tell in this time.
+    /// Measures the gain of a reduction. Returns empty if the search rejects it or time runs
+    /// out.
     ///
-    /// @param refused a sentence that a refusal is told after; empty when it is not told
-    private Optional<Gain> reduction(String refused, SearchOverride change) {
+    /// @param obstaclePrefix the sentence that introduces a rejection in the report; empty to omit
+    ///   the rejection
+    private Optional<Gain> measureReduction(String obstaclePrefix, SearchOverride change) {
         var refusal =
-                whole.complete()
+                baseline.complete()
                         ? Optional.<String>empty()
                         : count(
                                         change,
                                         instance,
-                                        plan.withMaxStates(Math.min(FEW, plan.maxStates())))
+                                        plan.withMaxStates(
+                                                Math.min(PROBE_STATES, plan.maxStates())))
                                 .flatMap(StateCount::refusal);
         var count =
                 refusal.isPresent() ? Optional.<StateCount>empty() : count(change, instance, plan);
         refusal = refusal.or(() -> count.flatMap(StateCount::refusal));
         if (refusal.isEmpty() && count.isPresent() && !count.get().complete()) {
-            refusal = change instanceof SearchOverride.Symmetry ? refusalWithin(change) : refusal;
+            refusal =
+                    change instanceof SearchOverride.Symmetry
+                            ? checkSymmetryAtSmallerBounds(change)
+                            : refusal;
         }
-        refusal.filter(_ -> !refused.isEmpty())
-                .ifPresent(why -> obstacles.add(refused + " " + why));
-        return refusal.isPresent() ? Optional.empty() : count.map(it -> it.over(whole));
+        refusal.filter(_ -> !obstaclePrefix.isEmpty())
+                .ifPresent(why -> obstacles.add(obstaclePrefix + " " + why));
+        return refusal.isPresent() ? Optional.empty() : count.map(it -> it.over(baseline));
     }
 
-    /// Why symmetry that was verified in some states is refused in others, going by smaller bounds with
-    /// which all are found. Asymmetry often shows late, so without such bounds nothing new is declared.
-    private Optional<String> refusalWithin(SearchOverride change) {
+    /// Checks a symmetry by complete searches at smaller bounds, and returns the reason if it
+    /// is rejected. Asymmetry often appears only in deep states, so an undeclared symmetry is
+    /// also rejected if no such search completes.
+    private Optional<String> checkSymmetryAtSmallerBounds(SearchOverride change) {
         boolean verified = false;
         for (var growth : growths) {
             if (growth.factor().isPresent() && growth.to() < growth.value()) {
@@ -193,45 +200,45 @@ final class Advisor {
                 verified |= count.filter(StateCount::complete).isPresent();
             }
         }
-        boolean said =
+        boolean isDeclaredByModel =
                 change instanceof SearchOverride.Symmetry(var declared) && declared.isEmpty();
-        return verified || said
+        return verified || isDeclaredByModel
                 ? Optional.empty()
                 : Optional.of("The symmetry could not be verified within the time limit.");
     }
 
-    private Optional<StateCount> count(SearchOverride change, Instance within, Plan most) {
-        if (late()) {
+    private Optional<StateCount> count(SearchOverride change, Instance target, Plan limits) {
+        if (isOutOfTime()) {
             return Optional.empty();
         }
         try {
-            var brief = most.withMaxTime(share(5));
-            return Optional.of(StateCount.with(change, within, brief, control, listener));
+            var shortPlan = limits.withMaxTime(timeShare(5));
+            return Optional.of(StateCount.with(change, target, shortPlan, control, listener));
         } catch (MistakeException _) {
             return Optional.empty();
         }
     }
 
-    private boolean late() {
-        late |= control.stopped() || System.nanoTime() - end > 0;
-        return late;
+    private boolean isOutOfTime() {
+        timedOut |= control.stopped() || System.nanoTime() - deadline > 0;
+        return timedOut;
     }
 
-    private Duration share(int parts) {
+    private Duration timeShare(int parts) {
         return plan.maxTime().dividedBy(parts).plusMillis(1);
     }
 
-    private void unread() {
+    private void adviseOnUnreadParts() {
         var unmentioned = estimate.unmentioned().orElse(List.of());
         var parts =
                 estimate.contributions().stream()
-                        .filter(it -> it.factor() >= WORTH && unmentioned.contains(it.part()))
+                        .filter(it -> it.factor() >= MIN_GAIN && unmentioned.contains(it.part()))
                         .toList();
-        if (late()) {
+        if (isOutOfTime()) {
             return;
         }
         var names = parts.stream().map(Estimate.Contribution::part).toList();
-        var unread = UnreadParts.among(names, instance, share(4));
+        var unread = UnreadParts.among(names, instance, timeShare(4));
         for (var part : parts) {
             if (unread.contains(part.part())) {
                 boolean packets = part.part().endsWith(" packets");
@@ -252,57 +259,60 @@ final class Advisor {
         return growths.stream().filter(it -> it.bound().equals(bound)).findFirst();
     }
 
-    private boolean isKnown(String bound) {
+    private boolean hasMeasuredGrowth(String bound) {
         return growth(bound).filter(it -> it.factor().isPresent()).isPresent();
     }
 
-    private void bounds(Predicate<String> wanted) {
+    private void adviseOnBounds(Predicate<String> isSelected) {
         instance.model()
                 .bounds()
                 .values(instance.bounds())
                 .forEach((name, value) -> {
-                    if (wanted.test(name)) {
-                        smaller(value, growth(name)).ifPresent(less -> lower(name, value, less));
+                    if (isSelected.test(name)) {
+                        smallerValue(value, growth(name))
+                                .ifPresent(lowerValue -> adviseLowering(name, value, lowerValue));
                     }
                 });
     }
 
-    /// A number as far down as all states were found, or else by one; a list without its last element.
-    private static Optional<String> smaller(Object value, Optional<Growth> growth) {
+    /// Returns the value to try for a bound. A number is lowered to the largest value that
+    /// was fully explored, and by at least one. A list loses its last element.
+    private static Optional<String> smallerValue(Object value, Optional<Growth> growth) {
         if (growth.isPresent()) {
-            var known = growth.get();
-            return Optional.of(String.valueOf(Math.min(known.to(), known.value() - 1)));
+            var measured = growth.get();
+            return Optional.of(String.valueOf(Math.min(measured.to(), measured.value() - 1)));
         }
         return value instanceof List<?> list && list.size() > 1
                 ? Optional.of(BoundsType.setting(list.subList(0, list.size() - 1)))
                 : Optional.empty();
     }
 
-    /// Advises a smaller bound, unless some message is never sent with it: that would be another protocol.
-    private void lower(String name, Object value, String less) {
-        if (late()) {
+    /// Suggests a smaller bound, unless it prevents some message type from being sent, which
+    /// would change the protocol.
+    private void adviseLowering(String name, Object value, String lowerValue) {
+        if (isOutOfTime()) {
             return;
         }
-        var change = new SearchOverride.Bound(name, less);
+        var change = new SearchOverride.Bound(name, lowerValue);
         var levels = new LevelTotals(listener);
         try {
-            var brief = plan.withMaxTime(share(10));
-            var other = Estimate.of(change.of(instance), brief, control, levels);
-            if (other.complete() && !sends(other).containsAll(sends(estimate))) {
+            var shortPlan = plan.withMaxTime(timeShare(10));
+            var other = Estimate.of(change.of(instance), shortPlan, control, levels);
+            if (other.complete() && !messageTypes(other).containsAll(messageTypes(estimate))) {
                 return;
             }
             add(
                     Kind.LOWER_BOUND,
-                    "Lower %s from %s to %s".formatted(name, BoundsType.setting(value), less),
-                    StateCount.of(other, levels.all()).over(whole),
+                    "Lower %s from %s to %s".formatted(name, BoundsType.setting(value), lowerValue),
+                    StateCount.of(other, levels.all()).over(baseline),
                     Optional.empty(),
                     Optional.of(change));
         } catch (IllegalArgumentException | MistakeException _) {
-            // The model does not have this bound so low.
+            // The model rejects this value of the bound.
         }
     }
 
-    private static Set<String> sends(Estimate estimate) {
+    private static Set<String> messageTypes(Estimate estimate) {
         return estimate.shares().messages().keySet();
     }
 }

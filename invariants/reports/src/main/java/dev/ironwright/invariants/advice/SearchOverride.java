@@ -35,7 +35,7 @@ public sealed interface SearchOverride {
         };
     }
 
-    /// The model as a search gets it.
+    /// Returns the instance with this override applied.
     ///
     /// @throws IllegalArgumentException when the bound cannot have this value
     /// @throws dev.ironwright.protocols.model.MistakeException when the model has no hosts with it
@@ -48,7 +48,7 @@ public sealed interface SearchOverride {
         };
     }
 
-    /// The plan, with this reduction and no other.
+    /// Returns the plan with this reduction enabled and all others disabled.
     default Plan of(Plan plan) {
         return plan.withSymmetry(this instanceof Symmetry ? Plan.Symmetry.ON : Plan.Symmetry.OFF)
                 .withPartialOrder(

@@ -44,8 +44,8 @@ public record SizeReport(
         }
     }
 
-    /// Explores for as long as the plan allows, twice as long with smaller bounds, and as long again with
-    /// what might be advised.
+    /// Estimates the size within the plan's time limit. Searches with smaller bounds take up
+    /// to twice that time, and trials of the suggestions the same time again.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException when there is no initial state
     @CheckReturnValue
@@ -61,7 +61,7 @@ public record SizeReport(
         return new SizeReport(whole, growths, advice, advisor.obstacles(), explored);
     }
 
-    /// Follows the best advice that a search can follow by itself; empty when there is none.
+    /// Applies the best advice that needs no change to the model, if there is any.
     public Optional<Applied> apply(
             Instance instance, Plan plan, Control control, Progress.Listener listener) {
         for (int i = 0; i < advice.size(); i++) {

@@ -43,15 +43,17 @@ public record StateCount(
                 Optional.empty());
     }
 
-    /// The same, knowing by how much bounds multiply the states, which sees further than levels do.
+    /// Returns a copy whose total is extrapolated from the growth of the bounds, which is
+    /// more reliable than the level sizes.
     StateCount expecting(List<Growth> growths) {
         return growths.stream().flatMapToDouble(growth -> growth.states().stream()).max().stream()
-                .mapToObj(most -> new StateCount(census, complete, most, levels, refusal))
+                .mapToObj(extrapolated ->
+                        new StateCount(census, complete, extrapolated, levels, refusal))
                 .findFirst()
                 .orElse(this);
     }
 
-    /// Explores with this change, whatever the claims say.
+    /// Counts the states with an override applied, ignoring violated claims.
     ///
     /// @throws IllegalArgumentException when a bound cannot have that value
     /// @throws dev.ironwright.protocols.model.MistakeException when there is no initial state
@@ -66,7 +68,9 @@ public record StateCount(
         if (change instanceof SearchOverride.Bound) {
             return of(Estimate.of(changed, plan, control, levels), levels.all());
         }
-        var report = unbroken(changed, change.of(plan.withDeadlock(false)), control, levels);
+        var report =
+                checkWithoutViolatedClaims(
+                        changed, change.of(plan.withDeadlock(false)), control, levels);
         double found = report.census().distinct();
         double states =
                 report.exploredAll()
@@ -79,19 +83,21 @@ public record StateCount(
                 report.census(), report.exploredAll(), states, levels.all(), refusal(report));
     }
 
-    /// A reduction has to suit the claims, so they are asked; those that are false are left out then.
-    private static Report unbroken(
+    /// Runs a check with the claims, because they determine whether a reduction is valid. A
+    /// violated claim is removed and the check is repeated.
+    private static Report checkWithoutViolatedClaims(
             Instance instance, Plan plan, Control control, Progress.Listener listener) {
-        long end = System.nanoTime() + plan.maxTime().toNanos();
-        var asked = instance;
+        long deadline = System.nanoTime() + plan.maxTime().toNanos();
+        var remaining = instance;
         while (true) {
-            long left = Math.max(1, Duration.ofNanos(end - System.nanoTime()).toMillis());
-            var inTime = plan.withMaxTime(Duration.ofMillis(left));
-            var report = Checker.check(asked, inTime, control, listener);
-            if (!(report.verdict() instanceof Verdict.Violated broken)) {
+            long millisLeft =
+                    Math.max(1, Duration.ofNanos(deadline - System.nanoTime()).toMillis());
+            var timedPlan = plan.withMaxTime(Duration.ofMillis(millisLeft));
+            var report = Checker.check(remaining, timedPlan, control, listener);
+            if (!(report.verdict() instanceof Verdict.Violated violated)) {
                 return report;
             }
-            asked = without(broken.property(), asked);
+            remaining = without(violated.property(), remaining);
         }
     }
 
@@ -120,27 +126,29 @@ public record StateCount(
                 : Optional.empty();
     }
 
-    /// How many times fewer there are than in another count of the same protocol.
+    /// Returns the factor by which this count is smaller than another count of the same
+    /// protocol.
     Advice.Gain over(StateCount before) {
         double found = census.distinct();
         if (complete && before.complete) {
             return new Advice.Gain(before.census.distinct() / found, true);
         }
-        double sofar = before.upTo(depth(before)) / upTo(depth(before));
+        double ratioAtCommonDepth =
+                before.statesUpTo(commonDepth(before)) / statesUpTo(commonDepth(before));
         if (!complete) {
-            return new Advice.Gain(sofar, false);
+            return new Advice.Gain(ratioAtCommonDepth, false);
         }
         double all = Double.isInfinite(before.states) ? before.census.distinct() : before.states;
-        return new Advice.Gain(Math.max(sofar, all / found), false);
+        return new Advice.Gain(Math.max(ratioAtCommonDepth, all / found), false);
     }
 
-    /// The last level that both have filled.
-    private int depth(StateCount other) {
-        int mine = complete ? Integer.MAX_VALUE : levels.size();
-        return Math.min(mine, other.complete ? Integer.MAX_VALUE : other.levels.size());
+    /// Returns the deepest level that both searches completed.
+    private int commonDepth(StateCount other) {
+        int ownDepth = complete ? Integer.MAX_VALUE : levels.size();
+        return Math.min(ownDepth, other.complete ? Integer.MAX_VALUE : other.levels.size());
     }
 
-    private double upTo(int depth) {
+    private double statesUpTo(int depth) {
         return levels.isEmpty()
                 ? census.distinct()
                 : levels.get(Math.min(depth, levels.size()) - 1);

@@ -17,9 +17,10 @@ import java.util.stream.Stream;
 /// depends on it.
 sealed interface StatePart {
 
-    /// By its name in an estimate, such as `Acceptor.vote` or `Promise packets`.
+    /// Returns the part with a name from an estimate, such as `Acceptor.vote` or `Promise
+    /// packets`.
     ///
-    /// @param sample states in which its values are looked for
+    /// @param sample the states from which a field's values are taken
     static StatePart named(String name, List<GlobalState> sample) {
         if (name.endsWith(Packets.SUFFIX)) {
             return new Packets(name.substring(0, name.length() - Packets.SUFFIX.length()));
@@ -31,12 +32,13 @@ sealed interface StatePart {
         return new Field(field.owner, field.name, List.copyOf(values));
     }
 
-    /// The state without it: what differs in this part alone is the same then.
+    /// Returns the state with this part normalized, so that states that differ only in it
+    /// become equal.
     ///
     /// @throws IllegalArgumentException when a record rejects that
     GlobalState erased(GlobalState state);
 
-    /// States that differ from this one in this part alone.
+    /// Returns states that differ from the given one only in this part.
     ///
     /// @throws IllegalArgumentException when a record rejects that
     Stream<GlobalState> others(GlobalState state);
@@ -50,18 +52,18 @@ sealed interface StatePart {
 
         @Override
         public GlobalState erased(GlobalState state) {
-            var left =
+            var remaining =
                     state.network().stream()
                             .filter(it -> !it.message().getClass().getSimpleName().equals(type))
                             .toList();
             return new GlobalState(
-                    state.hosts(), left, state.shared(), state.ghost(), state.environment());
+                    state.hosts(), remaining, state.shared(), state.ghost(), state.environment());
         }
 
         @Override
         public Stream<GlobalState> others(GlobalState state) {
-            var left = erased(state);
-            return left.equals(state) ? Stream.empty() : Stream.of(left);
+            var remaining = erased(state);
+            return remaining.equals(state) ? Stream.empty() : Stream.of(remaining);
         }
     }
 
@@ -73,19 +75,20 @@ sealed interface StatePart {
 
         @Override
         public GlobalState erased(GlobalState state) {
-            return changed(state, places(state), record -> with(record, values.getFirst()));
+            return withChangedRecords(
+                    state, ownerIndices(state), record -> withValue(record, values.getFirst()));
         }
 
         @Override
         public Stream<GlobalState> others(GlobalState state) {
-            return places(state).stream()
-                    .flatMap(place ->
+            return ownerIndices(state).stream()
+                    .flatMap(index ->
                             Stream.of(values.getFirst(), values.getLast())
                                     .map(value ->
-                                            changed(
+                                            withChangedRecords(
                                                     state,
-                                                    Set.of(place),
-                                                    record -> with(record, value))))
+                                                    Set.of(index),
+                                                    record -> withValue(record, value))))
                     .filter(other -> !other.equals(state));
         }
 
@@ -104,26 +107,27 @@ sealed interface StatePart {
                     .flatMap(it -> it);
         }
 
-        /// The places of the records that have the field: hosts, then the shared and ghost variables.
-        private Set<Integer> places(GlobalState state) {
+        /// Returns the indices of the records that have this field. Hosts come first, then
+        /// the shared and the ghost variables.
+        private Set<Integer> ownerIndices(GlobalState state) {
             int hosts = state.hosts().size();
-            var places = new LinkedHashSet<Integer>();
+            var indices = new LinkedHashSet<Integer>();
             IntStream.range(0, hosts)
                     .filter(i -> owns(state.hosts().get(i).state()))
-                    .forEach(places::add);
-            state.shared().filter(this::owns).ifPresent(_ -> places.add(hosts));
-            state.ghost().filter(this::owns).ifPresent(_ -> places.add(hosts + 1));
-            return places;
+                    .forEach(indices::add);
+            state.shared().filter(this::owns).ifPresent(_ -> indices.add(hosts));
+            state.ghost().filter(this::owns).ifPresent(_ -> indices.add(hosts + 1));
+            return indices;
         }
 
-        private static GlobalState changed(
-                GlobalState state, Set<Integer> places, UnaryOperator<Object> change) {
+        private static GlobalState withChangedRecords(
+                GlobalState state, Set<Integer> indices, UnaryOperator<Object> change) {
             int count = state.hosts().size();
             var hosts =
                     IntStream.range(0, count)
                             .<At<?>>mapToObj(i -> {
                                 var host = state.hosts().get(i);
-                                return places.contains(i)
+                                return indices.contains(i)
                                         ? new At<>(host.id(), change.apply(host.state()))
                                         : host;
                             })
@@ -131,8 +135,8 @@ sealed interface StatePart {
             return new GlobalState(
                     hosts,
                     state.network(),
-                    places.contains(count) ? state.shared().map(change) : state.shared(),
-                    places.contains(count + 1) ? state.ghost().map(change) : state.ghost(),
+                    indices.contains(count) ? state.shared().map(change) : state.shared(),
+                    indices.contains(count + 1) ? state.ghost().map(change) : state.ghost(),
                     state.environment());
         }
 
@@ -148,7 +152,7 @@ sealed interface StatePart {
                     : Optional.empty();
         }
 
-        private Object with(Object record, Object value) {
+        private Object withValue(Object record, Object value) {
             var components =
                     Records.components(record.getClass()).stream()
                             .map(it -> it.getName().equals(name) ? value : Records.get(it, record))

@@ -24,7 +24,8 @@ final class SymmetryCandidates {
     /// @param write the code to add to the setup, such as `.symmetric(Acceptor.class)`
     record Candidate(Setup.Symmetry symmetry, String what, String write) {}
 
-    /// The roles of several hosts, and the values that parameters of actions range over.
+    /// Returns a candidate for each role with several hosts, and for each domain of an action
+    /// parameter.
     static List<Candidate> of(Instance instance) {
         var all = new LinkedHashMap<Setup.Symmetry, Candidate>();
         for (var role : instance.setup().roles()) {
@@ -58,7 +59,7 @@ final class SymmetryCandidates {
         if (values.size() < 2 || Set.copyOf(values).size() < values.size()) {
             return;
         }
-        written(parameter, type, instance)
+        sourceExpression(parameter, type, instance)
                 .ifPresent(list ->
                         add(
                                 all,
@@ -69,23 +70,25 @@ final class SymmetryCandidates {
                                 ".symmetric(" + list + ")"));
     }
 
-    /// The values as the setup can write them; empty where they are not said by the bounds themselves.
-    private static Optional<String> written(Parameter parameter, Class<?> type, Instance instance) {
-        var said =
+    /// Returns a Java expression for a parameter's values, for use in the setup. Returns
+    /// empty unless they come from an enum or a method of the bounds.
+    private static Optional<String> sourceExpression(
+            Parameter parameter, Class<?> type, Instance instance) {
+        var domainName =
                 parameter.domainNames().stream()
                         .filter(name -> instance.domains().said(name).isPresent())
                         .findFirst();
-        if (said.isEmpty()) {
+        if (domainName.isEmpty()) {
             return type.isEnum()
                     ? Optional.of("List.of(" + type.getSimpleName() + ".values())")
                     : Optional.empty();
         }
         return Arrays.stream(instance.bounds().getClass().getDeclaredMethods())
-                .filter(it -> it.getName().equals(said.get()) && it.getParameterCount() == 0)
+                .filter(it -> it.getName().equals(domainName.get()) && it.getParameterCount() == 0)
                 .findFirst()
                 .map(method ->
                         List.class.isAssignableFrom(method.getReturnType())
-                                ? "bounds.%s()".formatted(said.get())
-                                : "List.copyOf(bounds.%s())".formatted(said.get()));
+                                ? "bounds.%s()".formatted(domainName.get())
+                                : "List.copyOf(bounds.%s())".formatted(domainName.get()));
     }
 }

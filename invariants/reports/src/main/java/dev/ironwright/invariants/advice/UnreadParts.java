@@ -22,37 +22,38 @@ import java.util.stream.Stream;
 /// random walks, and reports those that affect no action and no claim.
 final class UnreadParts {
 
-    private static final int STATES = 200;
+    private static final int MAX_STATES = 200;
     private static final int WALKS = 50;
-    private static final int WALK = 50;
+    private static final int WALK_LENGTH = 50;
 
-    /// Walks take that part of the time.
-    private static final int PART = 3;
+    /// The random walks get the time limit divided by this number.
+    private static final int WALK_TIME_DIVISOR = 3;
 
     private final Stepper stepper;
     private final StateClaims claims;
     private final List<GlobalState> sample;
-    private final long end;
+    private final long deadline;
 
     /// The claim results and successors of a state, ignoring the field or message type under
     /// test.
-    private record Answers(
+    private record Observation(
             Optional<String> broken,
             List<String> goals,
             boolean admitted,
-            boolean last,
+            boolean isFinal,
             Multiset<Successor> successors) {}
 
     private record Successor(Step step, GlobalState after, Optional<String> broken) {}
 
     private UnreadParts(Instance instance, Duration time) {
-        end = System.nanoTime() + time.toNanos();
+        deadline = System.nanoTime() + time.toNanos();
         stepper = new Stepper(instance);
         claims = new StateClaims(instance);
-        sample = walk(System.nanoTime() + time.toNanos() / PART);
+        sample = walk(System.nanoTime() + time.toNanos() / WALK_TIME_DIVISOR);
     }
 
-    /// Those of these parts, named as in an estimate, that nothing reads; none when that takes too long.
+    /// Returns those of the named fields and message types that nothing reads, or none after
+    /// a timeout.
     static List<String> among(List<String> parts, Instance instance, Duration time) {
         if (parts.isEmpty()) {
             return List.of();
@@ -87,19 +88,20 @@ final class UnreadParts {
         }
     }
 
-    /// States in which a host, or something else that steps read, is as it was in none before.
-    private List<GlobalState> walk(long until) {
+    /// Samples states by random walks, keeping each state that contains a new host state,
+    /// packet, or shared or ghost value.
+    private List<GlobalState> walk(long walkDeadline) {
         var random = new SplittableRandom(1);
         var initial = stepper.initial();
         var known = new HashSet<>();
         var found = new ArrayList<GlobalState>();
         for (int walk = 0; walk < WALKS; walk++) {
             var state = initial.get(random.nextInt(initial.size()));
-            for (int i = 0; i < WALK && claims.admits(state); i++) {
-                if (found.size() == STATES || System.nanoTime() - until > 0) {
+            for (int i = 0; i < WALK_LENGTH && claims.admits(state); i++) {
+                if (found.size() == MAX_STATES || System.nanoTime() - walkDeadline > 0) {
                     return found;
                 }
-                if (known.addAll(read(state))) {
+                if (known.addAll(readableValues(state))) {
                     found.add(state);
                 }
                 var next = stepper.successors(state);
@@ -112,7 +114,7 @@ final class UnreadParts {
         return found;
     }
 
-    private static List<Object> read(GlobalState state) {
+    private static List<Object> readableValues(GlobalState state) {
         return Stream.of(
                         state.hosts().stream(),
                         state.network().stream(),
@@ -122,32 +124,33 @@ final class UnreadParts {
                 .toList();
     }
 
-    private boolean late() {
-        return System.nanoTime() - end > 0;
+    private boolean isOutOfTime() {
+        return System.nanoTime() - deadline > 0;
     }
 
-    /// What cannot be looked at in all states, or in none, counts as read.
+    /// Returns whether varying a part changes nothing in any sampled state. A part that
+    /// cannot be varied, or whose test times out or fails, counts as read.
     private boolean isUnread(String name) {
         var part = StatePart.named(name, sample);
         int compared = 0;
         try {
             for (var state : sample) {
                 var others = part.others(state).toList();
-                var answers = others.isEmpty() ? null : answers(state, part);
+                var expected = others.isEmpty() ? null : observe(state, part);
                 for (var other : others) {
-                    if (late() || !answers(other, part).equals(answers)) {
+                    if (isOutOfTime() || !observe(other, part).equals(expected)) {
                         return false;
                     }
                     compared++;
                 }
             }
         } catch (MistakeException | IllegalArgumentException _) {
-            return false; // a step, claim or record does not take the other value
+            return false; // a step, claim or record rejects the changed value
         }
         return compared > 0;
     }
 
-    private Answers answers(GlobalState state, StatePart part) {
+    private Observation observe(GlobalState state, StatePart part) {
         var successors = HashMultiset.<Successor>create();
         for (var next : stepper.successors(state)) {
             var broken = claims.stepViolation(state, next.after());
@@ -157,7 +160,7 @@ final class UnreadParts {
                             part.erased(next.after()),
                             broken.map(StateClaims.Violation::property)));
         }
-        return new Answers(
+        return new Observation(
                 claims.violation(state).map(StateClaims.Violation::property),
                 claims.goalsMet(state),
                 claims.admits(state),

@@ -9,9 +9,9 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonPrimitive;
 
 import dev.ironwright.invariants.internal.input.InputText;
-import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.FileChecksum;
 import dev.ironwright.invariants.report.Snapshot;
+import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.Tree;
 import dev.ironwright.invariants.report.text.ControlCharacters;
@@ -49,15 +49,16 @@ public record ItfFile(
 
     /// Reads a trace.
     ///
-    /// @throws ItfException when it is none, or has other variables than our traces have
+    /// @throws ItfException if the text is not a trace, or lacks the variables that
+    ///   Ironwright writes
     public static ItfFile read(String text) {
         var json = parse(text);
         var meta = json.get("#meta") instanceof JsonObject object ? object : new JsonObject();
         var property = string(meta, "property").map(name -> " " + name).orElse("");
-        var story = story(ItfValues.array(required(json, "states")));
+        var story = traceTree(ItfValues.array(required(json, "states")));
         return new ItfFile(
                 story,
-                present(json.get("loop")).map(place -> loop(place, story.length())),
+                present(json.get("loop")).map(index -> loop(index, story.length())),
                 string(meta, "model")
                         .map(name -> string(meta, "variant").map(v -> name + ":" + v).orElse(name)),
                 settings(meta.get("bounds")),
@@ -77,7 +78,7 @@ public record ItfFile(
                 .toList();
     }
 
-    /// The network that it was found with, when the file says it.
+    /// Returns the network with which the trace was found, if the file records it.
     public Optional<Network> foundOver() {
         return network.flatMap(label ->
                 Arrays.stream(Network.values())
@@ -85,7 +86,8 @@ public record ItfFile(
                         .findFirst());
     }
 
-    /// The text of a file: one line for each state, so that two traces can be compared by lines.
+    /// Formats a trace with one line per state, so that two traces can be compared with a
+    /// line diff.
     public static String text(JsonObject trace) {
         var text = new StringBuilder("{\n");
         text.append("  \"#meta\": ").append(trace.get("#meta")).append(",\n");
@@ -102,13 +104,13 @@ public record ItfFile(
         return ControlCharacters.json(text.toString());
     }
 
-    /// The same with a seal, by which a command knows the file for one of ours.
+    /// Like [#text], with a checksum that lets a later command overwrite the file.
     public static String sealed(JsonObject trace) {
         return FileChecksum.inJson("\"#meta\": {", text(trace));
     }
 
-    private static Integer loop(JsonElement place, int states) {
-        var text = ItfValues.text(place);
+    private static Integer loop(JsonElement index, int states) {
+        var text = ItfValues.text(index);
         if (text.matches("\\d{1,9}") && Integer.parseInt(text) < states) {
             return Integer.valueOf(text);
         }
@@ -131,23 +133,23 @@ public record ItfFile(
         throw new ItfException("expected a JSON object at the top level of the trace");
     }
 
-    private static TraceTree story(JsonArray states) {
+    private static TraceTree traceTree(JsonArray states) {
         if (states.isEmpty()) {
             throw new ItfException("the trace has no states; expected at least one state");
         }
-        var later = new ArrayList<TraceTree.Moment>();
+        var steps = new ArrayList<TraceTree.Moment>();
         for (var json : states.asList().subList(1, states.size())) {
-            later.add(new TraceTree.Moment(event(object(json)), snapshot(object(json))));
+            steps.add(new TraceTree.Moment(event(object(json)), snapshot(object(json))));
         }
-        return new TraceTree(snapshot(object(states.get(0))), later);
+        return new TraceTree(snapshot(object(states.get(0))), steps);
     }
 
-    /// The state as it comes back from a file, for comparing it with one that did.
+    /// Returns a state after a round trip through JSON, for comparison with a stored one.
     static Snapshot reread(Snapshot snapshot) {
         return snapshot(ItfTrace.state(new JsonObject(), snapshot));
     }
 
-    /// The event as it comes back from a file.
+    /// Returns an event after a round trip through JSON.
     static TraceEvent reread(TraceEvent event) {
         var state = new JsonObject();
         state.add("#meta", ItfTrace.meta(0, event));
@@ -179,9 +181,9 @@ public record ItfFile(
         var meta = state.get("#meta") instanceof JsonObject object ? object : new JsonObject();
         var kind = string(meta, "environment").orElse("drop");
         if (!kind.equals("drop")) {
-            var about = new LinkedHashMap<>(parameters(meta));
-            about.keySet().removeAll(List.of("index", "environment"));
-            return new TraceEvent.Happened(kind, about);
+            var details = new LinkedHashMap<>(parameters(meta));
+            details.keySet().removeAll(List.of("index", "environment"));
+            return new TraceEvent.Happened(kind, details);
         }
         if (meta.get("packet") instanceof JsonObject packet) {
             var position = meta.get("position") instanceof JsonPrimitive number ? number : null;

@@ -7,9 +7,9 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.search.Stepper;
-import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.Snapshot;
 import dev.ironwright.invariants.report.StateDifference;
+import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.protocols.model.Instance;
 
@@ -42,14 +42,14 @@ public final class ItfReplay {
         record NoSuchStart(List<StateDifference> nearest) implements Answer {}
 
         /// The model accepts a prefix of the trace, but rejects the next step.
-        record Refused(Trace sofar, TraceEvent event, Reason reason) implements Answer {}
+        record Refused(Trace prefix, TraceEvent event, Reason reason) implements Answer {}
     }
 
     /// The reason why the model rejects a step of a stored trace.
     public sealed interface Reason {
 
         /// The model reaches the recorded state, but only by a different step.
-        record AnotherStep(List<TraceEvent> instead) implements Reason {}
+        record AnotherStep(List<TraceEvent> alternatives) implements Reason {}
 
         /// The recorded step is enabled, but leads to a different state.
         ///
@@ -65,116 +65,120 @@ public final class ItfReplay {
         record Unknown() implements Reason {}
     }
 
-    /// Follows a trace as far as the model can.
-    public Answer follow(TraceTree story) {
-        var start = start(story.initial());
+    /// Replays a stored trace until the model rejects a step.
+    public Answer follow(TraceTree stored) {
+        var start = start(stored.initial());
         if (start.isEmpty()) {
-            return new Answer.NoSuchStart(nearestStart(story.initial()));
+            return new Answer.NoSuchStart(nearestStart(stored.initial()));
         }
         var trace = start.get();
-        for (var moment : story.later()) {
+        for (var recordedStep : stored.later()) {
             var successors = stepper.successors(trace.last());
-            var match = successors.stream().filter(each -> matches(each, moment)).findFirst();
+            var match = successors.stream().filter(each -> matches(each, recordedStep)).findFirst();
             if (match.isEmpty()) {
-                return new Answer.Refused(trace, moment.event(), reason(trace, successors, moment));
+                return new Answer.Refused(
+                        trace, recordedStep.event(), reason(trace, successors, recordedStep));
             }
             trace = trace.then(match.get());
         }
         return new Answer.Accepted(trace);
     }
 
-    private Optional<Trace> start(Snapshot wanted) {
+    private Optional<Trace> start(Snapshot recorded) {
         return stepper.initial().stream()
                 .map(state -> new Trace(state, List.of()))
-                .filter(trace -> rendered(trace).equals(wanted))
+                .filter(trace -> serialized(trace).equals(recorded))
                 .findFirst();
     }
 
-    private List<StateDifference> nearestStart(Snapshot wanted) {
+    private List<StateDifference> nearestStart(Snapshot recorded) {
         return stepper.initial().stream()
-                .map(state -> StateDifference.between(rendered(new Trace(state, List.of())), wanted))
+                .map(state ->
+                        StateDifference.between(serialized(new Trace(state, List.of())), recorded))
                 .min(comparingInt(List::size))
                 .orElse(List.of());
     }
 
-    private boolean matches(Trace.Transition step, TraceTree.Moment wanted) {
-        return sameEvent(step, wanted.event()) && rendered(step).equals(wanted.after());
+    private boolean matches(Trace.Transition step, TraceTree.Moment recorded) {
+        return sameEvent(step, recorded.event()) && serialized(step).equals(recorded.after());
     }
 
-    private boolean sameEvent(Trace.Transition step, TraceEvent wanted) {
-        return wanted instanceof TraceEvent.Untold || rendered(step.step()).equals(wanted);
+    private boolean sameEvent(Trace.Transition step, TraceEvent recorded) {
+        return recorded instanceof TraceEvent.Untold || serialized(step.step()).equals(recorded);
     }
 
-    private Reason reason(Trace sofar, List<Trace.Transition> steps, TraceTree.Moment wanted) {
-        var instead =
+    private Reason reason(Trace prefix, List<Trace.Transition> steps, TraceTree.Moment recorded) {
+        var alternatives =
                 steps.stream()
-                        .filter(each -> rendered(each).equals(wanted.after()))
-                        .map(each -> rendered(each.step()))
+                        .filter(each -> serialized(each).equals(recorded.after()))
+                        .map(each -> serialized(each.step()))
                         .toList();
-        if (!instead.isEmpty()) {
-            return new Reason.AnotherStep(instead);
+        if (!alternatives.isEmpty()) {
+            return new Reason.AnotherStep(alternatives);
         }
         return steps.stream()
-                .filter(each -> sameAction(rendered(each.step()), wanted.event()))
-                .<Reason>map(each -> anotherState(each, wanted))
+                .filter(each -> sameAction(serialized(each.step()), recorded.event()))
+                .<Reason>map(each -> anotherState(each, recorded))
                 .min(comparingInt(ItfReplay::size))
-                .orElseGet(() -> notEnabled(sofar, wanted.event()));
+                .orElseGet(() -> notEnabled(prefix, recorded.event()));
     }
 
-    private Reason.AnotherState anotherState(Trace.Transition step, TraceTree.Moment wanted) {
+    private Reason.AnotherState anotherState(Trace.Transition step, TraceTree.Moment recorded) {
         return new Reason.AnotherState(
-                rendered(step.step()), StateDifference.between(rendered(step), wanted.after()));
+                serialized(step.step()),
+                StateDifference.between(serialized(step), recorded.after()));
     }
 
     private static int size(Reason reason) {
         return reason instanceof Reason.AnotherState(var _, var changes) ? changes.size() : 0;
     }
 
-    /// True when the same host takes the same action with the same parameters.
+    /// Returns whether two events have the same host, action and parameters.
     private static boolean sameAction(TraceEvent one, TraceEvent other) {
         return switch (one) {
             case TraceEvent.Taken taken ->
-                    other instanceof TraceEvent.Taken wanted
-                            && taken.host().equals(wanted.host())
-                            && taken.action().equals(wanted.action())
-                            && taken.parameters().equals(wanted.parameters());
+                    other instanceof TraceEvent.Taken recorded
+                            && taken.host().equals(recorded.host())
+                            && taken.action().equals(recorded.action())
+                            && taken.parameters().equals(recorded.parameters());
             case TraceEvent.Dropped(var packet, var _) ->
-                    other instanceof TraceEvent.Dropped(var wanted, var _) && packet.equals(wanted);
+                    other instanceof TraceEvent.Dropped(var recorded, var _)
+                            && packet.equals(recorded);
             case TraceEvent.Happened happened -> happened.equals(other);
             case TraceEvent.Untold() -> true;
         };
     }
 
-    private Reason notEnabled(Trace sofar, TraceEvent event) {
+    private Reason notEnabled(Trace prefix, TraceEvent event) {
         if (!(event instanceof TraceEvent.Taken(var host, var action, var _, var _, var _))) {
             return new Reason.Unknown();
         }
         var disabled =
-                stepper.disabled(sofar.last()).stream()
+                stepper.disabled(prefix.last()).stream()
                         .filter(each -> each.action().getClass().getSimpleName().equals(action))
                         .toList();
-        var there =
+        var matchingHost =
                 disabled.stream().filter(each -> host.equals(each.host().map(Object::toString)));
-        var ofHost = there.toList();
+        var ofHost = matchingHost.toList();
         if (disabled.isEmpty()) {
             return new Reason.Unknown();
         }
         return new Reason.NotEnabled(ofHost.isEmpty() ? disabled : ofHost);
     }
 
-    private Snapshot rendered(Trace trace) {
-        return rendered(trace.last());
+    private Snapshot serialized(Trace trace) {
+        return serialized(trace.last());
     }
 
-    private Snapshot rendered(Trace.Transition transition) {
-        return rendered(transition.after());
+    private Snapshot serialized(Trace.Transition transition) {
+        return serialized(transition.after());
     }
 
-    private Snapshot rendered(GlobalState state) {
+    private Snapshot serialized(GlobalState state) {
         return ItfFile.reread(Snapshot.of(state, instance.setup().network()));
     }
 
-    private TraceEvent rendered(Step step) {
+    private TraceEvent serialized(Step step) {
         return ItfFile.reread(TraceEvent.of(step, instance));
     }
 }

@@ -7,8 +7,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.Snapshot;
+import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.Tree;
 import dev.ironwright.invariants.report.Version;
@@ -61,15 +61,15 @@ public final class ItfTrace {
     }
 
     /// The whole trace as one JSON object.
-    public static JsonObject json(Origin origin, TraceTree story) {
+    public static JsonObject json(Origin origin, TraceTree trace) {
         var json = new JsonObject();
         json.add("#meta", meta(origin));
         var vars = new JsonArray();
-        variables(story.initial()).keySet().forEach(vars::add);
+        variables(trace.initial()).keySet().forEach(vars::add);
         json.add("vars", vars);
         var states = new JsonArray();
-        states.add(state(meta(0), story.initial()));
-        for (var moment : story.later()) {
+        states.add(state(meta(0), trace.initial()));
+        for (var moment : trace.later()) {
             states.add(state(meta(states.size(), moment.event()), moment.after()));
         }
         json.add("states", states);
@@ -140,7 +140,8 @@ public final class ItfTrace {
         return variables;
     }
 
-    /// In the order of the setup, which a reader may rely on and a set of keys would lose.
+    /// Encodes the hosts as a map in the order of the setup, which readers of the file may
+    /// rely on.
     private static JsonElement hosts(Snapshot snapshot) {
         return ItfValues.json(
                 new Tree.Table(
@@ -174,7 +175,7 @@ public final class ItfTrace {
             }
             case TraceEvent.Happened(var kind, var about) -> {
                 meta.addProperty("environment", kind);
-                about.forEach((name, what) -> meta.add(name, ItfValues.json(what)));
+                about.forEach((name, value) -> meta.add(name, ItfValues.json(value)));
             }
             case TraceEvent.Untold() -> {}
         }

@@ -64,9 +64,9 @@ public final class ItfValues {
         return object;
     }
 
-    /// The value that JSON says.
+    /// Decodes a value.
     ///
-    /// @throws ItfException when it is not a value of the format
+    /// @throws ItfException if the JSON is not a valid ITF value
     public static Tree tree(JsonElement json) {
         return switch (json) {
             case JsonPrimitive primitive -> primitive(primitive);
@@ -86,12 +86,12 @@ public final class ItfValues {
     }
 
     private static Tree object(JsonObject object) {
-        var marked =
+        var tagged =
                 object.entrySet().stream()
-                        .flatMap(field -> marked(field.getKey(), field.getValue()).stream())
+                        .flatMap(field -> decodeTagged(field.getKey(), field.getValue()).stream())
                         .findFirst();
-        if (marked.isPresent()) {
-            return marked.get();
+        if (tagged.isPresent()) {
+            return tagged.get();
         }
         if (object.size() == 2 && object.has("value") && isText(object.get("tag"))) {
             return new Tree.Variant(text(object.get("tag")), tree(object.get("value")));
@@ -101,9 +101,10 @@ public final class ItfValues {
         return new Tree.Fields(fields, Optional.empty());
     }
 
-    /// The value of an object whose only field has a name that says what it is.
-    private static Optional<Tree> marked(String mark, JsonElement value) {
-        return switch (mark) {
+    /// Decodes a value with an ITF type tag such as `#set`. Returns empty if the key is not
+    /// such a tag.
+    private static Optional<Tree> decodeTagged(String tag, JsonElement value) {
+        return switch (tag) {
             case "#bigint" -> Optional.of(number(text(value)));
             case "#tup" -> Optional.of(new Tree.Tuple(trees(array(value))));
             case "#set" -> Optional.of(Trees.group(trees(array(value))));

@@ -64,7 +64,7 @@ public record Origin(
         return spec.endsWith(suffix) ? spec.substring(0, spec.length() - suffix.length()) : spec;
     }
 
-    /// What the model is called on the command line, with its variant.
+    /// Returns the model's command-line name, including its variant.
     public String spec() {
         return variant.map(name -> model + ":" + name).orElse(model);
     }

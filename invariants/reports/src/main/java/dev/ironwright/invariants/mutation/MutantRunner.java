@@ -23,14 +23,14 @@ import java.util.Optional;
 /// Checks mutants with the same bounds, network and claims as the original model.
 public final class MutantRunner {
 
-    private final StateSpaceSignature behaviour;
+    private final StateSpaceSignature originalSignature;
     private final Plan plan;
     private final Instance model;
 
     /// @param original the result of checking the original model
     /// @param plan the limits for each mutant
     public MutantRunner(Report original, Plan plan) {
-        this.behaviour = StateSpaceSignature.of(original);
+        this.originalSignature = StateSpaceSignature.of(original);
         this.plan = plan;
         model = original.instance();
     }
@@ -50,8 +50,8 @@ public final class MutantRunner {
         };
     }
 
-    /// A mutant with the bounds, network and claims of the model.
-    private Instance within(Loaded mutant) {
+    /// Instantiates a mutant with the bounds, network and claims of the original model.
+    private Instance instantiate(Loaded mutant) {
         var claims = model.model().claims().stream().map(ClaimType::name).toList();
         var bounds = Maps.transformValues(ModelWords.bounds(model), ModelWords::setting);
         var network = Optional.of(model.setup().network());
@@ -61,30 +61,31 @@ public final class MutantRunner {
     /// Compiles and checks one mutant.
     public MutantOutcome check(Mutant mutant, Control control) {
         try {
-            return explored(Loader.recompile(model.model(), mutant.sources()), control);
+            return explore(Loader.recompile(model.model(), mutant.sources()), control);
         } catch (LoadException e) {
             var first = e.diagnostics().stream().findFirst();
             return new MutantOutcome.Uncompilable(
-                    first.map(d -> d.message()).orElse(String.valueOf(e.getMessage())));
+                    first.map(diagnostic -> diagnostic.message())
+                            .orElse(String.valueOf(e.getMessage())));
         } catch (MistakeException e) {
             return new MutantOutcome.Uncompilable(e.mistake().what());
         }
     }
 
-    private MutantOutcome explored(Loaded mutant, Control control) {
+    private MutantOutcome explore(Loaded mutant, Control control) {
         try {
-            var instance = within(mutant);
-            return judged(
+            var instance = instantiate(mutant);
+            return classify(
                     Liveness.check(instance, plan.withAllCells(), control, Progress.Listener.SILENT)
                             .report());
         } catch (MistakeException e) {
             return new MutantOutcome.ByMistake(e.mistake());
         } catch (IllegalArgumentException e) {
-            return new MutantOutcome.ByMistake(refused(mutant, e));
+            return new MutantOutcome.ByMistake(invalidBounds(mutant, e));
         }
     }
 
-    private static Mistake refused(Loaded mutant, IllegalArgumentException thrown) {
+    private static Mistake invalidBounds(Loaded mutant, IllegalArgumentException thrown) {
         return new Mistake(
                 Mistake.Kind.BAD_BOUNDS,
                 Mistake.Site.of(mutant.model().type()),
@@ -92,7 +93,7 @@ public final class MutantRunner {
                 "");
     }
 
-    private MutantOutcome judged(Report report) {
+    private MutantOutcome classify(Report report) {
         long distinct = report.census().distinct();
         return switch (report.verdict()) {
             case Verdict.Violated violated ->
@@ -107,7 +108,7 @@ public final class MutantRunner {
             case Verdict.HoldsWithin(var limit, var _, var _) ->
                     new MutantOutcome.Stopped(limit, distinct);
             case Verdict.Holds() ->
-                    StateSpaceSignature.of(report).equals(behaviour)
+                    StateSpaceSignature.of(report).equals(originalSignature)
                             ? new MutantOutcome.Same()
                             : new MutantOutcome.Survived(distinct);
         };

@@ -25,43 +25,43 @@ record StateSpaceSignature(long distinct, long generated, Set<Long> cells) {
     static StateSpaceSignature of(Report report) {
         var network = report.instance().setup().network();
         var cells = new HashSet<Long>();
-        report.cells().forEach(cell -> cells.add(StableHash.of(Answer.of(cell, network))));
+        report.cells().forEach(cell -> cells.add(StableHash.of(Evaluation.of(cell, network))));
         return new StateSpaceSignature(
                 report.census().distinct(), report.census().generated(), cells);
     }
 
     /// The inputs and outcomes of one action evaluation, ignoring why a disabled action is
     /// disabled.
-    private record Answer(
+    private record Evaluation(
             Optional<HostId> host,
             Object action,
             Object state,
             Optional<Object> read,
-            List<Way> ways) {
+            List<Effect> effects) {
 
-        static Answer of(Cell cell, Network network) {
-            var ways =
+        static Evaluation of(Cell cell, Network network) {
+            var effects =
                     switch (cell.outcome()) {
-                        case Outcome.Skip<?> _ -> List.<Way>of();
+                        case Outcome.Skip<?> _ -> List.<Effect>of();
                         case Outcome.Stay<?> _ ->
-                                List.of(new Way(cell.state(), List.of(), Optional.empty()));
-                        case Outcome.Move<?> move -> List.of(Way.of(move, network));
+                                List.of(new Effect(cell.state(), List.of(), Optional.empty()));
+                        case Outcome.Move<?> move -> List.of(Effect.of(move, network));
                         case Outcome.OneOf<?>(var moves) ->
-                                moves.stream().map(move -> Way.of(move, network)).toList();
+                                moves.stream().map(move -> Effect.of(move, network)).toList();
                     };
-            return new Answer(cell.host(), cell.action(), cell.state(), cell.read(), ways);
+            return new Evaluation(cell.host(), cell.action(), cell.state(), cell.read(), effects);
         }
     }
 
-    private record Way(Object next, List<Outcome.Send> sent, Optional<Object> shared) {
+    private record Effect(Object next, List<Outcome.Send> sent, Optional<Object> shared) {
 
         /// On a duplicating network, sending a packet twice is the same as sending it once.
-        static Way of(Outcome.Move<?> move, Network network) {
+        static Effect of(Outcome.Move<?> move, Network network) {
             var sent =
                     network == Network.UNORDERED_DUPLICATING
                             ? move.sent().stream().distinct().toList()
                             : move.sent();
-            return new Way(move.next(), List.copyOf(sent), move.shared());
+            return new Effect(move.next(), List.copyOf(sent), move.shared());
         }
     }
 }

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 /// Builds a shell-quoted command line, such as the one that reproduces a run in the workbench.
 public final class CommandLineBuilder {
 
-    private static final Pattern PLAIN = Pattern.compile("[\\w./:=,@%+-]+");
+    private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w./:=,@%+-]+");
 
-    /// Controls, line separators and marks of direction.
-    private static final Pattern UNSEEN = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\p{Cf}]");
+    /// Control characters, line separators and format characters.
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\p{Cf}]");
 
     private final String command;
     private final List<String> words = new ArrayList<>();
@@ -30,13 +30,13 @@ public final class CommandLineBuilder {
         return this;
     }
 
-    /// An option with its value, unless it has none.
+    /// Adds an option if it has a value.
     public CommandLineBuilder option(String name, Optional<?> value) {
         value.ifPresent(given -> parameter(name).parameter(given.toString()));
         return this;
     }
 
-    /// The `--class-path` option, unless there are no entries.
+    /// Adds the `--class-path` option, unless there are no entries.
     public CommandLineBuilder classPath(List<Path> entries) {
         var joined =
                 entries.stream()
@@ -45,26 +45,26 @@ public final class CommandLineBuilder {
         return entries.isEmpty() ? this : parameter("--class-path").parameter(joined);
     }
 
-    /// Options with their values, which are empty for those that take none.
+    /// Adds options. An empty value stands for an option that takes none.
     public CommandLineBuilder options(Map<String, String> options) {
         options.forEach((name, value) ->
                 parameter(name).words.addAll(value.isEmpty() ? List.of() : List.of(value)));
         return this;
     }
 
-    /// The bounds of the model.
+    /// Adds a `--set` option for each bound.
     public CommandLineBuilder settings(Map<String, String> settings) {
         settings.forEach((name, value) -> parameter("--set").parameter(name + "=" + value));
         return this;
     }
 
-    /// An option that is repeated for each of these.
+    /// Adds an option once for each value.
     public CommandLineBuilder all(String name, List<String> values) {
         values.forEach(value -> parameter(name).parameter(value));
         return this;
     }
 
-    /// What follows the command, as a shell hands it over.
+    /// Returns the arguments after the command, without quoting.
     public List<String> words() {
         return List.copyOf(words);
     }
@@ -82,18 +82,19 @@ public final class CommandLineBuilder {
     }
 
     private static String quoted(String word) {
-        if (PLAIN.matcher(word).matches()) {
+        if (NEEDS_NO_QUOTES.matcher(word).matches()) {
             return word;
         }
-        return UNSEEN.matcher(word).find()
+        return INVISIBLE.matcher(word).find()
                 ? "$'" + escaped(word) + "'"
                 : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /// As `$'…'` of a shell has it, so that the command line stays one line.
+    /// Escapes a word for the shell's `$'…'` quoting, so that the command stays on one line.
     private static String escaped(String word) {
-        var quotes = word.replace("\\", "\\\\").replace("'", "\\'");
-        return UNSEEN.matcher(quotes)
+        var backslashed = word.replace("\\", "\\\\").replace("'", "\\'");
+        return INVISIBLE
+                .matcher(backslashed)
                 .replaceAll(match -> "\\\\u%04x".formatted((int) match.group().charAt(0)));
     }
 }

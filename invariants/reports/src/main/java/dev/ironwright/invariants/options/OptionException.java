@@ -18,22 +18,23 @@ public final class OptionException extends IllegalArgumentException {
         this.advice = advice;
     }
 
-    /// The value is none that the option can have.
+    /// Creates the exception for an invalid value.
     ///
-    /// @param wanted what it can have
-    public static OptionException noSuchValue(String option, String value, String wanted) {
-        return noSuchValue(option, value, wanted, wanted);
+    /// @param expected a description of the valid values
+    public static OptionException noSuchValue(String option, String value, String expected) {
+        return noSuchValue(option, value, expected, expected);
     }
 
-    static OptionException noSuchValue(String option, String value, String wanted, String reason) {
-        var message = "invalid value for %s: %s; expected %s".formatted(option, value, wanted);
+    static OptionException noSuchValue(
+            String option, String value, String expected, String reason) {
+        var message = "invalid value for %s: %s; expected %s".formatted(option, value, expected);
         return new OptionException(option, reason, message, Optional.empty());
     }
 
-    /// The option does not go with another one.
+    /// Creates the exception for an option that conflicts with another.
     ///
     /// @param reason why, in a few words
-    /// @param advice what to leave out
+    /// @param advice which option to remove
     static OptionException conflict(String option, String reason, String message, String advice) {
         return new OptionException(option, reason, message, Optional.of(advice));
     }
@@ -43,13 +44,13 @@ public final class OptionException extends IllegalArgumentException {
         return option;
     }
 
-    /// What the option can have, or why it does not go with another one: in a few words, for a place
-    /// that shows the option already.
+    /// Returns the valid values or the conflict in a few words, for display next to the
+    /// option.
     public String reason() {
         return reason;
     }
 
-    /// What to do instead.
+    /// Returns the remedy, if any.
     public Optional<String> advice() {
         return advice;
     }

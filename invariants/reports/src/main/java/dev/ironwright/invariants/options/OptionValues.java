@@ -14,33 +14,33 @@ public final class OptionValues {
     private static final Pattern MEMORY = Pattern.compile("(\\d{1,9})([mMgG])");
     private static final Pattern TIME = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
 
-    private static final Duration LONGEST = Duration.ofDays(365);
-    private static final long MOST_MEMORY = 65_536L << 30;
+    private static final Duration MAX_TIME = Duration.ofDays(365);
+    private static final long MAX_MEMORY = 65_536L << 30;
 
     private OptionValues() {}
 
-    /// A whole number from 1 to this; underscores are skipped.
-    public static long count(String option, String text, long most) {
+    /// Parses an integer from 1 to `max`, ignoring underscores.
+    public static long count(String option, String text, long max) {
         try {
             var value = Long.parseLong(text.replace("_", ""));
-            if (value >= 1 && value <= most) {
+            if (value >= 1 && value <= max) {
                 return value;
             }
         } catch (NumberFormatException _) {
             // Reported below.
         }
         var range =
-                most == Long.MAX_VALUE
+                max == Long.MAX_VALUE
                         ? "of at least 1"
-                        : String.format(Locale.ROOT, "from 1 to %,d", most);
+                        : String.format(Locale.ROOT, "from 1 to %,d", max);
         throw OptionException.noSuchValue(
                 option,
                 text,
                 "a whole number %s, such as %s 4".formatted(range, option),
-                most < Integer.MAX_VALUE ? "an integer " + range : "a positive integer");
+                max < Integer.MAX_VALUE ? "an integer " + range : "a positive integer");
     }
 
-    /// A time such as `500ms`, `60s`, `5m` or `1h`.
+    /// Parses a duration such as `500ms`, `60s`, `5m` or `1h`.
     public static Duration time(String option, String text) {
         var match = TIME.matcher(text);
         if (!match.matches() || Long.parseLong(match.group(1)) == 0) {
@@ -58,14 +58,14 @@ public final class OptionValues {
                     case "m" -> Duration.ofMinutes(number);
                     default -> Duration.ofHours(number);
                 };
-        if (time.compareTo(LONGEST) > 0) {
+        if (time.compareTo(MAX_TIME) > 0) {
             throw OptionException.noSuchValue(
                     option, text, "a duration of at most 8760h (one year)");
         }
         return time;
     }
 
-    /// An amount of memory such as `512m` or `4g`, in bytes.
+    /// Parses a memory size such as `512m` or `4g`, and returns it in bytes.
     public static long memory(String option, String text) {
         var match = MEMORY.matcher(text);
         if (!match.matches()) {
@@ -77,17 +77,17 @@ public final class OptionValues {
         }
         long number = Long.parseLong(match.group(1));
         long bytes = match.group(2).equalsIgnoreCase("g") ? number << 30 : number << 20;
-        if (bytes < Storage.LEAST_MEMORY || bytes > MOST_MEMORY) {
+        if (bytes < Storage.LEAST_MEMORY || bytes > MAX_MEMORY) {
             throw OptionException.noSuchValue(
                     option, text, "an amount of memory from 256m to 65536g");
         }
         return bytes;
     }
 
-    /// One of these words.
-    public static String choice(String option, String text, List<String> words) {
-        if (!words.contains(text)) {
-            throw OptionException.noSuchValue(option, text, String.join(" or ", words));
+    /// Returns the text if it is one of the choices.
+    public static String choice(String option, String text, List<String> choices) {
+        if (!choices.contains(text)) {
+            throw OptionException.noSuchValue(option, text, String.join(" or ", choices));
         }
         return text;
     }

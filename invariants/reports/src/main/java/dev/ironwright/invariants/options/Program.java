@@ -6,17 +6,17 @@ public final class Program {
 
     private static final String CHECKOUT = "./ironwright";
 
-    /// What users type.
+    /// The command name that users type.
     public static final String COMMAND = System.getProperty("ironwright.command", CHECKOUT);
 
     private Program() {}
 
-    /// False where it is installed, without its sources.
+    /// Returns whether the program runs from a source checkout rather than an installation.
     public static boolean isCheckout() {
         return COMMAND.equals(CHECKOUT);
     }
 
-    /// A text that speaks of the command as in a checkout, as it is here.
+    /// Replaces `./ironwright` in a text with the actual command name.
     public static String named(String text) {
         return isCheckout() ? text : text.replace(CHECKOUT, COMMAND);
     }

@@ -11,18 +11,18 @@ import java.util.Map;
 /// @param words the model, followed by the options and their values
 public record SavedCheckArguments(List<String> words) {
 
-    /// Earlier versions also kept a time without its unit.
+    /// Adds the unit to a `--max-time` value that an earlier version saved without one.
     public SavedCheckArguments {
-        var whole = new ArrayList<>(words);
-        for (int i = 1; i < whole.size(); i++) {
-            if (whole.get(i - 1).equals("--max-time") && whole.get(i).matches("\\d+")) {
-                whole.set(i, whole.get(i) + "s");
+        var normalized = new ArrayList<>(words);
+        for (int i = 1; i < normalized.size(); i++) {
+            if (normalized.get(i - 1).equals("--max-time") && normalized.get(i).matches("\\d+")) {
+                normalized.set(i, normalized.get(i) + "s");
             }
         }
-        words = List.copyOf(whole);
+        words = List.copyOf(normalized);
     }
 
-    /// True when both ask for the same, in whatever order.
+    /// Returns whether both have the same model and options, in any order.
     public boolean matches(SavedCheckArguments other) {
         return words.getFirst().equals(other.words.getFirst()) && options().equals(other.options());
     }

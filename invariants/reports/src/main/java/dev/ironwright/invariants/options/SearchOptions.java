@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// a displayed command always matches the search that runs.
 public final class SearchOptions {
 
-    /// The option that keeps a search in a folder.
+    /// The option that saves a search in a checkpoint folder.
     public static final String CHECKPOINT = "--checkpoint";
 
     /// The option that names a cluster to search on.
@@ -37,16 +37,16 @@ public final class SearchOptions {
     /// The option that disables every cache, shortcut and reduction.
     public static final String NO_OPTIMIZATIONS = "--no-optimizations";
 
-    /// More threads than that only wait for each other.
-    private static final int MOST_WORKERS = 1024;
+    /// More workers would only contend with each other.
+    private static final int MAX_WORKERS = 1024;
 
     /// Each partition has three files per level, and sends a block to every other one.
-    private static final int MOST_PARTITIONS = 10_000;
+    private static final int MAX_PARTITIONS = 10_000;
 
     private static final List<String> ON_OFF = List.of("on", "off");
     private static final List<String> AUTO_ON_OFF = List.of("auto", "on", "off");
 
-    /// In the order in which a command names them.
+    /// The option names, in the order in which they appear in a command.
     private static final ImmutableList<String> NAMES =
             ImmutableList.of(
                     "--network",
@@ -69,8 +69,8 @@ public final class SearchOptions {
                     CLUSTER,
                     PARTITIONS);
 
-    /// What an option says that is not given; a command leaves it out.
-    private static final ImmutableMap<String, String> USUAL =
+    /// The default values, which are omitted from a command.
+    private static final ImmutableMap<String, String> DEFAULTS =
             ImmutableMap.of("--deadlock", "on", "--symmetry", "auto", "--por", "auto");
 
     private final ImmutableMap<String, String> values;
@@ -79,7 +79,7 @@ public final class SearchOptions {
         this.values = values;
     }
 
-    /// The options of a search among all that were given.
+    /// Selects the search options from all given options.
     ///
     /// @param given options with their values, which are empty for those that take none
     public static SearchOptions of(Map<String, String> given) {
@@ -90,14 +90,15 @@ public final class SearchOptions {
         return new SearchOptions(values.build());
     }
 
-    /// The options of a command that does the same, in their order and without what is usual.
+    /// Returns the options of the equivalent command, in canonical order and without
+    /// defaults.
     public ImmutableMap<String, String> flags() {
         return values.entrySet().stream()
-                .filter(option -> !option.getValue().equals(USUAL.get(option.getKey())))
+                .filter(option -> !option.getValue().equals(DEFAULTS.get(option.getKey())))
                 .collect(ImmutableMap.toImmutableMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /// The same, kept in no folder.
+    /// Returns a copy without the checkpoint option.
     public SearchOptions withoutCheckpoint() {
         return new SearchOptions(
                 ImmutableMap.copyOf(Maps.filterKeys(values, name -> !name.equals(CHECKPOINT))));
@@ -111,27 +112,27 @@ public final class SearchOptions {
         return values.containsKey(option);
     }
 
-    private String choice(String option, List<String> words) {
-        var text = text(option).orElse(words.getFirst());
-        return OptionValues.choice(option, text, words);
+    private String choice(String option, List<String> choices) {
+        var text = text(option).orElse(choices.getFirst());
+        return OptionValues.choice(option, text, choices);
     }
 
     private <T extends Enum<T>> T setting(String option, Class<T> type) {
         return Enum.valueOf(type, choice(option, AUTO_ON_OFF).toUpperCase(Locale.ROOT));
     }
 
-    private Optional<Long> count(String option, long most) {
-        return text(option).map(text -> OptionValues.count(option, text, most));
+    private Optional<Long> count(String option, long max) {
+        return text(option).map(text -> OptionValues.count(option, text, max));
     }
 
-    /// True when a state without enabled actions that is not final is an error.
+    /// Returns whether deadlocks are reported.
     public boolean deadlock() {
         return choice("--deadlock", ON_OFF).equals("on");
     }
 
-    /// How to explore.
+    /// Returns the search plan.
     ///
-    /// @throws OptionException when a value makes no sense, or two options do not go together
+    /// @throws OptionException if a value is invalid, or two options conflict
     public Plan plan() {
         var plan =
                 Plan.DEFAULT
@@ -140,12 +141,12 @@ public final class SearchOptions {
                         .withSymmetry(setting("--symmetry", Plan.Symmetry.class))
                         .withPartialOrder(setting("--por", Plan.PartialOrder.class))
                         .withStorage(storage());
-        plan = limited(plan);
+        plan = withLimits(plan);
         if (has(NO_OPTIMIZATIONS)) {
             plan = unoptimized(plan);
         }
         if (has(CHECKPOINT)) {
-            requirePlain(CHECKPOINT, plan);
+            requireBreadthFirst(CHECKPOINT, plan);
         }
         if (plan.order() == Order.SYMBOLIC && has("--goal")) {
             throw OptionException.conflict(
@@ -155,27 +156,27 @@ public final class SearchOptions {
                     "Remove --search, or select the goal with --property.");
         }
         if (has("--exact") && plan.order() != Order.SYMBOLIC) {
-            requirePlain("--exact", plan);
-            plan = unreduced(plan.withStorage(exact(plan.storage())));
+            requireBreadthFirst("--exact", plan);
+            plan = withoutAutomaticReductions(plan.withStorage(exact(plan.storage())));
         }
         if (cluster().isPresent()) {
             plan = onCluster(plan);
         }
-        plan = has("--keep-going") ? keepingGoing(plan) : plan;
-        return isPlain(plan) ? plan : withoutSymmetry(plan);
+        plan = has("--keep-going") ? withKeepGoing(plan) : plan;
+        return isBreadthFirstFromStart(plan) ? plan : withoutSymmetry(plan);
     }
 
     /// Applies the `search:` line of a variant to a plan from these options, unless they select a
     /// search or require an explicit one.
     public Plan forVariant(Plan plan, Optional<Variant> variant) {
-        boolean free =
+        boolean allowsSymbolic =
                 Stream.of("--search", "--goal", CLUSTER).noneMatch(this::has)
                         && plan.order() == Order.BREADTH_FIRST
                         && !plan.keepsGoing()
                         && plan.storage().checkpoints().isEmpty()
                         && plan.symmetry() != Plan.Symmetry.ON
                         && plan.partialOrder() != Plan.PartialOrder.ON;
-        return free && variant.filter(Variant::symbolic).isPresent()
+        return allowsSymbolic && variant.filter(Variant::symbolic).isPresent()
                 ? withoutSymmetry(plan).withOrder(Order.SYMBOLIC)
                 : plan;
     }
@@ -200,7 +201,7 @@ public final class SearchOptions {
                     "Specify a local folder, or add --cluster MASTER.");
         }
         var partitions =
-                count(PARTITIONS, MOST_PARTITIONS).stream().mapToInt(Math::toIntExact).findAny();
+                count(PARTITIONS, MAX_PARTITIONS).stream().mapToInt(Math::toIntExact).findAny();
         return text(CLUSTER).map(master -> new ClusterOptions(master, partitions));
     }
 
@@ -215,13 +216,13 @@ public final class SearchOptions {
             }
         }
         var off = plan.withOptimizations(Optimizations.OFF);
-        return isPlain(off) ? off.withStorage(exact(off.storage())) : off;
+        return isBreadthFirstFromStart(off) ? off.withStorage(exact(off.storage())) : off;
     }
 
-    private Plan limited(Plan plan) {
+    private Plan withLimits(Plan plan) {
         var limited = plan;
         limited =
-                count("--workers", MOST_WORKERS)
+                count("--workers", MAX_WORKERS)
                         .map(Math::toIntExact)
                         .map(limited::withWorkers)
                         .orElse(limited);
@@ -248,14 +249,15 @@ public final class SearchOptions {
         return storage.withIdentity(Storage.Identity.EXACT);
     }
 
-    /// True for a search that goes breadth-first from the initial states.
-    private boolean isPlain(Plan plan) {
+    /// Returns whether the search is breadth-first and starts from the initial states.
+    private boolean isBreadthFirstFromStart(Plan plan) {
         return plan.order() == Order.BREADTH_FIRST && !has("--from");
     }
 
-    /// Breadth-first from the initial states is the one search that is saved, and that is exact.
-    private void requirePlain(String option, Plan plan) {
-        if (!isPlain(plan)) {
+    /// Rejects an option unless the search is breadth-first from the initial states, without
+    /// forced partial-order reduction. Only that search can be saved or made exact.
+    private void requireBreadthFirst(String option, Plan plan) {
+        if (!isBreadthFirstFromStart(plan)) {
             throw OptionException.conflict(
                     option,
                     "requires breadth-first search",
@@ -271,9 +273,10 @@ public final class SearchOptions {
         }
     }
 
-    /// On a cluster every state counts for itself and every step is taken.
+    /// Returns the plan for a cluster search, which supports no reductions, after rejecting
+    /// conflicting options.
     private Plan onCluster(Plan plan) {
-        requirePlain(CLUSTER, plan);
+        requireBreadthFirst(CLUSTER, plan);
         var others =
                 List.of("--exact", NO_OPTIMIZATIONS, "--workers", "--goal").stream()
                         .filter(this::has)
@@ -286,10 +289,11 @@ public final class SearchOptions {
                     "--cluster cannot be combined with " + other,
                     "Remove %s or %s.".formatted(other, CLUSTER));
         }
-        return unreduced(plan);
+        return withoutAutomaticReductions(plan);
     }
 
-    /// Another order or another beginning keeps every state for itself.
+    /// Disables symmetry reduction, which requires a breadth-first search from the initial
+    /// states. Throws if it was requested explicitly.
     private static Plan withoutSymmetry(Plan plan) {
         if (plan.symmetry() == Plan.Symmetry.ON) {
             throw OptionException.conflict(
@@ -301,7 +305,7 @@ public final class SearchOptions {
         return plan.withSymmetry(Plan.Symmetry.OFF);
     }
 
-    private Plan keepingGoing(Plan plan) {
+    private Plan withKeepGoing(Plan plan) {
         if (plan.order() != Order.BREADTH_FIRST || has("--goal")) {
             throw OptionException.conflict(
                     "--keep-going",
@@ -312,13 +316,15 @@ public final class SearchOptions {
         return plan.withKeepGoing(true);
     }
 
-    /// The plan of a search that is kept in a folder.
+    /// Returns the plan for a search that saves checkpoints.
     public static Plan saved(Plan plan, Checkpoints checkpoints) {
-        return unreduced(plan).withStorage(plan.storage().withCheckpoints(checkpoints));
+        return withoutAutomaticReductions(plan)
+                .withStorage(plan.storage().withCheckpoints(checkpoints));
     }
 
-    /// Where a search cannot begin again, nothing is reduced but what was asked for.
-    private static Plan unreduced(Plan plan) {
+    /// Disables all reductions except explicitly requested symmetry, for searches that cannot
+    /// restart if a reduction turns out to be invalid.
+    private static Plan withoutAutomaticReductions(Plan plan) {
         var symmetry = plan.symmetry() == Plan.Symmetry.ON ? Plan.Symmetry.ON : Plan.Symmetry.OFF;
         return plan.withSymmetry(symmetry).withPartialOrder(Plan.PartialOrder.OFF);
     }

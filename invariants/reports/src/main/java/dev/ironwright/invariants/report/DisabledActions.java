@@ -19,31 +19,33 @@ public final class DisabledActions {
 
     private DisabledActions() {}
 
-    private record Because(String action, String reason) {}
+    private record ActionReason(String action, String reason) {}
 
     /// Returns lines such as `CastVote of acceptor0…2: has promised a newer ballot`.
     public static List<String> lines(Instance instance, List<Disabled> disabled) {
-        var calls = LinkedHashMultimap.<Because, String>create();
+        var calls = LinkedHashMultimap.<ActionReason, String>create();
         disabled.forEach(each -> calls.put(byName(each), TraceEvent.call(each.action(), instance)));
-        var hosts = LinkedHashMultimap.<Because, String>create();
+        var hosts = LinkedHashMultimap.<ActionReason, String>create();
         for (var each : disabled) {
-            var call = new Because(TraceEvent.call(each.action(), instance), each.reason());
-            boolean few = calls.get(byName(each)).size() <= MAX_CALLS;
-            hosts.put(few ? call : byName(each), each.host().map(HostId::toString).orElse(""));
+            var call = new ActionReason(TraceEvent.call(each.action(), instance), each.reason());
+            boolean showsArguments = calls.get(byName(each)).size() <= MAX_CALLS;
+            hosts.put(
+                    showsArguments ? call : byName(each),
+                    each.host().map(HostId::toString).orElse(""));
         }
         var lines = new ArrayList<String>();
         for (var key : hosts.keySet().stream().limit(MAX_LINES).toList()) {
             var names = HostNames.brief(hosts.get(key));
             lines.add(key.action + (names.isEmpty() ? "" : " of " + names) + ": " + key.reason);
         }
-        int more = hosts.keySet().size() - MAX_LINES;
-        if (more > 0) {
-            lines.add("and " + Words.count(more, "more reason"));
+        int omitted = hosts.keySet().size() - MAX_LINES;
+        if (omitted > 0) {
+            lines.add("and " + Words.count(omitted, "more reason"));
         }
         return lines;
     }
 
-    private static Because byName(Disabled disabled) {
-        return new Because(disabled.action().getClass().getSimpleName(), disabled.reason());
+    private static ActionReason byName(Disabled disabled) {
+        return new ActionReason(disabled.action().getClass().getSimpleName(), disabled.reason());
     }
 }

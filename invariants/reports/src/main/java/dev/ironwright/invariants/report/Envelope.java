@@ -30,14 +30,17 @@ public record Envelope(String source, String destination, Tree message) {
 
         /// Formats the packets without their source: `Prepare[ballot=1] to acceptor0…2`.
         public String sent() {
-            return ValueText.shown(message) + " to " + HostNames.brief(destinations) + times();
+            return ValueText.shown(message)
+                    + " to "
+                    + HostNames.brief(destinations)
+                    + copiesSuffix();
         }
 
         private Letter to(List<String> hosts) {
             return new Letter(source, hosts, message, copies);
         }
 
-        private String times() {
+        private String copiesSuffix() {
             return copies == 1 ? "" : " (%d copies)".formatted(copies);
         }
 
@@ -49,7 +52,7 @@ public record Envelope(String source, String destination, Tree message) {
                     + HostNames.brief(destinations)
                     + " "
                     + ValueText.shown(message)
-                    + times();
+                    + copiesSuffix();
         }
     }
 
@@ -59,9 +62,9 @@ public record Envelope(String source, String destination, Tree message) {
         packets.forEach(packet -> of(packet).ifPresent(all::add));
         var destinations = LinkedHashMultimap.<Letter, String>create();
         for (var each : all.entrySet()) {
-            var one = each.getElement();
-            var like = new Letter(one.source, List.of(), one.message, each.getCount());
-            destinations.put(like, one.destination);
+            var envelope = each.getElement();
+            var group = new Letter(envelope.source, List.of(), envelope.message, each.getCount());
+            destinations.put(group, envelope.destination);
         }
         return destinations.asMap().entrySet().stream()
                 .map(each -> each.getKey().to(List.copyOf(each.getValue())))

@@ -10,9 +10,9 @@ import java.util.zip.CRC32C;
 public final class FileChecksum {
 
     private static final String ZEROS = "00000000";
-    private static final Pattern SUM =
+    private static final Pattern CHECKSUM =
             Pattern.compile("(ironwright-checksum(?:\":\"|: ))([0-9a-f]{8})");
-    private static final Pattern WHOLE =
+    private static final Pattern CHECKSUM_ENTRY =
             Pattern.compile(
                     "\"ironwright-checksum\":\"[0-9a-f]{8}\",|# ironwright-checksum: .*\\R");
 
@@ -22,35 +22,35 @@ public final class FileChecksum {
     public static String inJson(String beginning, String text) {
         int at = text.indexOf(beginning) + beginning.length();
         var sum = "\"ironwright-checksum\":\"" + ZEROS + "\",";
-        return filled(text.substring(0, at) + sum + text.substring(at));
+        return fillIn(text.substring(0, at) + sum + text.substring(at));
     }
 
     /// Appends the checksum as a `#` comment.
     public static String inRemark(String text) {
-        return filled(without(text) + "# ironwright-checksum: " + ZEROS + "\n");
+        return fillIn(without(text) + "# ironwright-checksum: " + ZEROS + "\n");
     }
 
     /// Appends the checksum as a comment.
     ///
     /// @param remark a comment line in the file's syntax, with `%s` for the checksum
     public static String in(String text, String remark) {
-        return filled(text + remark.formatted("ironwright-checksum: " + ZEROS) + "\n");
+        return fillIn(text + remark.formatted("ironwright-checksum: " + ZEROS) + "\n");
     }
 
-    private static String filled(String text) {
-        return SUM.matcher(text).replaceFirst("$1" + sum(text));
+    private static String fillIn(String text) {
+        return CHECKSUM.matcher(text).replaceFirst("$1" + sum(text));
     }
 
     /// Returns whether the text contains a checksum that matches its contents.
     public static boolean isWhole(String text) {
-        var found = SUM.matcher(text);
+        var found = CHECKSUM.matcher(text);
         return found.find()
-                && found.group(2).equals(sum(SUM.matcher(text).replaceFirst("$1" + ZEROS)));
+                && found.group(2).equals(sum(CHECKSUM.matcher(text).replaceFirst("$1" + ZEROS)));
     }
 
     /// Returns the text without its checksum.
     public static String without(String text) {
-        return WHOLE.matcher(text).replaceFirst("");
+        return CHECKSUM_ENTRY.matcher(text).replaceFirst("");
     }
 
     private static String sum(String text) {

@@ -62,9 +62,9 @@ public final class ModelWords {
         return names(model, ClaimKind::mayBeLeftOut);
     }
 
-    private static List<String> names(Model model, Predicate<ClaimKind> which) {
+    private static List<String> names(Model model, Predicate<ClaimKind> isSelected) {
         return model.claims().stream()
-                .filter(claim -> which.test(ClaimKind.of(claim)))
+                .filter(claim -> isSelected.test(ClaimKind.of(claim)))
                 .map(ClaimType::name)
                 .toList();
     }
@@ -108,21 +108,21 @@ public final class ModelWords {
         var tuple = new LinkedHashMap<String, Object>();
         for (var component : Records.components(claim.getClass())) {
             var type = component.getType();
-            boolean single =
+            boolean hasOneValue =
                     BoundsType.isPart(instance.bounds().getClass(), type)
                             || type == Hosts.class
                             || type == Packets.class
                             || type == PacketCopies.class
                             || type == Environment.class
                             || Ghost.class.isAssignableFrom(type);
-            if (!single) {
-                tuple.put(component.getName(), brief(Records.get(component, claim)));
+            if (!hasOneValue) {
+                tuple.put(component.getName(), identify(Records.get(component, claim)));
             }
         }
         return tuple;
     }
 
-    private static Object brief(Object value) {
+    private static Object identify(Object value) {
         return switch (value) {
             case At<?>(var id, var _) -> id;
             case Change<?>(var id, var _, var _) -> id;

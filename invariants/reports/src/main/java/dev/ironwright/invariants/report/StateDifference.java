@@ -42,26 +42,27 @@ public sealed interface StateDifference {
         return all;
     }
 
-    private static void collect(String parent, ValueDiff diff, List<StateDifference> to) {
+    private static void collect(String parent, ValueDiff diff, List<StateDifference> changes) {
         var path = parent + diff.selector();
         var before = diff.before();
         if (before == null) {
-            to.add(new Added(path, diff.value()));
+            changes.add(new Added(path, diff.value()));
         } else if (diff.after() == null) {
-            to.add(new Removed(path, before));
+            changes.add(new Removed(path, before));
         } else if (!diff.unchanged()) {
             var parts = diff.parts();
             if (parts.isEmpty()
                     || (diff.hasOwnText() && path.contains("."))
                     || (diff.content() instanceof Tree.Sequence && isRewritten(parts.getLast()))) {
-                to.add(new Replaced(path, before, diff.value()));
+                changes.add(new Replaced(path, before, diff.value()));
             } else {
-                parts.forEach(part -> collect(path, part, to));
+                parts.forEach(part -> collect(path, part, changes));
             }
         }
     }
 
-    /// Returns whether a list, given by its last part, was resized other than as a queue.
+    /// Returns whether a list changed its length other than by appending or by removing from
+    /// the front, given the difference at its last index.
     private static boolean isRewritten(ValueDiff last) {
         return !last.selector().isEmpty() && (last.before() == null || last.after() == null);
     }

@@ -54,15 +54,15 @@ public sealed interface TraceEvent {
 
         @Override
         public String words() {
-            var what = about.values().stream().map(ValueText::shown).findFirst().orElse("");
+            var subject = about.values().stream().map(ValueText::shown).findFirst().orElse("");
             return switch (kind) {
-                case "crash" -> what + " crashes";
-                case "restart" -> what + " restarts";
-                case "tick" -> "the clock of " + what + " ticks";
-                case "partition" -> "a partition into " + what;
+                case "crash" -> subject + " crashes";
+                case "restart" -> subject + " restarts";
+                case "tick" -> "the clock of " + subject + " ticks";
+                case "partition" -> "a partition into " + subject;
                 case "heal" -> "the partition heals";
-                case "duplicate" -> "the network doubles " + what;
-                default -> kind + " " + what;
+                case "duplicate" -> "the network doubles " + subject;
+                default -> kind + " " + subject;
             };
         }
     }
@@ -101,8 +101,8 @@ public sealed interface TraceEvent {
         };
     }
 
-    private static TraceEvent happened(String kind, String name, Object what) {
-        return new Happened(kind, Map.of(name, Trees.of(what)));
+    private static TraceEvent happened(String kind, String name, Object subject) {
+        return new Happened(kind, Map.of(name, Trees.of(subject)));
     }
 
     private static Tree packet(Packet<?> packet) {

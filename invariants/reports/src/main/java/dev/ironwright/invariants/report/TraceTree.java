@@ -44,8 +44,8 @@ public record TraceTree(Snapshot initial, List<Moment> later) {
     }
 
     /// Returns the state before the step with this zero-based index.
-    public Snapshot before(int place) {
-        return place == 0 ? initial : later.get(place - 1).after();
+    public Snapshot before(int index) {
+        return index == 0 ? initial : later.get(index - 1).after();
     }
 
     public Snapshot last() {

@@ -66,18 +66,18 @@ public final class Trees {
                 fields.put(component.getName(), of(value));
             }
         }
-        return new Tree.Fields(fields, ownWords(record));
+        return new Tree.Fields(fields, customText(record));
     }
 
     private static Tree record(Record record) {
         var fields = fields(record);
-        return isOneOfSeveral(record.getClass())
+        return needsTag(record.getClass())
                 ? new Tree.Variant(record.getClass().getSimpleName(), fields)
                 : fields;
     }
 
     /// Returns the result of the record's `toString`, if it overrides the default format.
-    private static Optional<String> ownWords(Record record) {
+    private static Optional<String> customText(Record record) {
         return isPlain(record) ? Optional.empty() : Optional.of(record.toString());
     }
 
@@ -87,7 +87,7 @@ public final class Trees {
     }
 
     /// Returns whether a value needs a tag, because its declared type has several cases.
-    private static boolean isOneOfSeveral(Class<?> type) {
+    private static boolean needsTag(Class<?> type) {
         return Message.class.isAssignableFrom(type)
                 || Arrays.stream(type.getInterfaces()).anyMatch(Class::isSealed);
     }

@@ -48,18 +48,19 @@ public record ValueDiff(String name, String selector, @Nullable Tree before, @Nu
     public List<ValueDiff> parts() {
         return switch (before) {
             case Tree.Fields(var old, var _)
-                    when after instanceof Tree.Fields(var now, var _)
-                            && !Collections.disjoint(old.keySet(), now.keySet()) ->
-                    entries(old, now, ".%s");
+                    when after instanceof Tree.Fields(var current, var _)
+                            && !Collections.disjoint(old.keySet(), current.keySet()) ->
+                    entries(old, current, ".%s");
             case Tree.Variant(var tag, var old)
-                    when after instanceof Tree.Variant(var same, var now) && tag.equals(same) ->
-                    new ValueDiff(name, selector, old, now).parts();
-            case Tree.Group(var old) when after instanceof Tree.Group(var now) ->
-                    elements(old, now);
-            case Tree.Table old when after instanceof Tree.Table now ->
-                    entries(keyed(old), keyed(now), "[%s]");
-            case Tree.Sequence(var old) when after instanceof Tree.Sequence(var now) ->
-                    positions(old, now);
+                    when after instanceof Tree.Variant(var otherTag, var current)
+                            && tag.equals(otherTag) ->
+                    new ValueDiff(name, selector, old, current).parts();
+            case Tree.Group(var old) when after instanceof Tree.Group(var current) ->
+                    elements(old, current);
+            case Tree.Table old when after instanceof Tree.Table current ->
+                    entries(keyed(old), keyed(current), "[%s]");
+            case Tree.Sequence(var old) when after instanceof Tree.Sequence(var current) ->
+                    positions(old, current);
             case null, default -> List.of();
         };
     }
@@ -93,18 +94,18 @@ public record ValueDiff(String name, String selector, @Nullable Tree before, @Nu
 
     /// Matches lists by index, except for a queue that grew at its end or shrank at its front.
     private static List<ValueDiff> positions(List<Tree> before, List<Tree> after) {
-        int shrunk = before.size() - after.size();
-        boolean queue =
-                shrunk > 0
-                        ? before.subList(shrunk, before.size()).equals(after)
+        int removedCount = before.size() - after.size();
+        boolean isQueue =
+                removedCount > 0
+                        ? before.subList(removedCount, before.size()).equals(after)
                         : after.subList(0, before.size()).equals(before);
-        int shift = queue ? Math.max(0, shrunk) : 0;
+        int shift = isQueue ? Math.max(0, removedCount) : 0;
         var parts = new ArrayList<ValueDiff>();
         for (int i = 0; i < Math.max(before.size(), after.size()); i++) {
             parts.add(
                     new ValueDiff(
                             String.valueOf(i < shift ? i : i - shift),
-                            queue ? "" : "[" + i + "]",
+                            isQueue ? "" : "[" + i + "]",
                             at(before, i),
                             at(after, i - shift)));
         }

@@ -32,11 +32,11 @@ public record VerdictSentence(Report report, boolean continued) {
     public Sentence headline() {
         return switch (report.verdict()) {
             case Verdict.Holds() ->
-                    Sentence.good("Holds: ", "all " + states() + " " + satisfied() + ".");
+                    Sentence.good("Holds: ", "all " + states() + " " + describeSatisfied() + ".");
             case Verdict.HoldsWithin within ->
                     Sentence.careful(
                             "No violation ",
-                            explored(within) + "; " + stopped(within.limit()) + ".");
+                            describeCoverage(within) + "; " + describeStop(within.limit()) + ".");
             case Verdict.Violated violated ->
                     Sentence.bad(
                             "Violated: ",
@@ -48,7 +48,7 @@ public record VerdictSentence(Report report, boolean continued) {
                             "Not live: ",
                             name(tuple)
                                     + " is violated by a behaviour that "
-                                    + ending(lasso)
+                                    + describeCycle(lasso)
                                     + ".");
             case Verdict.BrokenLink(var _, var tuple, var link, var why, var _) ->
                     Sentence.bad(
@@ -57,7 +57,7 @@ public record VerdictSentence(Report report, boolean continued) {
             case Verdict.Deadlock(var trace) ->
                     Sentence.bad(
                             "Deadlock: ",
-                            where(trace)
+                            describePosition(trace)
                                     + " no action is enabled, and the state is not declared"
                                     + " Final.");
             case Verdict.Unreached(var goals) ->
@@ -79,14 +79,14 @@ public record VerdictSentence(Report report, boolean continued) {
         return switch (report.verdict()) {
             case Verdict.Holds _, Verdict.Unreached _ ->
                     (continued ? " Other states and liveness claims were not checked." : "")
-                            + pruning();
+                            + pruningNote();
             case Verdict.HoldsWithin(var limit, var _, var goals) ->
                     " This is not a proof."
                             + remedy(limit)
                             + (goals.isEmpty()
                                     ? ""
                                     : " Goals not reached so far: " + Words.list(goals) + ".")
-                            + pruning();
+                            + pruningNote();
             case Verdict.NotLive _, Verdict.BrokenLink _ -> bounds().assumptions();
             case Verdict.Deadlock _ -> faultNote() + bounds().afterSearch();
             case Verdict.Violated _, Verdict.Failed _ -> "";
@@ -98,7 +98,9 @@ public record VerdictSentence(Report report, boolean continued) {
         return report.verdict() instanceof Verdict.HoldsWithin(var limit, var _, var _)
                 ? Sentence.careful(
                         "Incomplete search: ",
-                        stopped(limit) + ", so other claims may also be violated." + remedy(limit))
+                        describeStop(limit)
+                                + ", so other claims may also be violated."
+                                + remedy(limit))
                 : all();
     }
 
@@ -118,7 +120,7 @@ public record VerdictSentence(Report report, boolean continued) {
                         "No other violation in the "
                                 + states()
                                 + "."
-                                + (qualified ? "" : pruning())));
+                                + (qualified ? "" : pruningNote())));
     }
 
     /// Returns a clause that explains why a limit left a claim undecided.
@@ -137,7 +139,7 @@ public record VerdictSentence(Report report, boolean continued) {
 
     private String violation(Verdict.Violated verdict) {
         if (verdict.beside().isEmpty()) {
-            return name(verdict.tuple()) + " is false " + where(verdict.trace());
+            return name(verdict.tuple()) + " is false " + describePosition(verdict.trace());
         }
         int last = TraceTree.number(verdict.trace().length() - 1);
         return "%s is not a refinement: the specification does not allow %s"
@@ -152,10 +154,10 @@ public record VerdictSentence(Report report, boolean continued) {
         return ModelWords.tuple(tuple, report.instance());
     }
 
-    private static String ending(Lasso lasso) {
+    private static String describeCycle(Lasso lasso) {
         long steps = lasso.trace().length() - 1L - lasso.loop();
         return lasso.stutters()
-                ? "stops " + where(lasso.trace())
+                ? "stops " + describePosition(lasso.trace())
                 : "repeats a loop of %s forever".formatted(count(steps, "step"));
     }
 
@@ -168,7 +170,7 @@ public record VerdictSentence(Report report, boolean continued) {
                 + ModelWords.constrained(constraints);
     }
 
-    private String pruning() {
+    private String pruningNote() {
         var words = report.remarks().edge().words();
         return (words.isEmpty() ? "" : " " + words) + bounds().afterSearch();
     }
@@ -187,7 +189,7 @@ public record VerdictSentence(Report report, boolean continued) {
         return faulty ? " A possible fault does not count as progress." : "";
     }
 
-    private String satisfied() {
+    private String describeSatisfied() {
         var model = report.instance().model();
         int claims = ModelWords.invariants(model).size();
         int goals = ModelWords.goals(model).size();
@@ -202,7 +204,7 @@ public record VerdictSentence(Report report, boolean continued) {
                         : ", and " + count(goals, "goal") + (goals == 1 ? " is met" : " are met"));
     }
 
-    private String explored(Verdict.HoldsWithin within) {
+    private String describeCoverage(Verdict.HoldsWithin within) {
         if (within.limit() == Verdict.Limit.CONSTRAINT
                 || within.limit() == Verdict.Limit.UNSUPPORTED) {
             return "in the " + states();
@@ -215,7 +217,7 @@ public record VerdictSentence(Report report, boolean continued) {
                 : "so far, but some initial states were not checked";
     }
 
-    private String stopped(Verdict.Limit limit) {
+    private String describeStop(Verdict.Limit limit) {
         var plan = report.plan();
         return switch (limit) {
             case DEPTH -> "stopped at --max-depth " + plan.maxDepth();
@@ -225,11 +227,12 @@ public record VerdictSentence(Report report, boolean continued) {
             case DISK -> "stopped when the disk was full";
             case CANCELLED -> "stopped on request";
             case CONSTRAINT -> "liveness is inconclusive, because " + cause(limit);
-            case UNSUPPORTED -> "%s not checked, because %s".formatted(liveness(), cause(limit));
+            case UNSUPPORTED ->
+                    "%s not checked, because %s".formatted(livenessSubject(), cause(limit));
         };
     }
 
-    private String liveness() {
+    private String livenessSubject() {
         var names = ModelWords.temporal(report.instance().model());
         return Words.list(names) + (names.size() == 1 ? " was" : " were");
     }
@@ -261,7 +264,7 @@ public record VerdictSentence(Report report, boolean continued) {
         };
     }
 
-    private static String where(Trace trace) {
+    private static String describePosition(Trace trace) {
         return trace.length() == 1 ? "in an initial state" : "after " + Words.steps(trace);
     }
 }

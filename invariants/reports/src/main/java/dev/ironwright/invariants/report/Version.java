@@ -12,7 +12,7 @@ public final class Version {
 
     private Version() {}
 
-    /// The number and the commit that it was built from, where that is known.
+    /// Returns the version number, and the commit that it was built from if that is known.
     public static String text() {
         // The first jar on the class path is the one that the build has made.
         try (var file = ClassLoader.getSystemResourceAsStream("META-INF/MANIFEST.MF")) {

@@ -55,24 +55,26 @@ public final class Warnings {
         return warnings;
     }
 
-    /// Coverage is meaningless if a violation or the user ended the search early.
+    /// Returns the warnings about vacuous actions, claims and goals. Returns none if a
+    /// violation or the user ended the search early, because coverage is then meaningless.
     private static List<Warning> vacuity(Report report) {
         return switch (report.verdict()) {
-            case Verdict.Holds _, Verdict.NotLive _, Verdict.BrokenLink _ -> all(report, List.of());
-            case Verdict.Unreached(var goals) -> all(report, goals);
+            case Verdict.Holds _, Verdict.NotLive _, Verdict.BrokenLink _ ->
+                    coverageWarnings(report, List.of());
+            case Verdict.Unreached(var goals) -> coverageWarnings(report, goals);
             case Verdict.HoldsWithin(var limit, var _, var unreached) ->
                     limit == Verdict.Limit.CANCELLED
                                     || limit == Verdict.Limit.TIME && report.census().cells() == 0
                             ? List.of()
-                            : all(report, unreached);
+                            : coverageWarnings(report, unreached);
             case Verdict.Violated _, Verdict.Deadlock _, Verdict.Failed _ -> List.of();
         };
     }
 
-    private static List<Warning> all(Report report, List<String> unreached) {
+    private static List<Warning> coverageWarnings(Report report, List<String> unreached) {
         var warnings = new ArrayList<Warning>();
-        actions(report, warnings);
-        claims(report, warnings);
+        addActionWarnings(report, warnings);
+        addClaimWarnings(report, warnings);
         for (var goal : unreached) {
             var text = goal + " was not reached in any explored state";
             warnings.add(new Warning(Kind.NOT_REACHED, goal, text));
@@ -80,16 +82,16 @@ public final class Warnings {
         return warnings;
     }
 
-    private static void actions(Report report, List<Warning> warnings) {
+    private static void addActionWarnings(Report report, List<Warning> warnings) {
         for (var action : report.coverage().actions()) {
             if (action.enabled() == 0) {
-                var text = action.action() + " was never enabled" + why(action);
+                var text = action.action() + " was never enabled" + commonestReason(action);
                 warnings.add(new Warning(Kind.NEVER_ENABLED, action.action(), text));
             }
         }
     }
 
-    private static void claims(Report report, List<Warning> warnings) {
+    private static void addClaimWarnings(Report report, List<Warning> warnings) {
         var model = report.instance().model();
         for (var claim : report.coverage().claims()) {
             var kind = model.claim(claim.claim()).map(ClaimKind::of);
@@ -114,7 +116,7 @@ public final class Warnings {
         return new Warning(Kind.PREMISE_NEVER_TRUE, claim, text);
     }
 
-    private static String why(ActionCoverage action) {
+    private static String commonestReason(ActionCoverage action) {
         return action.skipped().entrySet().stream()
                 .min(
                         Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())

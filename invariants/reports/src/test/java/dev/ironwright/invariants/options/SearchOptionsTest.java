@@ -65,7 +65,9 @@ class SearchOptionsTest {
     void aSavedRequestIsReadAsItWasMeant() {
         var old = new SavedCheckArguments(List.of("lock", "--max-time", "60", "--exact"));
         assertEquals(List.of("lock", "--max-time", "60s", "--exact"), old.words());
-        assertTrue(old.matches(new SavedCheckArguments(List.of("lock", "--exact", "--max-time", "60s"))));
+        assertTrue(
+                old.matches(
+                        new SavedCheckArguments(List.of("lock", "--exact", "--max-time", "60s"))));
         assertTrue(!old.matches(new SavedCheckArguments(List.of("lock", "--max-time", "60s"))));
         assertTrue(
                 !new SavedCheckArguments(List.of("lock", "--max-depth", "1", "--max-states", "2"))

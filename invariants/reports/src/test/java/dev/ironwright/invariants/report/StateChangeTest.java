@@ -74,8 +74,10 @@ class StateChangeTest {
         return change.path()
                 + ": "
                 + switch (change) {
-                    case StateDifference.Added(var _, var element) -> "+ " + ValueText.shown(element);
-                    case StateDifference.Removed(var _, var element) -> "- " + ValueText.shown(element);
+                    case StateDifference.Added(var _, var element) ->
+                            "+ " + ValueText.shown(element);
+                    case StateDifference.Removed(var _, var element) ->
+                            "- " + ValueText.shown(element);
                     case StateDifference.Replaced(var _, var before, var after) ->
                             ValueText.shown(before) + " → " + ValueText.shown(after);
                 };

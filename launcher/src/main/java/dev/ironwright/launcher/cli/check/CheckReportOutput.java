@@ -185,7 +185,7 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
             if (answer.isPresent()) {
                 return switch (answer.get()) {
                     case LivenessVerdict.Holds _ -> Outcome.HOLDS;
-                    case LivenessVerdict.Evaded _, LivenessVerdict.Broken _ -> Outcome.FAILS;
+                    case LivenessVerdict.Violated _, LivenessVerdict.Broken _ -> Outcome.FAILS;
                     case LivenessVerdict.Undecided _ -> Outcome.UNDECIDED;
                 };
             }

@@ -103,7 +103,7 @@ public final class ConformCommand implements Command {
             Logs logs, Path folder, ParsedOptions options, TraceFile file, Console console)
             throws IOException {
         var whole = load(logs, options, console);
-        var claims = logs.askable(whole.instance());
+        var claims = logs.checkableClaims(whole.instance());
         var asked = whole.claiming(claims, options.network("--network"));
         var answer = logs.follow(asked.instance());
         var way = way(answer);

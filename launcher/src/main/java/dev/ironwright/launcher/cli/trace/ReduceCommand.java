@@ -8,8 +8,8 @@ import dev.ironwright.invariants.itf.ItfReplay;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.reduction.EventLog;
 import dev.ironwright.invariants.reduction.Interleaving;
-import dev.ironwright.invariants.reduction.Obligation;
 import dev.ironwright.invariants.reduction.LiptonReduction;
+import dev.ironwright.invariants.reduction.Obligation;
 import dev.ironwright.invariants.reduction.ReductionReplay;
 import dev.ironwright.invariants.reduction.ReductionViolation;
 import dev.ironwright.invariants.report.FileChecksum;
@@ -130,7 +130,9 @@ public final class ReduceCommand implements Command {
             OutputFile.of("--events", options.text("--events").get(), lines, options)
                     .write(FileChecksum.inJson("{", lines));
         }
-        if (new ReductionReplay(ready.instance()).of(trace, LiptonReduction.of(log).steps()).isEmpty()) {
+        if (new ReductionReplay(ready.instance())
+                .of(trace, LiptonReduction.of(log).steps())
+                .isEmpty()) {
             throw new IllegalStateException("the model rejects the reduced steps for seed " + seed);
         }
         return reduce(log, options, console);

@@ -5,9 +5,9 @@ import com.google.common.collect.Sets;
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace.Transition;
-import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.Snapshot;
 import dev.ironwright.invariants.report.StateDifference;
+import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.Tree;
 import dev.ironwright.invariants.report.Trees;
 import dev.ironwright.protocols.model.Instance;
@@ -73,7 +73,8 @@ public final class TreeReplay {
                     model.successors(to.state(), to.outOfBounds()).stream()
                             .filter(each ->
                                     isSameStep(
-                                            event, TraceEvent.of(each.transition().step(), newInstance)))
+                                            event,
+                                            TraceEvent.of(each.transition().step(), newInstance)))
                             .min(Comparator.comparingInt(it -> distance(step, it.transition())));
             match.ifPresentOrElse(
                     it -> replaySubtree(child, to.child(it.transition(), it.outOfBounds())),
@@ -84,7 +85,14 @@ public final class TreeReplay {
     /// Returns true if two steps have the same host, action, arguments and received packet.
     /// Sent packets are ignored, because the edit may have changed them.
     private static boolean isSameStep(TraceEvent old, TraceEvent replayed) {
-        return old instanceof TraceEvent.Taken(var host, var action, var values, var received, var _)
+        return old
+                                instanceof
+                                TraceEvent.Taken(
+                                        var host,
+                                        var action,
+                                        var values,
+                                        var received,
+                                        var _)
                         && replayed
                                 instanceof
                                 TraceEvent.Taken(
@@ -128,7 +136,8 @@ public final class TreeReplay {
     }
 
     private String whyDisabled(TraceEvent event, GlobalState state, boolean outOfBounds) {
-        if (!(event instanceof TraceEvent.Taken(var host, var action, var _, var received, var _))) {
+        if (!(event
+                instanceof TraceEvent.Taken(var host, var action, var _, var received, var _))) {
             return "the step is disabled in the edited model";
         }
         if (newInstance.model().actions().stream().noneMatch(type -> type.name().equals(action))) {

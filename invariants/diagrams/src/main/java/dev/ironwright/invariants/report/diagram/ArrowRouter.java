@@ -16,105 +16,113 @@ import java.util.stream.Stream;
 /// overlap.
 final class ArrowRouter {
 
-    /// How far a route goes aside, as part of its length.
+    /// The sideways offsets to try, as fractions of a route's length.
     private static final List<Double> BENDS =
             List.of(0.04, -0.04, 0.15, -0.15, 0.3, -0.3, 0.45, -0.45, 0.7, -0.7, 1.0, -1.0);
 
-    /// How far a route beside a list goes, in labels.
+    /// The distances to try for a route next to a column of hosts, as multiples of half the
+    /// label's width plus a margin.
     private static final List<Double> BOWS = List.of(1.0, 1.5, 2.2, 3.2);
 
-    private static final List<Double> PARTS =
+    private static final List<Double> LABEL_POSITIONS =
             List.of(0.5, 0.43, 0.57, 0.36, 0.64, 0.29, 0.71, 0.22, 0.78);
 
-    private static final int PIECES = 48;
-    private static final double ROOM = 4;
-    private static final double END = 14;
+    private static final int SEGMENTS = 48;
+    private static final double LABEL_CLEARANCE = 4;
+    private static final double END_CLEARANCE = 14;
 
-    /// Routes there and back lie apart by twice this.
-    private static final double LANE = 6;
+    /// Half the distance between routes in opposite directions.
+    private static final double LANE_OFFSET = 6;
 
     private final Collection<Rectangle2D> hosts;
     private final List<Rectangle2D> labels = new ArrayList<>();
     private final List<List<Point2D>> routes = new ArrayList<>();
 
-    /// @param hosts where nothing else may be
+    /// @param hosts the areas that routes and labels must avoid
     ArrowRouter(Collection<Rectangle2D> hosts) {
         this.hosts = hosts;
     }
 
-    /// The route from one host to another, or round a host that sends to itself.
+    /// Returns the route from one host to another, or a loop for a host that sends to itself.
     ///
-    /// @param listed true when the hosts are lines of a list: routes go beside it
-    /// @param label how wide the text is that goes there
+    /// @param listed whether the hosts form a column, so that routes run next to it
+    /// @param label the width of the route's label
     List<Point2D> route(Rectangle2D from, Rectangle2D to, boolean listed, double label) {
-        var bent = BENDS.stream().map(bend -> bent(from, to, bend));
-        var bowed = BOWS.stream().map(bow -> bowed(from, to, bow * (label / 2 + 30)));
-        var possible =
+        var bent = BENDS.stream().map(bend -> bentRoute(from, to, bend));
+        var bowed = BOWS.stream().map(bow -> bowedRoute(from, to, bow * (label / 2 + 30)));
+        var candidates =
                 from.equals(to)
                         ? List.of(loop(from))
                         : (listed ? Stream.concat(bowed, bent) : bent).toList();
         var route =
-                possible.stream()
+                candidates.stream()
                         .filter(each -> isFree(each, from, to))
                         .findFirst()
-                        .orElse(possible.getFirst());
+                        .orElse(candidates.getFirst());
         routes.add(route);
         return route;
     }
 
-    /// A place for a label on this route; empty when there is none.
+    /// Reserves an area for a label on a route. Returns empty if there is no room.
     Optional<Rectangle2D> label(List<Point2D> route, double width, double height) {
         var best =
-                PARTS.stream()
-                        .flatMap(part -> around(route, part, width, height))
+                LABEL_POSITIONS.stream()
+                        .flatMap(fraction -> labelCandidates(route, fraction, width, height))
                         .filter(this::isFree)
-                        .min(Comparator.comparingDouble(at -> hidden(at, route)));
+                        .min(Comparator.comparingDouble(bounds -> occlusionCost(bounds, route)));
         best.ifPresent(labels::add);
         return best;
     }
 
-    /// On the route, then beside it.
-    private static Stream<Rectangle2D> around(
-            List<Point2D> route, double part, double width, double height) {
-        var middle = route.get((int) Math.round(part * (route.size() - 1)));
+    /// Returns the candidate bounds for a label at a fraction of a route: on the route first,
+    /// then above and below it.
+    private static Stream<Rectangle2D> labelCandidates(
+            List<Point2D> route, double fraction, double width, double height) {
+        var middle = route.get((int) Math.round(fraction * (route.size() - 1)));
         return DoubleStream.of(0, -0.6, 0.6, -1.2, 1.2)
-                .mapToObj(aside ->
+                .mapToObj(offset ->
                         new Rectangle2D.Double(
                                 middle.getX() - width / 2,
-                                middle.getY() - height / 2 + aside * height,
+                                middle.getY() - height / 2 + offset * height,
                                 width,
                                 height));
     }
 
-    private boolean isFree(Rectangle2D at) {
-        var wide =
+    private boolean isFree(Rectangle2D bounds) {
+        var padded =
                 new Rectangle2D.Double(
-                        at.getX() - ROOM,
-                        at.getY() - ROOM,
-                        at.getWidth() + 2 * ROOM,
-                        at.getHeight() + 2 * ROOM);
-        return Stream.concat(hosts.stream(), labels.stream()).noneMatch(wide::intersects);
+                        bounds.getX() - LABEL_CLEARANCE,
+                        bounds.getY() - LABEL_CLEARANCE,
+                        bounds.getWidth() + 2 * LABEL_CLEARANCE,
+                        bounds.getHeight() + 2 * LABEL_CLEARANCE);
+        return Stream.concat(hosts.stream(), labels.stream()).noneMatch(padded::intersects);
     }
 
-    /// How much of the arrows a label would cover: its own should go through it, and others not.
-    private double hidden(Rectangle2D at, List<Point2D> own) {
+    /// Returns the penalty for a label position. It rises if the label covers other arrows or
+    /// an end of its own arrow, or is not on its own arrow.
+    private double occlusionCost(Rectangle2D bounds, List<Point2D> ownRoute) {
         long others =
                 routes.stream()
-                        .filter(route -> !route.equals(own))
-                        .filter(route -> crosses(route, at))
+                        .filter(route -> !route.equals(ownRoute))
+                        .filter(route -> crosses(route, bounds))
                         .count();
-        boolean end = isNear(at, own.getFirst()) || isNear(at, own.getLast());
-        return others + (crosses(own, at) ? 0 : 1.5) + (end ? 2 : 0);
+        boolean end = isNear(bounds, ownRoute.getFirst()) || isNear(bounds, ownRoute.getLast());
+        return others + (crosses(ownRoute, bounds) ? 0 : 1.5) + (end ? 2 : 0);
     }
 
-    /// An end of an arrow is to be seen.
-    private static boolean isNear(Rectangle2D at, Point2D end) {
-        return at.intersects(end.getX() - END, end.getY() - END, 2 * END, 2 * END);
+    /// Returns whether a label would hide the end of an arrow.
+    private static boolean isNear(Rectangle2D bounds, Point2D end) {
+        return bounds.intersects(
+                end.getX() - END_CLEARANCE,
+                end.getY() - END_CLEARANCE,
+                2 * END_CLEARANCE,
+                2 * END_CLEARANCE);
     }
 
-    private static boolean crosses(List<Point2D> route, Rectangle2D at) {
+    private static boolean crosses(List<Point2D> route, Rectangle2D bounds) {
         return IntStream.range(1, route.size())
-                .anyMatch(i -> new Line2D.Double(route.get(i - 1), route.get(i)).intersects(at));
+                .anyMatch(
+                        i -> new Line2D.Double(route.get(i - 1), route.get(i)).intersects(bounds));
     }
 
     private boolean isFree(List<Point2D> route, Rectangle2D from, Rectangle2D to) {
@@ -123,10 +131,11 @@ final class ArrowRouter {
                 .noneMatch(host -> crosses(route, host));
     }
 
-    /// From edge to edge, going aside by this part of the length.
-    private static List<Point2D> bent(Rectangle2D from, Rectangle2D to, double bend) {
-        var start = edge(from, to, 1);
-        var end = edge(to, from, -1);
+    /// Returns a curve between the borders of two hosts, bent sideways by a fraction of its
+    /// length.
+    private static List<Point2D> bentRoute(Rectangle2D from, Rectangle2D to, double bend) {
+        var start = attachmentPoint(from, to, 1);
+        var end = attachmentPoint(to, from, -1);
         double x = end.getX() - start.getX();
         double y = end.getY() - start.getY();
         var control =
@@ -135,38 +144,40 @@ final class ArrowRouter {
         return curve(start, control, end);
     }
 
-    /// Where a route leaves a host towards another, or comes in from there.
+    /// Returns the point on a host's border at which a route to or from another host
+    /// attaches.
     ///
-    /// @param out 1 for a route that leaves, -1 for one that comes in
-    private static Point2D edge(Rectangle2D host, Rectangle2D other, int out) {
+    /// @param direction 1 for a route that leaves, -1 for one that comes in
+    private static Point2D attachmentPoint(Rectangle2D host, Rectangle2D other, int direction) {
         double x = other.getCenterX() - host.getCenterX();
         double y = other.getCenterY() - host.getCenterY();
         boolean isBelow = other.getMinY() > host.getMaxY();
         if (isBelow || other.getMaxY() < host.getMinY()) {
-            double most = host.getWidth() * 0.35;
-            double lane = LANE * out * Math.signum(y);
+            double maxOffset = host.getWidth() * 0.35;
+            double lane = LANE_OFFSET * direction * Math.signum(y);
             return new Point2D.Double(
-                    host.getCenterX() + Math.clamp(x / 4, -most, most) + lane,
+                    host.getCenterX() + Math.clamp(x / 4, -maxOffset, maxOffset) + lane,
                     isBelow ? host.getMaxY() + 3 : host.getMinY() - 3);
         }
         return new Point2D.Double(
                 x > 0 ? host.getMaxX() + 3 : host.getMinX() - 3,
-                host.getCenterY() - LANE * out * Math.signum(x));
+                host.getCenterY() - LANE_OFFSET * direction * Math.signum(x));
     }
 
-    /// Beside a list, from the end of one line to the end of another.
-    private static List<Point2D> bowed(Rectangle2D from, Rectangle2D to, double reach) {
+    /// Returns a curve on the right of a column of hosts, between the right edges of two of
+    /// them.
+    private static List<Point2D> bowedRoute(Rectangle2D from, Rectangle2D to, double reach) {
         int down = to.getCenterY() > from.getCenterY() ? 1 : -1;
-        // Those that go far lead round those that do not.
+        // Longer routes swing out further, so that they enclose shorter ones.
         double length = Math.abs(to.getCenterY() - from.getCenterY());
-        double far = 0.2 * length;
+        double extraReach = 0.2 * length;
         double inner = down * Math.max(-12, 12 - length / 12);
         var start = new Point2D.Double(from.getMaxX() + 4, from.getCenterY() + inner + 3);
         var end = new Point2D.Double(to.getMaxX() + 4, to.getCenterY() - inner - 3);
         double right = Math.max(start.getX(), end.getX());
         var control =
                 new Point2D.Double(
-                        right + 2 * (reach + far) * (down > 0 ? 1 : 1.3),
+                        right + 2 * (reach + extraReach) * (down > 0 ? 1 : 1.3),
                         (start.getY() + end.getY()) / 2);
         return curve(start, control, end);
     }
@@ -174,25 +185,27 @@ final class ArrowRouter {
     private static List<Point2D> loop(Rectangle2D host) {
         double x = host.getMaxX() + 3;
         double y = host.getCenterY();
-        return IntStream.rangeClosed(0, PIECES)
-                .mapToObj(i -> Math.PI * i / PIECES)
-                .<Point2D>map(turn ->
-                        new Point2D.Double(x + 40 * Math.sin(turn), y - 14 * Math.cos(turn)))
+        return IntStream.rangeClosed(0, SEGMENTS)
+                .mapToObj(i -> Math.PI * i / SEGMENTS)
+                .<Point2D>map(angle ->
+                        new Point2D.Double(x + 40 * Math.sin(angle), y - 14 * Math.cos(angle)))
                 .toList();
     }
 
     private static List<Point2D> curve(Point2D from, Point2D control, Point2D to) {
-        return IntStream.rangeClosed(0, PIECES)
-                .mapToDouble(i -> (double) i / PIECES)
-                .<Point2D>mapToObj(part ->
+        return IntStream.rangeClosed(0, SEGMENTS)
+                .mapToDouble(i -> (double) i / SEGMENTS)
+                .<Point2D>mapToObj(fraction ->
                         new Point2D.Double(
-                                between(from.getX(), control.getX(), to.getX(), part),
-                                between(from.getY(), control.getY(), to.getY(), part)))
+                                bezier(from.getX(), control.getX(), to.getX(), fraction),
+                                bezier(from.getY(), control.getY(), to.getY(), fraction)))
                 .toList();
     }
 
-    private static double between(double from, double control, double to, double part) {
-        double rest = 1 - part;
-        return rest * rest * from + 2 * rest * part * control + part * part * to;
+    private static double bezier(double from, double control, double to, double fraction) {
+        double complement = 1 - fraction;
+        return complement * complement * from
+                + 2 * complement * fraction * control
+                + fraction * fraction * to;
     }
 }

@@ -84,29 +84,30 @@ final class BandBuilder {
     }
 
     private List<Title> titles(Row row) {
-        var beside = specification.get(row.index());
+        var specificationRow = specification.get(row.index());
         var page = placer.page();
-        if (beside == null) {
+        if (specificationRow == null) {
             return List.of(new Title(row, placer.title(row, y, page, verticals())));
         }
-        double limit = grid.x(beside.lane()) - grid.spacing() / 2;
-        var own = placer.title(row, y, new Span(page.left(), limit), verticals());
-        var rest = new Span(own.bounds().getMaxX() + HOOK, page.right());
-        var other = placer.title(beside, y, rest, verticals());
-        return List.of(new Title(row, own), new Title(beside, other));
+        double limit = grid.x(specificationRow.lane()) - grid.spacing() / 2;
+        var ownTitle = placer.title(row, y, new Span(page.left(), limit), verticals());
+        var remainingSpan = new Span(ownTitle.bounds().getMaxX() + HOOK, page.right());
+        var other = placer.title(specificationRow, y, remainingSpan, verticals());
+        return List.of(new Title(row, ownTitle), new Title(specificationRow, other));
     }
 
-    /// Returns the positions of the lines that cross the current height, and additional ones.
-    private List<Double> verticals(double... more) {
+    /// Returns the x coordinates of the vertical lines at the current height, plus the given
+    /// ones.
+    private List<Double> verticals(double... additional) {
         var all = new ArrayList<Double>();
         descents.forEach(descent -> all.add(descent.x()));
-        for (double x : more) {
+        for (double x : additional) {
             all.add(x);
         }
         return all;
     }
 
-    /// Starts a line that has no connection to its sending step.
+    /// Starts the line of an arrow whose sending step is unknown or too far above to connect.
     private void enter(Route route) {
         var arrow = route.arrow();
         double to = grid.x(arrow.to());
@@ -117,10 +118,10 @@ final class BandBuilder {
                         : grid.x(arrow.from()) + grid.inward(arrow.from()) * HOOK;
         caption(List.of(route), status.atReceiver(route), new Span(from, from).including(to), from);
         if (isLost(arrow)) {
-            var points = List.of(at(from, y), at(to + inward * HOOK, y));
+            var points = List.of(point(from, y), point(to + inward * HOOK, y));
             wires.add(new Wire(arrow, points, Tip.DOT, Tip.CROSS));
         } else {
-            descents.add(new Descent(arrow, List.of(at(from, y), at(to, y)), Tip.DOT));
+            descents.add(new Descent(arrow, List.of(point(from, y), point(to, y)), Tip.DOT));
         }
         y += 5;
     }
@@ -128,16 +129,16 @@ final class BandBuilder {
     private void arrive(Descent descent, Rectangle2D box) {
         var points = new ArrayList<>(descent.points);
         if (isLost(descent.arrow)) {
-            points.add(at(descent.x(), box.getCenterY()));
+            points.add(point(descent.x(), box.getCenterY()));
             wires.add(new Wire(descent.arrow, points, descent.start, Tip.CROSS));
             return;
         }
         double lifeline = grid.x(descent.arrow.to());
         if (descent.x() != lifeline) {
-            points.add(at(descent.x(), box.getY() - ARROWHEAD - 2));
-            points.add(at(lifeline, box.getY() - ARROWHEAD - 2));
+            points.add(point(descent.x(), box.getY() - ARROWHEAD - 2));
+            points.add(point(lifeline, box.getY() - ARROWHEAD - 2));
         }
-        points.add(at(lifeline, box.getY()));
+        points.add(point(lifeline, box.getY()));
         wires.add(new Wire(descent.arrow, points, descent.start, Tip.HEAD));
     }
 
@@ -155,9 +156,9 @@ final class BandBuilder {
         for (var route : copies) {
             var points = new ArrayList<Point2D>();
             if (fromStep) {
-                points.add(at(origin, box.getMaxY()));
+                points.add(point(origin, box.getMaxY()));
             }
-            points.add(at(origin, y));
+            points.add(point(origin, y));
             points.addAll(branch(route, y));
             var start = fromStep ? Tip.NONE : Tip.DOT;
             bottom = Math.max(bottom, points.getLast().getY());
@@ -172,26 +173,27 @@ final class BandBuilder {
         y = bottom + 3;
     }
 
-    /// Returns the points of a line from the end of its horizontal part, which is at `level`.
+    /// Returns the points of an arrow from the end of its horizontal segment, whose y
+    /// coordinate is `level`.
     private List<Point2D> branch(Route route, double level) {
         var arrow = route.arrow();
         double lifeline = grid.x(arrow.to());
         int inward = grid.inward(arrow.to());
         boolean self = arrow.from() == arrow.to();
         if (route.kind() == Kind.OUTGOING) {
-            return List.of(at(self ? lifeline + inward * LOOP : lifeline, level));
+            return List.of(point(self ? lifeline + inward * LOOP : lifeline, level));
         }
         double turn = lifeline + inward * (self ? LOOP : HOOK);
         if (route.kind() != Kind.CONNECTED) {
-            return List.of(at(turn, level), at(turn, level + HOOK - 1));
+            return List.of(point(turn, level), point(turn, level + HOOK - 1));
         }
         double track = grid.x(arrow.to(), route.track());
         return self
-                ? List.of(at(turn, level), at(turn, level + 8), at(track, level + 8))
-                : List.of(at(track, level));
+                ? List.of(point(turn, level), point(turn, level + 8), point(track, level + 8))
+                : List.of(point(track, level));
     }
 
-    /// Adds a label, and advances to the height of the line below it.
+    /// Adds the label of a message, and moves the current height to the arrow below it.
     private void caption(List<Route> copies, String remark, Span extent, double origin) {
         var arrows = copies.stream().map(Route::arrow).toList();
         var label =
@@ -210,7 +212,7 @@ final class BandBuilder {
         return arrow.fate() == Fate.DROPPED;
     }
 
-    private static Point2D at(double x, double y) {
+    private static Point2D point(double x, double y) {
         return new Point2D.Double(x, y);
     }
 }

@@ -142,7 +142,7 @@ final class DiagramText {
         return before.append(after).toString();
     }
 
-    /// A step of no host spans all lanes.
+    /// Formats a note over a lane, or over all lanes for a step without a host.
     private String note(int lane, String text) {
         int last = sequence.lanes().size() - 1;
         return lane < 0 && last > 0

@@ -7,6 +7,6 @@ public interface Drawing {
 
     double height();
 
-    /// Draws all of it.
+    /// Draws the entire graphic.
     void on(Pen pen);
 }

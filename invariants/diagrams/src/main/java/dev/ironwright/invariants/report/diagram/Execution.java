@@ -31,9 +31,10 @@ public record Execution(
         notes = List.copyOf(notes);
     }
 
-    /// A trace of this protocol.
+    /// Prepares a trace for export.
     ///
-    /// @param loop the state, from 0, that the last one leads back to, when it goes on for ever
+    /// @param loop for a lasso, the zero-based index of the state to which the last step
+    ///   returns
     public static Execution of(
             String title, List<String> about, Trace trace, Instance instance, OptionalInt loop) {
         var sequence = Sequencer.of(trace, instance).looping(loop);

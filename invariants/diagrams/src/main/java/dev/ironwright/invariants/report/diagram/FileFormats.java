@@ -47,7 +47,7 @@ public record FileFormats<T>(List<FileFormat<T>> all) {
                             mermaid(it -> DiagramText.mermaid(it.visible())),
                             plantUml(it -> DiagramText.plantUml(it.visible()))));
 
-    /// Those of the operations of clients.
+    /// The formats of a timeline of client operations.
     public static final FileFormats<HistoryDiagram> HISTORY =
             new FileFormats<>(
                     drawn(
@@ -55,7 +55,7 @@ public record FileFormats<T>(List<FileFormat<T>> all) {
                             HistoryText::mermaid,
                             HistoryText::plantUml));
 
-    /// Those of a state machine; its pictures have the way of an execution.
+    /// The formats of a state machine. Images highlight the path of a trace.
     public static final FileFormats<WalkedMachine> MACHINE =
             new FileFormats<>(
                     drawn(
@@ -93,7 +93,7 @@ public record FileFormats<T>(List<FileFormat<T>> all) {
         return SequenceDrawing.pages(layout, heightForWidth.applyAsDouble(layout.width()));
     }
 
-    /// The one that a name says.
+    /// Returns the format that a file name's extension selects.
     public Optional<FileFormat<T>> of(Path file) {
         var name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
         return all.stream()
@@ -102,7 +102,7 @@ public record FileFormats<T>(List<FileFormat<T>> all) {
                 .findFirst();
     }
 
-    /// How the names of all of them end: `.svg, .png` and so on.
+    /// Returns all supported extensions: `.svg, .png` and so on.
     public String allEndings() {
         return all.stream()
                 .flatMap(format -> format.endings().stream())

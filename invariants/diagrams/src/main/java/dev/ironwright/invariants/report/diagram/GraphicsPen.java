@@ -14,16 +14,16 @@ import java.util.List;
 /// A [Pen] that draws on a [Graphics2D], for PNG and PDF output.
 final class GraphicsPen implements Pen {
 
-    private final Graphics2D g;
+    private final Graphics2D graphics;
 
-    GraphicsPen(Graphics2D g) {
-        this.g = g;
+    GraphicsPen(Graphics2D graphics) {
+        this.graphics = graphics;
     }
 
     @Override
     public void line(Point2D from, Point2D to, double width, boolean dashed, Color colour) {
         var dashes = dashed ? new float[] {5, 4} : null;
-        g.setStroke(
+        graphics.setStroke(
                 new BasicStroke(
                         (float) width,
                         BasicStroke.CAP_BUTT,
@@ -31,26 +31,26 @@ final class GraphicsPen implements Pen {
                         10,
                         dashes,
                         0));
-        g.setColor(colour);
-        g.draw(new Line2D.Double(from, to));
+        graphics.setColor(colour);
+        graphics.draw(new Line2D.Double(from, to));
     }
 
     @Override
     public void path(List<Point2D> points, double width, Color colour) {
-        g.setStroke(new BasicStroke((float) width));
-        g.setColor(colour);
-        g.draw(through(points));
+        graphics.setStroke(new BasicStroke((float) width));
+        graphics.setColor(colour);
+        graphics.draw(polyline(points));
     }
 
     @Override
     public void shape(List<Point2D> corners, Color fill) {
-        var path = through(corners);
+        var path = polyline(corners);
         path.closePath();
-        g.setColor(fill);
-        g.fill(path);
+        graphics.setColor(fill);
+        graphics.fill(path);
     }
 
-    private static Path2D through(List<Point2D> points) {
+    private static Path2D polyline(List<Point2D> points) {
         var path = new Path2D.Double();
         path.moveTo(points.getFirst().getX(), points.getFirst().getY());
         points.stream().skip(1).forEach(each -> path.lineTo(each.getX(), each.getY()));
@@ -63,11 +63,11 @@ final class GraphicsPen implements Pen {
     }
 
     private void filled(Shape shape, Color fill, Color border) {
-        g.setColor(fill);
-        g.fill(shape);
-        g.setStroke(new BasicStroke(1));
-        g.setColor(border);
-        g.draw(shape);
+        graphics.setColor(fill);
+        graphics.fill(shape);
+        graphics.setStroke(new BasicStroke(1));
+        graphics.setColor(border);
+        graphics.draw(shape);
     }
 
     @Override
@@ -82,15 +82,15 @@ final class GraphicsPen implements Pen {
     public void text(String text, Point2D at, Type type, String whole) {
         var runs = PictureFonts.runs(text, type.bold(), type.size());
         double x = at.getX() - type.anchor() * runs.stream().mapToDouble(this::width).sum();
-        g.setColor(type.colour());
+        graphics.setColor(type.colour());
         for (var run : runs) {
-            g.setFont(run.font());
-            g.drawString(run.text(), (float) x, (float) (at.getY() + type.size() * 0.35));
+            graphics.setFont(run.font());
+            graphics.drawString(run.text(), (float) x, (float) (at.getY() + type.size() * 0.35));
             x += width(run);
         }
     }
 
     private double width(PictureFonts.Run run) {
-        return g.getFontMetrics(run.font()).getStringBounds(run.text(), g).getWidth();
+        return graphics.getFontMetrics(run.font()).getStringBounds(run.text(), graphics).getWidth();
     }
 }

@@ -33,11 +33,11 @@ public record HistoryDiagram(int clients, int length, List<Operation> operations
         operations = List.copyOf(operations);
     }
 
-    /// What clients have seen in a state, when the protocol keeps it; an operation that no order explains
-    /// is marked.
+    /// Returns the client history of a state, if the model records one, with the operation
+    /// that cannot be linearized marked.
     public static Optional<HistoryDiagram> of(GlobalState state, Instance instance) {
         return of(state)
-                .map(seen ->
+                .map(unmarked ->
                         new StateClaims(instance)
                                 .broken(new Trace(state, List.of())).stream()
                                         .flatMap(claim -> claim.tuples().stream())
@@ -46,13 +46,13 @@ public record HistoryDiagram(int clients, int length, List<Operation> operations
                                         .map(Why.NoOrder.class::cast)
                                         .findFirst()
                                         .map(it -> of(it.clients(), it.events(), it.explained()))
-                                        .orElse(seen));
+                                        .orElse(unmarked));
     }
 
-    /// The same without a mark.
+    /// Returns the client history of a state without marking any operation.
     public static Optional<HistoryDiagram> of(GlobalState state) {
         return state.ghost()
-                .flatMap(HistoryDiagram::in)
+                .flatMap(HistoryDiagram::findHistory)
                 .filter(history -> !history.clients().isEmpty())
                 .map(HistoryDiagram::of);
     }
@@ -61,13 +61,14 @@ public record HistoryDiagram(int clients, int length, List<Operation> operations
         return of(history.clients().size(), history.events(), -1);
     }
 
-    /// The history that ghost variables keep, in whatever record.
-    private static Optional<History> in(Object ghost) {
+    /// Finds the history in the ghost variables, searching nested records.
+    private static Optional<History> findHistory(Object ghost) {
         return switch (ghost) {
             case History history -> Optional.of(history);
             case Record record ->
                     Records.components(record.getClass()).stream()
-                            .flatMap(component -> in(Records.get(component, record)).stream())
+                            .flatMap(component ->
+                                    findHistory(Records.get(component, record)).stream())
                             .findFirst();
             default -> Optional.empty();
         };
@@ -81,13 +82,13 @@ public record HistoryDiagram(int clients, int length, List<Operation> operations
                 while (end < events.size() && events.get(end).client() != client) {
                     end++;
                 }
-                boolean ends = end < events.size();
+                boolean hasResponse = end < events.size();
                 operations.add(
                         new Operation(
                                 client,
-                                ends ? text((Event.Returned) events.get(end)) : text(call),
+                                hasResponse ? text((Event.Returned) events.get(end)) : text(call),
                                 begin,
-                                ends ? OptionalInt.of(end) : OptionalInt.empty(),
+                                hasResponse ? OptionalInt.of(end) : OptionalInt.empty(),
                                 end == stuck));
             }
         }

@@ -12,29 +12,30 @@ import java.util.List;
 public record HistoryDrawing(HistoryDiagram diagram, PictureColours colours) implements Drawing {
 
     private static final double MARGIN = 16;
-    private static final double TEXT = 13;
-    private static final double LANE = 46;
-    private static final double BAR = 28;
-    private static final double LEAST = 26;
+    private static final double FONT_SIZE = 13;
+    private static final double LANE_HEIGHT = 46;
+    private static final double BAR_HEIGHT = 28;
+    private static final double MIN_EVENT_GAP = 26;
 
-    /// Where each event stands, so that every operation has room for its text; one more at the end.
-    private double[] places() {
-        var places = new double[diagram.length() + 1];
-        places[0] = MARGIN + TextWidth.of("client 00", TEXT) + 12;
-        for (int i = 1; i < places.length; i++) {
-            places[i] = places[i - 1] + LEAST;
+    /// Returns the x coordinate of each event and of the timeline's end, spaced so that every
+    /// operation's text fits.
+    private double[] eventPositions() {
+        var eventXs = new double[diagram.length() + 1];
+        eventXs[0] = MARGIN + TextWidth.of("client 00", FONT_SIZE) + 12;
+        for (int i = 1; i < eventXs.length; i++) {
+            eventXs[i] = eventXs[i - 1] + MIN_EVENT_GAP;
             for (var operation : diagram.operations()) {
                 if (end(operation) == i) {
-                    places[i] =
+                    eventXs[i] =
                             Math.max(
-                                    places[i],
-                                    places[operation.begin()]
-                                            + 1.06 * TextWidth.of(operation.text(), TEXT)
+                                    eventXs[i],
+                                    eventXs[operation.begin()]
+                                            + 1.06 * TextWidth.of(operation.text(), FONT_SIZE)
                                             + 18);
                 }
             }
         }
-        return places;
+        return eventXs;
     }
 
     private int end(Operation operation) {
@@ -43,53 +44,62 @@ public record HistoryDrawing(HistoryDiagram diagram, PictureColours colours) imp
 
     @Override
     public double width() {
-        return places()[diagram.length()] + 2 * MARGIN;
+        return eventPositions()[diagram.length()] + 2 * MARGIN;
     }
 
     @Override
     public double height() {
-        return 2 * MARGIN + diagram.clients() * LANE;
+        return 2 * MARGIN + diagram.clients() * LANE_HEIGHT;
     }
 
     @Override
     public void on(Pen pen) {
-        var places = places();
+        var eventXs = eventPositions();
         for (int client = 0; client < diagram.clients(); client++) {
             double y = middle(client);
             var name = "client " + client;
-            pen.text(name, at(MARGIN, y), new Pen.Type(TEXT, true, 0, colours.role(client)), name);
+            pen.text(
+                    name,
+                    point(MARGIN, y),
+                    new Pen.Type(FONT_SIZE, true, 0, colours.role(client)),
+                    name);
             pen.path(
-                    List.of(at(places[0], y), at(places[diagram.length()] + MARGIN, y)),
+                    List.of(point(eventXs[0], y), point(eventXs[diagram.length()] + MARGIN, y)),
                     1,
                     colours.plain().strong());
         }
-        diagram.operations().forEach(operation -> operation(pen, operation, places));
+        diagram.operations().forEach(operation -> operation(pen, operation, eventXs));
     }
 
-    private void operation(Pen pen, Operation operation, double[] places) {
+    private void operation(Pen pen, Operation operation, double[] eventXs) {
         double y = middle(operation.client());
-        double from = places[operation.begin()];
-        double to = places[end(operation)];
+        double from = eventXs[operation.begin()];
+        double to = eventXs[end(operation)];
         var shade = colours.of(operation.stuck() ? Colour.RED : Colour.BLUE);
-        var bounds = new Pen.Bounds(from, y - BAR / 2, to - from, BAR);
-        boolean waits = operation.end().isEmpty();
-        pen.box(bounds, waits ? colours.surface() : shade.pale(), shade.strong());
-        if (waits) {
-            // It has not ended: the bar is open.
-            pen.line(at(to, y - BAR / 2 + 2), at(to, y + BAR / 2 - 2), 3, false, colours.surface());
+        var bounds = new Pen.Bounds(from, y - BAR_HEIGHT / 2, to - from, BAR_HEIGHT);
+        boolean isPending = operation.end().isEmpty();
+        pen.box(bounds, isPending ? colours.surface() : shade.pale(), shade.strong());
+        if (isPending) {
+            // A pending operation's bar is open on the right.
+            pen.line(
+                    point(to, y - BAR_HEIGHT / 2 + 2),
+                    point(to, y + BAR_HEIGHT / 2 - 2),
+                    3,
+                    false,
+                    colours.surface());
         }
         pen.text(
                 operation.text(),
-                at((from + to) / 2, y),
-                new Pen.Type(TEXT, operation.stuck(), 0.5, colours.text()),
+                point((from + to) / 2, y),
+                new Pen.Type(FONT_SIZE, operation.stuck(), 0.5, colours.text()),
                 operation.text());
     }
 
     private static double middle(int client) {
-        return MARGIN + LANE * (client + 0.5);
+        return MARGIN + LANE_HEIGHT * (client + 0.5);
     }
 
-    private static Point2D at(double x, double y) {
+    private static Point2D point(double x, double y) {
         return new Point2D.Double(x, y);
     }
 }

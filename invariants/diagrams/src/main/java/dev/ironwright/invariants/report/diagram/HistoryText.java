@@ -11,16 +11,16 @@ final class HistoryText {
 
     private HistoryText() {}
 
-    /// A Gantt chart, in which a millisecond is an event.
+    /// Returns a Gantt chart with one millisecond per event.
     static String mermaid(HistoryDiagram history) {
         var text = new StringBuilder("gantt\ndateFormat x\naxisFormat %%L\n".formatted());
         for (int client = 0; client < history.clients(); client++) {
             text.append("section client ").append(client).append('\n');
-            for (var operation : of(client, history)) {
+            for (var operation : operationsOf(client, history)) {
                 text.append(
                         "%s :%s%d, %d\n"
                                 .formatted(
-                                        task(operation.text()),
+                                        escapeTaskName(operation.text()),
                                         operation.stuck()
                                                 ? "crit, "
                                                 : operation.end().isEmpty() ? "active, " : "",
@@ -31,8 +31,9 @@ final class HistoryText {
         return text.toString();
     }
 
-    /// These signs end the name of a task, and cannot be written otherwise.
-    private static String task(String text) {
+    /// Replaces the characters that end a Mermaid task name with look-alikes, because they
+    /// cannot be escaped.
+    private static String escapeTaskName(String text) {
         return text.replaceAll("\\R", " ").replace(':', '∶').replace(';', '；').replace('#', '＃');
     }
 
@@ -45,7 +46,7 @@ final class HistoryText {
         }
         for (int client = 0; client < history.clients(); client++) {
             lines.add("@c" + client);
-            for (var operation : of(client, history)) {
+            for (var operation : operationsOf(client, history)) {
                 lines.add(
                         "%d is \"%s\"%s"
                                 .formatted(
@@ -59,7 +60,7 @@ final class HistoryText {
         return String.join("\n", lines) + "\n";
     }
 
-    private static List<Operation> of(int client, HistoryDiagram history) {
+    private static List<Operation> operationsOf(int client, HistoryDiagram history) {
         return history.operations().stream().filter(each -> each.client() == client).toList();
     }
 }

@@ -20,11 +20,11 @@ import java.util.Set;
 /// The grid, rings and rows are stacked vertically.
 final class HostPlacement {
 
-    /// A row is broken before it gets wider.
+    /// The width at which a row of hosts wraps.
     private static final double WIDEST_ROW = 1000;
 
-    /// The room between the lines of a list.
-    private static final double LINES = 22;
+    /// The vertical gap between hosts in a single column.
+    private static final double LIST_GAP = 22;
 
     /// A host or variable in a picture, with its maximum size over all states.
     record Framed(Subject subject, double width, double height) {}
@@ -34,50 +34,50 @@ final class HostPlacement {
 
     private final Map<Subject, Framed> frames;
     private final List<Map<Subject, Optional<Place>>> states;
-    private final double across;
-    private final double down;
+    private final double horizontalGap;
+    private final double verticalGap;
 
-    /// @param states the subjects of each state, with the places that they say
-    /// @param across the room between two subjects side by side
-    /// @param down the room between two, one below the other
+    /// @param states the subjects of each state, with their requested positions
+    /// @param horizontalGap the horizontal gap between subjects
+    /// @param verticalGap the vertical gap between subjects
     HostPlacement(
             Map<Subject, Framed> frames,
             List<Map<Subject, Optional<Place>>> states,
-            double across,
-            double down) {
+            double horizontalGap,
+            double verticalGap) {
         this.frames = frames;
         this.states = states;
-        this.across = across;
-        this.down = down;
+        this.horizontalGap = horizontalGap;
+        this.verticalGap = verticalGap;
     }
 
-    /// The frames of each state.
+    /// Returns the bounds of each subject in each state.
     List<Map<Subject, Rectangle2D>> all() {
         var groups = groups();
         var all = new ArrayList<Map<Subject, Rectangle2D>>();
         states.forEach(_ -> all.add(new LinkedHashMap<>()));
         double top = 0;
         for (var group : groups) {
-            var placed = placed(group);
-            double high = 0;
-            double low = 0;
+            var placed = layOut(group);
+            double minY = 0;
+            double maxY = 0;
             double left = 0;
             double right = 0;
             for (var state : placed) {
-                for (var at : state.values()) {
-                    high = Math.min(high, at.getMinY());
-                    low = Math.max(low, at.getMaxY());
-                    left = Math.min(left, at.getMinX());
-                    right = Math.max(right, at.getMaxX());
+                for (var bounds : state.values()) {
+                    minY = Math.min(minY, bounds.getMinY());
+                    maxY = Math.max(maxY, bounds.getMaxY());
+                    left = Math.min(left, bounds.getMinX());
+                    right = Math.max(right, bounds.getMaxX());
                 }
             }
             for (int i = 0; i < placed.size(); i++) {
                 double x = -(left + right) / 2;
-                double y = top - high;
+                double y = top - minY;
                 var state = all.get(i);
-                placed.get(i).forEach((subject, at) -> state.put(subject, moved(at, x, y)));
+                placed.get(i).forEach((subject, bounds) -> state.put(subject, moved(bounds, x, y)));
             }
-            top += low - high + down;
+            top += maxY - minY + verticalGap;
         }
         return all;
     }
@@ -93,7 +93,7 @@ final class HostPlacement {
     }
 
     private String group(Subject subject) {
-        return switch (said(subject).orElse(null)) {
+        return switch (requestedPlace(subject).orElse(null)) {
             case Place.Cell _ -> "grid";
             case Place.Ring _ -> "ring " + role(subject);
             case null -> isOnRing(role(subject)) ? "ring " + role(subject) : role(subject);
@@ -104,22 +104,24 @@ final class HostPlacement {
         return subject instanceof Subject.Host(var id, var _) ? id.role() : "";
     }
 
-    /// A host that says nothing goes with the others of its role.
+    /// Returns whether any host of a role requests a ring. The role's other hosts then join
+    /// that ring.
     private boolean isOnRing(String role) {
         return !role.isEmpty()
                 && frames.keySet().stream()
                         .filter(subject -> role(subject).equals(role))
-                        .anyMatch(subject -> said(subject).orElse(null) instanceof Place.Ring);
+                        .anyMatch(subject ->
+                                requestedPlace(subject).orElse(null) instanceof Place.Ring);
     }
 
-    /// The place that a subject says in any state.
-    private Optional<Place> said(Subject subject) {
+    /// Returns the first position that a subject requests in any state.
+    private Optional<Place> requestedPlace(Subject subject) {
         return states.stream()
                 .flatMap(state -> state.getOrDefault(subject, Optional.empty()).stream())
                 .findFirst();
     }
 
-    private List<Map<Subject, Rectangle2D>> placed(Group group) {
+    private List<Map<Subject, Rectangle2D>> layOut(Group group) {
         if (group.name.equals("grid")) {
             return states.stream().map(state -> grid(group, state)).toList();
         }
@@ -129,25 +131,26 @@ final class HostPlacement {
 
     private Map<Subject, Rectangle2D> rows(Group group) {
         var placed = new LinkedHashMap<Subject, Rectangle2D>();
-        double whole = group.members.stream().mapToDouble(it -> it.width() + across).sum();
-        double room = whole / Math.ceil(whole / WIDEST_ROW);
+        double totalWidth =
+                group.members.stream().mapToDouble(it -> it.width() + horizontalGap).sum();
+        double rowWidth = totalWidth / Math.ceil(totalWidth / WIDEST_ROW);
         double highest = group.members.stream().mapToDouble(Framed::height).max().orElse(0);
         double x = 0;
         double y = 0;
         for (var member : group.members) {
-            if (x > 0 && x + member.width() > room + 1) {
+            if (x > 0 && x + member.width() > rowWidth + 1) {
                 x = 0;
-                y += highest + down;
+                y += highest + verticalGap;
             }
             placed.put(
                     member.subject(),
                     new Rectangle2D.Double(x, y, member.width(), member.height()));
-            x += member.width() + across;
+            x += member.width() + horizontalGap;
         }
         return placed;
     }
 
-    /// Hosts in a circle, the first at the top, as far apart as they have to be.
+    /// Places hosts on the smallest circle that keeps them apart, with the first at the top.
     private Map<Subject, Rectangle2D> ring(Group group) {
         int hosts = group.members.size();
         double width = group.members.stream().mapToDouble(Framed::width).max().orElse(0);
@@ -155,9 +158,12 @@ final class HostPlacement {
         double radius = 0;
         for (int i = 1; i < hosts; i++) {
             for (int j = 0; j < i; j++) {
-                double x = Math.abs(Math.sin(turn(i, hosts)) - Math.sin(turn(j, hosts)));
-                double y = Math.abs(Math.cos(turn(i, hosts)) - Math.cos(turn(j, hosts)));
-                radius = Math.max(radius, Math.min((width + across) / x, (height + down) / y));
+                double x = Math.abs(Math.sin(angle(i, hosts)) - Math.sin(angle(j, hosts)));
+                double y = Math.abs(Math.cos(angle(i, hosts)) - Math.cos(angle(j, hosts)));
+                radius =
+                        Math.max(
+                                radius,
+                                Math.min((width + horizontalGap) / x, (height + verticalGap) / y));
             }
         }
         var placed = new LinkedHashMap<Subject, Rectangle2D>();
@@ -166,55 +172,58 @@ final class HostPlacement {
             placed.put(
                     member.subject(),
                     new Rectangle2D.Double(
-                            radius * Math.sin(turn(i, hosts)) - member.width() / 2,
-                            -radius * Math.cos(turn(i, hosts)) - member.height() / 2,
+                            radius * Math.sin(angle(i, hosts)) - member.width() / 2,
+                            -radius * Math.cos(angle(i, hosts)) - member.height() / 2,
                             member.width(),
                             member.height()));
         }
         return placed;
     }
 
-    private static double turn(int place, int hosts) {
+    private static double angle(int place, int hosts) {
         return Math.TAU * place / hosts;
     }
 
-    /// Each in the cell that it says; where that is taken, in the next free one below.
+    /// Places each subject in its requested grid cell, or in the next free cell below if that
+    /// one is occupied.
     private Map<Subject, Rectangle2D> grid(Group group, Map<Subject, Optional<Place>> state) {
         double width = group.members.stream().mapToDouble(Framed::width).max().orElse(0);
         double height = group.members.stream().mapToDouble(Framed::height).max().orElse(0);
-        double below = isList(group) ? Math.min(down, LINES) : down;
+        double rowGap = isSingleColumn(group) ? Math.min(verticalGap, LIST_GAP) : verticalGap;
         var placed = new HashMap<Subject, Rectangle2D>();
         for (var member : group.members) {
             var place =
                     state.getOrDefault(member.subject(), Optional.empty())
-                            .or(() -> said(member.subject()));
+                            .or(() -> requestedPlace(member.subject()));
             if (place.orElse(null) instanceof Place.Cell(double column, double row)) {
-                Rectangle2D at =
+                Rectangle2D bounds =
                         new Rectangle2D.Double(
-                                column * (width + across),
-                                row * (height + below),
+                                column * (width + horizontalGap),
+                                row * (height + rowGap),
                                 member.width(),
                                 member.height());
-                while (placed.values().stream().anyMatch(at::intersects)) {
-                    at = moved(at, 0, height + below);
+                while (placed.values().stream().anyMatch(bounds::intersects)) {
+                    bounds = moved(bounds, 0, height + rowGap);
                 }
-                placed.put(member.subject(), at);
+                placed.put(member.subject(), bounds);
             }
         }
         return placed;
     }
 
-    /// True when everything stands in one column: arrows go beside it then.
-    private boolean isList(Group group) {
+    /// Returns whether all subjects of a group are in one column, so that arrows run next to
+    /// it.
+    private boolean isSingleColumn(Group group) {
         return group.members.stream()
-                        .flatMap(member -> said(member.subject()).stream())
+                        .flatMap(member -> requestedPlace(member.subject()).stream())
                         .map(place -> place instanceof Place.Cell cell ? cell.column() : -1)
                         .distinct()
                         .count()
                 == 1;
     }
 
-    private static Rectangle2D moved(Rectangle2D at, double x, double y) {
-        return new Rectangle2D.Double(at.getX() + x, at.getY() + y, at.getWidth(), at.getHeight());
+    private static Rectangle2D moved(Rectangle2D bounds, double x, double y) {
+        return new Rectangle2D.Double(
+                bounds.getX() + x, bounds.getY() + y, bounds.getWidth(), bounds.getHeight());
     }
 }

@@ -107,7 +107,8 @@ record LabelPlacer(LaneGrid grid, int maxLines) {
                 .orElseThrow();
     }
 
-    /// Prefers few lines, then a position above the line, then a position near the sender.
+    /// Returns the cost of a label position. It favours few text lines, then a position above
+    /// the arrow, then one near the sender.
     private static double cost(Label label, Span line, double origin) {
         var bounds = label.bounds();
         double overlap =
@@ -155,8 +156,8 @@ record LabelPlacer(LaneGrid grid, int maxLines) {
                         .toList());
     }
 
-    private WrappedText wrap(String text, double room) {
-        return WrappedText.of(text, SIZE, Math.min(room, MAX_WIDTH), maxLines);
+    private WrappedText wrap(String text, double maxWidth) {
+        return WrappedText.of(text, SIZE, Math.min(maxWidth, MAX_WIDTH), maxLines);
     }
 
     /// Returns the intervals between the lines that can hold text, from left to right.

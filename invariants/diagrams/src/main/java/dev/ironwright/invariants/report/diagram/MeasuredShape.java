@@ -18,7 +18,7 @@ record MeasuredShape(
     static final double GAP = 5;
     static final double FRAME = 9;
 
-    private static final int MOST_LETTERS = 80;
+    private static final int MAX_LINE_LENGTH = 80;
     private static final double PADDING = 8;
     private static final double SMALLEST_BOX = 28;
     private static final double SMALLEST_CIRCLE = 46;
@@ -29,29 +29,30 @@ record MeasuredShape(
 
         private final Map<String, double[]> cells = new HashMap<>();
 
-        /// Looks at a shape that is to be measured later.
+        /// Records the box sizes of a shape that will be measured later.
         ///
-        /// @param kind shapes of one kind have rows alike
-        void see(String kind, Shape shape) {
+        /// @param kind a key; the rows of shapes with the same key get equally sized boxes
+        void register(String kind, Shape shape) {
             for (int i = 0; i < shape.parts().size(); i++) {
                 var part = shape.parts().get(i);
                 if (shape.form() == Shape.Form.ROW && part.form() == Shape.Form.BOX) {
                     var size = measure(kind, part);
-                    var most = cells.computeIfAbsent(kind, _ -> new double[2]);
-                    most[0] = Math.max(most[0], size.width);
-                    most[1] = Math.max(most[1], size.height);
+                    var maxSize = cells.computeIfAbsent(kind, _ -> new double[2]);
+                    maxSize[0] = Math.max(maxSize[0], size.width);
+                    maxSize[1] = Math.max(maxSize[1], size.height);
                 }
-                see(inside(kind, shape, i), part);
+                register(kindOfPart(kind, shape, i), part);
             }
         }
 
-        /// Parts of a row are alike, those of a column are not.
-        private static String inside(String kind, Shape shape, int part) {
+        /// Returns the size key of a part. The parts of a row share a key, whereas each part
+        /// of a column has its own.
+        private static String kindOfPart(String kind, Shape shape, int part) {
             return kind + "/" + (shape.form() == Shape.Form.ROW ? "" : part);
         }
 
         MeasuredShape measure(String kind, Shape shape) {
-            var lines = shape.label().lines().map(MeasuredShape::cut).toList();
+            var lines = shape.label().lines().map(MeasuredShape::truncate).toList();
             double width =
                     1.06 * lines.stream().mapToDouble(it -> TextWidth.of(it, TEXT)).max().orElse(0);
             double height = lines.size() * LINE;
@@ -66,22 +67,23 @@ record MeasuredShape(
                                 Math.max(SMALLEST_BOX, height + PADDING),
                                 List.of());
                 case CIRCLE -> {
-                    double across = Math.max(SMALLEST_CIRCLE, Math.hypot(width, height) + PADDING);
-                    yield new MeasuredShape(shape, lines, across, across, List.of());
+                    double diameter =
+                            Math.max(SMALLEST_CIRCLE, Math.hypot(width, height) + PADDING);
+                    yield new MeasuredShape(shape, lines, diameter, diameter, List.of());
                 }
-                case ROW, COLUMN -> together(kind, shape);
+                case ROW, COLUMN -> measureCompound(kind, shape);
             };
         }
 
-        private MeasuredShape together(String kind, Shape shape) {
-            boolean across = shape.form() == Shape.Form.ROW;
+        private MeasuredShape measureCompound(String kind, Shape shape) {
+            boolean isRow = shape.form() == Shape.Form.ROW;
             var parts = new ArrayList<MeasuredShape>();
             for (int i = 0; i < shape.parts().size(); i++) {
-                var part = measure(inside(kind, shape, i), shape.parts().get(i));
-                boolean uniform = across && part.shape.form() == Shape.Form.BOX;
+                var part = measure(kindOfPart(kind, shape, i), shape.parts().get(i));
+                boolean uniform = isRow && part.shape.form() == Shape.Form.BOX;
                 var cell = cells.getOrDefault(kind, new double[] {part.width, part.height});
                 if (part.shape.form() != Shape.Form.NOTHING) {
-                    parts.add(uniform ? part.as(cell[0], cell[1]) : part);
+                    parts.add(uniform ? part.resized(cell[0], cell[1]) : part);
                 }
             }
             double gaps = GAP * Math.max(0, parts.size() - 1);
@@ -93,17 +95,19 @@ record MeasuredShape(
             return new MeasuredShape(
                     shape,
                     List.of(),
-                    (across ? widths + gaps : widest) + frame,
-                    (across ? highest : heights + gaps) + frame,
+                    (isRow ? widths + gaps : widest) + frame,
+                    (isRow ? highest : heights + gaps) + frame,
                     parts);
         }
     }
 
-    private MeasuredShape as(double newWidth, double newHeight) {
+    private MeasuredShape resized(double newWidth, double newHeight) {
         return new MeasuredShape(shape, lines, newWidth, newHeight, parts);
     }
 
-    private static String cut(String line) {
-        return line.length() <= MOST_LETTERS ? line : line.substring(0, MOST_LETTERS - 1) + "…";
+    private static String truncate(String line) {
+        return line.length() <= MAX_LINE_LENGTH
+                ? line
+                : line.substring(0, MAX_LINE_LENGTH - 1) + "…";
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class PdfFile {
 
     /// A pixel in points.
-    private static final float POINT = 0.75f;
+    private static final float POINTS_PER_PIXEL = 0.75f;
 
     /// The longest side of a page that PDF viewers accept, in points.
     private static final float MAX_SIDE = 14_400;
@@ -60,16 +60,16 @@ final class PdfFile {
             throws IOException {
         float width = (float) drawing.width();
         float height = (float) drawing.height();
-        float scale = Math.min(POINT, MAX_SIDE / Math.max(width, pageHeight));
+        float scale = Math.min(POINTS_PER_PIXEL, MAX_SIDE / Math.max(width, pageHeight));
         var page = new PDPage(new PDRectangle(width * scale, pageHeight * scale));
         document.addPage(page);
-        var g = new PdfBoxGraphics2D(document, width, height);
-        g.setFontTextDrawer(fonts);
-        drawing.on(new GraphicsPen(g));
-        g.dispose();
+        var graphics = new PdfBoxGraphics2D(document, width, height);
+        graphics.setFontTextDrawer(fonts);
+        drawing.on(new GraphicsPen(graphics));
+        graphics.dispose();
         try (var content = new PDPageContentStream(document, page)) {
             content.transform(new Matrix(scale, 0, 0, scale, 0, (pageHeight - height) * scale));
-            content.drawForm(g.getXFormObject());
+            content.drawForm(graphics.getXFormObject());
         }
     }
 

@@ -15,20 +15,20 @@ public interface Pen {
 
     void line(Point2D from, Point2D to, double width, boolean dashed, Color colour);
 
-    /// A line through these points.
+    /// Draws a polyline.
     void path(List<Point2D> points, double width, Color colour);
 
     void shape(List<Point2D> corners, Color fill);
 
-    /// A box with round corners.
+    /// Draws a box with rounded corners.
     void box(Bounds at, Color fill, Color border);
 
-    /// A circle, or an oval, as large as this.
+    /// Draws the ellipse that fills the bounds.
     void oval(Bounds at, Color fill, Color border);
 
-    /// A line of text, whose middle is at this height.
+    /// Draws a line of text, vertically centred at the given point.
     ///
-    /// @param whole what it is short for, or the same text
+    /// @param whole the unabridged text
     void text(String text, Point2D at, Type type, String whole);
 
     /// A rectangle, given by its top-left corner and its size in pixels.

@@ -75,9 +75,9 @@ public record PictureColours(
         return colours.getOrDefault(colour, plain);
     }
 
-    /// The colour of the role at this place in the setup.
-    Color role(int place) {
-        return roles.get(Math.floorMod(place, roles.size()));
+    /// Returns the colour of the role with the given index in the setup.
+    Color role(int index) {
+        return roles.get(Math.floorMod(index, roles.size()));
     }
 
     /// Blends a colour with the background: 0 gives the background, and 1 the colour.
@@ -85,13 +85,13 @@ public record PictureColours(
         return mixed(surface, colour, strength);
     }
 
-    private static Color mixed(Color behind, Color colour, double strength) {
-        var parts = behind.getRGBColorComponents(null);
-        var more = colour.getRGBColorComponents(null);
+    private static Color mixed(Color background, Color colour, double strength) {
+        var parts = background.getRGBColorComponents(null);
+        var colourParts = colour.getRGBColorComponents(null);
         var sum =
                 IntStream.range(0, 3)
-                        .mapToDouble(
-                                i -> Math.clamp(parts[i] + (more[i] - parts[i]) * strength, 0, 1))
+                        .mapToDouble(i ->
+                                Math.clamp(parts[i] + (colourParts[i] - parts[i]) * strength, 0, 1))
                         .toArray();
         return new Color((float) sum[0], (float) sum[1], (float) sum[2]);
     }

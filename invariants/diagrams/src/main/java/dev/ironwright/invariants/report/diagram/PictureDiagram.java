@@ -15,7 +15,7 @@ public record PictureDiagram(
         List<Name> names,
         List<List<Point2D>> arrows) {
 
-    /// How high the name of a host is, above its shape.
+    /// The height of a host's name above its shape.
     static final double NAME = 20;
 
     /// A shape and the coordinates of its top-left corner.
@@ -35,7 +35,8 @@ public record PictureDiagram(
         arrows = List.copyOf(arrows);
     }
 
-    /// The pictures of these states, equally large, in which everything stays in its place.
+    /// Lays out the pictures of several states at one size, so that every item keeps its
+    /// position.
     public static List<PictureDiagram> of(List<StatePicture> states) {
         return new PictureLayout(states).diagrams();
     }

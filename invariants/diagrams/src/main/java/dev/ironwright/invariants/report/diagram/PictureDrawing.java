@@ -14,7 +14,7 @@ import java.util.List;
 /// @param colours the light or dark palette
 public record PictureDrawing(PictureDiagram diagram, PictureColours colours) implements Drawing {
 
-    private static final double FIRM = 1.4;
+    private static final double ARROW_WIDTH = 1.4;
 
     @Override
     public double width() {
@@ -30,7 +30,7 @@ public record PictureDrawing(PictureDiagram diagram, PictureColours colours) imp
     public void on(Pen pen) {
         for (var arrow : diagram.arrows()) {
             if (arrow.size() > 1) {
-                pen.path(arrow, FIRM, colours.muted());
+                pen.path(arrow, ARROW_WIDTH, colours.muted());
                 pen.shape(head(arrow), colours.muted());
             }
         }
@@ -43,7 +43,7 @@ public record PictureDrawing(PictureDiagram diagram, PictureColours colours) imp
         }
     }
 
-    /// Text is not crossed by the arrow that it is about.
+    /// Fills the area behind a label, so that its arrow does not cross the text.
     private void background(Pen pen, Placed placed) {
         pen.box(
                 new Pen.Bounds(
@@ -63,56 +63,64 @@ public record PictureDrawing(PictureDiagram diagram, PictureColours colours) imp
                 name.name());
     }
 
-    private void shape(Pen pen, MeasuredShape sized, double x, double y, Color ink) {
-        var shape = sized.shape();
+    private void shape(Pen pen, MeasuredShape measured, double x, double y, Color textColour) {
+        var shape = measured.shape();
         var shade = shape.colour().map(colours::of).orElse(colours.plain());
-        var at = new Pen.Bounds(x, y, sized.width(), sized.height());
+        var bounds = new Pen.Bounds(x, y, measured.width(), measured.height());
         boolean filled = shape.filled();
         switch (shape.form()) {
             case NOTHING -> {}
-            case TEXT -> text(pen, sized, at, shape.colour().isEmpty() ? ink : shade.strong());
+            case TEXT ->
+                    text(
+                            pen,
+                            measured,
+                            bounds,
+                            shape.colour().isEmpty() ? textColour : shade.strong());
             case BOX -> {
-                pen.box(at, filled ? shade.strong() : shade.pale(), shade.strong());
-                text(pen, sized, at, filled ? shade.onStrong() : colours.text());
+                pen.box(bounds, filled ? shade.strong() : shade.pale(), shade.strong());
+                text(pen, measured, bounds, filled ? shade.onStrong() : colours.text());
             }
             case CIRCLE -> {
-                pen.oval(at, filled ? shade.strong() : shade.pale(), shade.strong());
-                text(pen, sized, at, filled ? shade.onStrong() : colours.text());
+                pen.oval(bounds, filled ? shade.strong() : shade.pale(), shade.strong());
+                text(pen, measured, bounds, filled ? shade.onStrong() : colours.text());
             }
             case ROW, COLUMN -> {
                 if (shape.colour().isPresent()) {
-                    pen.box(at, filled ? shade.pale() : colours.surface(), shade.strong());
+                    pen.box(bounds, filled ? shade.pale() : colours.surface(), shade.strong());
                 }
-                parts(pen, sized, at, ink);
+                parts(pen, measured, bounds, textColour);
             }
         }
     }
 
-    private void parts(Pen pen, MeasuredShape sized, Pen.Bounds at, Color ink) {
-        double frame = sized.shape().colour().isPresent() ? MeasuredShape.FRAME : 0;
-        boolean across = sized.shape().form() == Form.ROW;
-        boolean left = PictureLayout.isAtLeft(sized);
-        double x = at.x() + frame;
-        double y = at.y() + frame;
-        for (var part : sized.parts()) {
-            double aside = left ? 0 : (sized.width() - 2 * frame - part.width()) / 2;
-            double below = (sized.height() - 2 * frame - part.height()) / 2;
-            shape(pen, part, across ? x : x + aside, across ? y + below : y, ink);
-            x += across ? part.width() + MeasuredShape.GAP : 0;
-            y += across ? 0 : part.height() + MeasuredShape.GAP;
+    private void parts(Pen pen, MeasuredShape measured, Pen.Bounds bounds, Color textColour) {
+        double frame = measured.shape().colour().isPresent() ? MeasuredShape.FRAME : 0;
+        boolean isRow = measured.shape().form() == Form.ROW;
+        boolean left = PictureLayout.isAtLeft(measured);
+        double x = bounds.x() + frame;
+        double y = bounds.y() + frame;
+        for (var part : measured.parts()) {
+            double xOffset = left ? 0 : (measured.width() - 2 * frame - part.width()) / 2;
+            double yOffset = (measured.height() - 2 * frame - part.height()) / 2;
+            shape(pen, part, isRow ? x : x + xOffset, isRow ? y + yOffset : y, textColour);
+            x += isRow ? part.width() + MeasuredShape.GAP : 0;
+            y += isRow ? 0 : part.height() + MeasuredShape.GAP;
         }
     }
 
-    private static void text(Pen pen, MeasuredShape sized, Pen.Bounds at, Color colour) {
-        var shape = sized.shape();
-        var whole = shape.label().lines().toList();
-        double y = at.y() + at.height() / 2 - (sized.lines().size() - 1) * MeasuredShape.LINE / 2;
-        for (int i = 0; i < sized.lines().size(); i++) {
+    private static void text(Pen pen, MeasuredShape measured, Pen.Bounds bounds, Color colour) {
+        var shape = measured.shape();
+        var fullLines = shape.label().lines().toList();
+        double y =
+                bounds.y()
+                        + bounds.height() / 2
+                        - (measured.lines().size() - 1) * MeasuredShape.LINE / 2;
+        for (int i = 0; i < measured.lines().size(); i++) {
             pen.text(
-                    sized.lines().get(i),
-                    new Point2D.Double(at.x() + at.width() / 2, y + i * MeasuredShape.LINE),
+                    measured.lines().get(i),
+                    new Point2D.Double(bounds.x() + bounds.width() / 2, y + i * MeasuredShape.LINE),
                     new Pen.Type(MeasuredShape.TEXT, isStrong(shape), 0.5, colour),
-                    whole.get(i));
+                    fullLines.get(i));
         }
     }
 
@@ -124,10 +132,10 @@ public record PictureDrawing(PictureDiagram diagram, PictureColours colours) imp
         var end = arrow.getLast();
         var before = arrow.get(Math.max(0, arrow.size() - 3));
         double angle = Math.atan2(end.getY() - before.getY(), end.getX() - before.getX());
-        return List.of(end, aside(end, angle - 0.4), aside(end, angle + 0.4));
+        return List.of(end, arrowheadCorner(end, angle - 0.4), arrowheadCorner(end, angle + 0.4));
     }
 
-    private static Point2D aside(Point2D end, double angle) {
+    private static Point2D arrowheadCorner(Point2D end, double angle) {
         return new Point2D.Double(
                 end.getX() - 9 * Math.cos(angle), end.getY() - 9 * Math.sin(angle));
     }

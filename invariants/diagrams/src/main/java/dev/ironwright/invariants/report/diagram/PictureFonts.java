@@ -21,17 +21,17 @@ final class PictureFonts {
     /// A run of text that is drawn in a single font.
     record Run(String text, Font font) {}
 
-    /// A text in pieces, each with a font that has its letters.
+    /// Splits a text into runs, each with a font that has its characters.
     static List<Run> runs(String text, boolean bold, double size) {
         var runs = new ArrayList<Run>();
         int from = 0;
         while (from < text.length()) {
             int to = from;
-            boolean known = isBundled(text.codePointAt(from));
-            while (to < text.length() && isBundled(text.codePointAt(to)) == known) {
+            boolean bundled = isBundled(text.codePointAt(from));
+            while (to < text.length() && isBundled(text.codePointAt(to)) == bundled) {
                 to += Character.charCount(text.codePointAt(to));
             }
-            var font = known ? bold ? BOLD : REGULAR : fallback();
+            var font = bundled ? bold ? BOLD : REGULAR : fallback();
             runs.add(new Run(text.substring(from, to), font.deriveFont((float) size)));
             from = to;
         }
@@ -43,15 +43,15 @@ final class PictureFonts {
     }
 
     /// Tests whether the system's fallback font has a character.
-    static boolean isInstalled(int letter) {
-        return fallback().canDisplay(letter);
+    static boolean isInstalled(int codePoint) {
+        return fallback().canDisplay(codePoint);
     }
 
-    static boolean isBundled(int letter) {
-        return REGULAR.canDisplay(letter);
+    static boolean isBundled(int codePoint) {
+        return REGULAR.canDisplay(codePoint);
     }
 
-    /// The file of a font, to be embedded.
+    /// Opens a bundled font file for embedding.
     static InputStream file(boolean bold) {
         var name = FOLDER + (bold ? "Roboto-Bold.ttf" : "Roboto-Regular.ttf");
         var file = PictureFonts.class.getResourceAsStream(name);

@@ -20,31 +20,32 @@ import java.util.Optional;
 final class PictureLayout {
 
     private static final double MARGIN = 16;
-    private static final double NARROWEST = 26;
-    private static final double WIDEST = 150;
+    private static final double MIN_GAP = 26;
+    private static final double MAX_GAP = 150;
 
     private final List<StatePicture> states;
     private final Ruler ruler = new Ruler();
     private final Map<Subject, Framed> frames = new LinkedHashMap<>();
-    private double across = NARROWEST;
-    private double down = NARROWEST;
+    private double horizontalGap = MIN_GAP;
+    private double verticalGap = MIN_GAP;
 
     PictureLayout(List<StatePicture> states) {
         this.states = states;
         for (var state : states) {
-            state.items().forEach(item -> ruler.see(kind(item.subject()), item.shape()));
+            state.items().forEach(item -> ruler.register(kind(item.subject()), item.shape()));
         }
         for (var state : states) {
             state.items().forEach(this::frame);
         }
     }
 
-    /// Takes the largest room that a subject needs, and leaves more between hosts where packets are drawn.
+    /// Enlarges a subject's frame to fit an item. For a packet, widens the gaps between hosts
+    /// instead.
     private void frame(Item item) {
         var size = ruler.measure(kind(item.subject()), item.shape());
         if (item.subject() instanceof Subject.Packet) {
-            across = Math.max(across, Math.min(WIDEST, size.width() + 50));
-            down = Math.max(down, Math.min(WIDEST, size.height() + 84));
+            horizontalGap = Math.max(horizontalGap, Math.min(MAX_GAP, size.width() + 50));
+            verticalGap = Math.max(verticalGap, Math.min(MAX_GAP, size.height() + 84));
             return;
         }
         double width = size.width();
@@ -75,7 +76,8 @@ final class PictureLayout {
         };
     }
 
-    /// True where text and entries begin at the left: what grows does not move.
+    /// Returns whether a shape is left-aligned, so that its entries stay in place as it
+    /// grows.
     static boolean isAtLeft(MeasuredShape shape) {
         return shape.shape().form() == Form.ROW
                 || shape.shape().form() == Form.COLUMN
@@ -86,33 +88,34 @@ final class PictureLayout {
         var places =
                 new HostPlacement(
                                 frames,
-                                states.stream().map(PictureLayout::said).toList(),
-                                across,
-                                down)
+                                states.stream().map(PictureLayout::requestedPlaces).toList(),
+                                horizontalGap,
+                                verticalGap)
                         .all();
-        var drawn = new ArrayList<SingleStateLayout>();
+        var layouts = new ArrayList<SingleStateLayout>();
         for (int i = 0; i < states.size(); i++) {
-            drawn.add(new SingleStateLayout(states.get(i), places.get(i), ruler));
+            layouts.add(new SingleStateLayout(states.get(i), places.get(i), ruler));
         }
-        var room =
-                drawn.stream()
+        var extent =
+                layouts.stream()
                         .map(SingleStateLayout::room)
                         .reduce(Rectangle2D::createUnion)
                         .orElseGet(Rectangle2D.Double::new);
-        return drawn.stream()
+        return layouts.stream()
                 .map(SingleStateLayout::diagram)
                 .map(it ->
                         it.moved(
-                                MARGIN - room.getX(),
-                                MARGIN - room.getY(),
-                                room.getWidth() + 2 * MARGIN,
-                                room.getHeight() + 2 * MARGIN))
+                                MARGIN - extent.getX(),
+                                MARGIN - extent.getY(),
+                                extent.getWidth() + 2 * MARGIN,
+                                extent.getHeight() + 2 * MARGIN))
                 .toList();
     }
 
-    private static Map<Subject, Optional<Place>> said(StatePicture state) {
-        var said = new LinkedHashMap<Subject, Optional<Place>>();
-        state.items().forEach(item -> said.putIfAbsent(item.subject(), item.shape().place()));
-        return said;
+    private static Map<Subject, Optional<Place>> requestedPlaces(StatePicture state) {
+        var requestedPlaces = new LinkedHashMap<Subject, Optional<Place>>();
+        state.items()
+                .forEach(item -> requestedPlaces.putIfAbsent(item.subject(), item.shape().place()));
+        return requestedPlaces;
     }
 }

@@ -53,17 +53,17 @@ public record Sequence(
         beside = List.copyOf(beside);
     }
 
-    /// A diagram that ends, without a specification.
+    /// Creates a finite diagram without a specification lane.
     public Sequence(List<Lane> lanes, List<Row> rows, List<Arrow> arrows) {
         this(lanes, rows, arrows, List.of(), OptionalInt.empty());
     }
 
-    /// The same behaviour, which goes on from its last row as from this one.
-    public Sequence looping(OptionalInt back) {
-        return new Sequence(lanes, rows, arrows, beside, back);
+    /// Returns a copy whose last row loops back to the given row.
+    public Sequence looping(OptionalInt loopStart) {
+        return new Sequence(lanes, rows, arrows, beside, loopStart);
     }
 
-    /// The same, with this title for its first state.
+    /// Returns a copy with the given title for its first row.
     public Sequence beginning(String title) {
         var named = new ArrayList<>(rows);
         named.set(0, new Row(0, -1, title));

@@ -198,8 +198,8 @@ public record SequenceDrawing(
 
     private void text(Pen pen, Label label, Color colour) {
         for (var run : label.runs()) {
-            var ink = run.remark() ? colours.of(Colour.ORANGE).strong() : colour;
-            var type = new Pen.Type(LabelPlacer.SIZE, false, 0, ink);
+            var textColour = run.remark() ? colours.of(Colour.ORANGE).strong() : colour;
+            var type = new Pen.Type(LabelPlacer.SIZE, false, 0, textColour);
             pen.text(run.text(), point(x(run.x()), y(run.y())), type, label.text());
         }
     }
@@ -232,12 +232,12 @@ public record SequenceDrawing(
         int first = sequence().loop().orElseThrow() + 1;
         if (first < layout.bands().size()) {
             double top = y(layout.bands().get(first).top()) + 5;
-            var back = new WireDrawing(pen, danger(), colours.surface(), 1.5);
+            var loopArrow = new WireDrawing(pen, danger(), colours.surface(), 1.5);
             var end = point(19, top);
-            back.line(
+            loopArrow.line(
                     List.of(point(16, bottom - 3), point(7, bottom - 3), point(7, top), end),
                     false);
-            back.tip(Tip.HEAD, point(7, top), end);
+            loopArrow.tip(Tip.HEAD, point(7, top), end);
         }
         if (bottom < height()) {
             double width = TextWidth.of(caption.get(), LabelPlacer.SIZE) * 1.06 + 12;
@@ -257,19 +257,19 @@ public record SequenceDrawing(
             if (x > -grid.spacing() && x < width() + grid.spacing()) {
                 var name = sequence().lanes().get(lane).name();
                 double edge = Math.min(grid.x(lane), grid.width() - grid.x(lane));
-                double room = Math.min(grid.spacing(), 2 * edge + 8);
+                double maxWidth = Math.min(grid.spacing(), 2 * edge + 8);
                 var type = new Pen.Type(NAME_SIZE, true, 0.5, role(lane));
-                pen.text(abbreviated(name, room - 4), point(x, HEADER / 2), type, name);
+                pen.text(abbreviated(name, maxWidth - 4), point(x, HEADER / 2), type, name);
             }
         }
     }
 
     /// Shortens a host's name, keeping the number that distinguishes it from others of its role.
-    private static String abbreviated(String name, double room) {
+    private static String abbreviated(String name, double maxWidth) {
         var role = name.replaceFirst("\\d+$", "");
         var number = name.substring(role.length());
-        double rest = room - TextWidth.of(number, NAME_SIZE);
-        return WrappedText.of(role, NAME_SIZE, rest, 1).lines().getFirst() + number;
+        double roleWidth = maxWidth - TextWidth.of(number, NAME_SIZE);
+        return WrappedText.of(role, NAME_SIZE, roleWidth, 1).lines().getFirst() + number;
     }
 
     private Pen.Bounds bounds(Label label) {

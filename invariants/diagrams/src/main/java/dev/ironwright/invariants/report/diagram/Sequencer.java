@@ -38,13 +38,13 @@ public final class Sequencer {
         boolean reads(Action<?> action, Message message);
     }
 
-    private static final class Flight {
+    private static final class SentPacket {
         private final Packet<?> packet;
         private final int sentAt;
-        private boolean gone;
-        private boolean seen;
+        private boolean removed;
+        private boolean delivered;
 
-        private Flight(Packet<?> packet, int sentAt) {
+        private SentPacket(Packet<?> packet, int sentAt) {
             this.packet = packet;
             this.sentAt = sentAt;
         }
@@ -56,16 +56,16 @@ public final class Sequencer {
     private final Calls calls;
     private final Reads reads;
     private final List<HostId> hosts;
-    private final List<Flight> flights = new ArrayList<>();
-    private final ListMultimap<Packet<?>, Flight> alike = ArrayListMultimap.create();
+    private final List<SentPacket> flights = new ArrayList<>();
+    private final ListMultimap<Packet<?>, SentPacket> flightsByPacket = ArrayListMultimap.create();
 
-    /// The roles of those who are no hosts of the trace, such as clients that are programs.
-    private final Set<String> others = new LinkedHashSet<>();
+    /// The roles of hosts outside the trace, such as external clients.
+    private final Set<String> externalRoles = new LinkedHashSet<>();
 
     private final List<Row> rows = new ArrayList<>();
     private final List<Arrow> arrows = new ArrayList<>();
 
-    /// @param partial true when there were steps between these
+    /// Creates a builder. `partial` means that the trace omits some steps.
     private Sequencer(Trace trace, Instance instance, boolean partial, Reads reads) {
         this.trace = trace;
         this.partial = partial;
@@ -81,8 +81,9 @@ public final class Sequencer {
                 .build();
     }
 
-    /// The diagram of some steps of a running system, where each packet is received once. Who sent the
-    /// packets that the first state has is known, but not when.
+    /// Returns the diagram of selected steps of a running system, in which each packet is
+    /// received once. The packets of the first state have a known sender but no known sending
+    /// step.
     public static Sequence ofSome(Trace trace, Instance instance) {
         return new Sequencer(trace, instance, true, (a, m) -> Inboxes.reads(instance, a, m))
                 .build();
@@ -90,14 +91,15 @@ public final class Sequencer {
 
     private Sequence build() {
         rows.add(new Row(0, -1, "Initial state"));
-        trace.initial().network().forEach(packet -> fly(packet, 0));
+        trace.initial().network().forEach(packet -> addFlight(packet, 0));
         for (int i = 0; i < trace.transitions().size(); i++) {
             step(i + 1, trace.transitions().get(i));
         }
         int end = rows.size();
         flights.stream()
-                // What a running host ignores is in no step, and looks as if it were under way.
-                .filter(flight -> !partial && !flight.gone && !flight.seen)
+                // A running host logs no step for an ignored packet, so it would seem in
+                // flight.
+                .filter(flight -> !partial && !flight.removed && !flight.delivered)
                 .forEach(flight -> arrow(flight, end, Fate.PENDING));
         return new Sequence(lanes(), rows, arrows);
     }
@@ -116,15 +118,15 @@ public final class Sequencer {
                     rows.add(new Row(row, hosts.size(), calls.text(action)));
             case Step.Drop(var packet, var position) -> {
                 rows.add(new Row(row, -1, "the network loses a packet"));
-                underWay(packet, position)
+                oldestInFlight(packet, position)
                         .ifPresent(flight -> {
-                            flight.gone = true;
+                            flight.removed = true;
                             arrow(flight, row, Fate.DROPPED);
                         });
             }
             case Step.Duplicate(var packet, var _) -> {
                 rows.add(new Row(row, -1, "the network duplicates a packet"));
-                fly(packet, row);
+                addFlight(packet, row);
             }
             case Step.Environmental environmental ->
                     rows.add(new Row(row, -1, environmental.words()));
@@ -133,37 +135,37 @@ public final class Sequencer {
 
     private void send(int row, Packet<?> packet) {
         if (!hosts.contains(packet.destination())) {
-            arrow(new Flight(packet, row), row, Fate.RECEIVED);
-        } else if (consumes || underWay(packet, 0).isEmpty()) {
-            fly(packet, row);
+            arrow(new SentPacket(packet, row), row, Fate.RECEIVED);
+        } else if (consumes || oldestInFlight(packet, 0).isEmpty()) {
+            addFlight(packet, row);
         }
     }
 
-    private void fly(Packet<?> packet, int row) {
-        var flight = new Flight(packet, row);
+    private void addFlight(Packet<?> packet, int row) {
+        var flight = new SentPacket(packet, row);
         flights.add(flight);
-        alike.put(packet, flight);
+        flightsByPacket.put(packet, flight);
     }
 
     private void receive(int row, Packet<?> packet) {
-        underWay(packet, 0)
+        oldestInFlight(packet, 0)
                 .ifPresent(flight -> {
-                    flight.gone = consumes;
-                    flight.seen = true;
+                    flight.removed = consumes;
+                    flight.delivered = true;
                     arrow(flight, row, Fate.RECEIVED);
                 });
     }
 
-    /// Packets that the action reads in its inbox and that nothing has read before.
+    /// Adds an arrow for each packet in the action's inbox that no earlier step has read.
     private void readInbox(int row, HostId host, Action<?> action) {
         if (!(action instanceof ReadInbox)) {
             return;
         }
         for (var flight : flights) {
-            if (!flight.seen
+            if (!flight.delivered
                     && flight.packet.destination().equals(host)
                     && reads.reads(action, flight.packet.message())) {
-                flight.seen = true;
+                flight.delivered = true;
                 arrow(flight, row, Fate.READ);
             }
         }
@@ -190,30 +192,34 @@ public final class Sequencer {
         }
     }
 
-    /// A change of the shared variables, such as `turn = 1`.
+    /// Formats a change of the shared variables, such as `turn = 1`.
     private static String text(StateDifference change) {
         var name = change.path().replaceFirst("^\\.", "");
         return switch (change) {
-            case StateDifference.Replaced(var _, var _, var now) -> name + " = " + ValueText.shown(now);
-            case StateDifference.Added(var _, var element) -> name + " + " + ValueText.shown(element);
-            case StateDifference.Removed(var _, var element) -> name + " − " + ValueText.shown(element);
+            case StateDifference.Replaced(var _, var _, var newValue) ->
+                    name + " = " + ValueText.shown(newValue);
+            case StateDifference.Added(var _, var element) ->
+                    name + " + " + ValueText.shown(element);
+            case StateDifference.Removed(var _, var element) ->
+                    name + " − " + ValueText.shown(element);
         };
     }
 
-    /// The equal packet that is under way longest, after `skip` others between the same hosts.
-    private Optional<Flight> underWay(Packet<?> packet, int skip) {
-        return alike.get(packet).stream()
-                .filter(flight -> !flight.gone)
+    /// Returns the copy of a packet that is at position `skip` in its channel, or the oldest
+    /// copy in flight if `skip` is 0.
+    private Optional<SentPacket> oldestInFlight(Packet<?> packet, int skip) {
+        return flightsByPacket.get(packet).stream()
+                .filter(flight -> !flight.removed)
                 .skip(Math.min(skip, equalBefore(packet, skip)))
                 .findFirst();
     }
 
-    /// How many of the first `position` packets between the same hosts equal this one.
+    /// Counts the copies of a packet among the first `position` packets in its channel.
     private long equalBefore(Packet<?> packet, int position) {
         return position == 0
                 ? 0
                 : flights.stream()
-                        .filter(flight -> !flight.gone)
+                        .filter(flight -> !flight.removed)
                         .filter(flight -> flight.packet.source().equals(packet.source()))
                         .filter(flight -> flight.packet.destination().equals(packet.destination()))
                         .limit(position)
@@ -221,27 +227,28 @@ public final class Sequencer {
                         .count();
     }
 
-    /// A packet of which nobody knows when it was sent is shown where it ends.
-    private void arrow(Flight flight, int endsAt, Fate fate) {
+    /// Adds the arrow of a packet. If its sending step is unknown, the arrow starts in the
+    /// row where it ends.
+    private void arrow(SentPacket flight, int endsAt, Fate fate) {
         arrows.add(
                 new Arrow(
                         ValueText.call(flight.packet.message()),
                         lane(flight.packet.source()),
-                        isDated(flight) ? flight.sentAt : endsAt,
+                        hasKnownSend(flight) ? flight.sentAt : endsAt,
                         lane(flight.packet.destination()),
                         endsAt,
                         fate));
     }
 
-    private boolean isDated(Flight flight) {
+    private boolean hasKnownSend(SentPacket flight) {
         return hosts.contains(flight.packet.source()) && !(partial && flight.sentAt == 0);
     }
 
-    /// Those who are no hosts of the trace share the last lane.
+    /// Returns the lane of a host. Hosts outside the trace share the last lane.
     private int lane(HostId host) {
         int lane = hosts.indexOf(host);
         if (lane < 0) {
-            others.add(host.role());
+            externalRoles.add(host.role());
             return hosts.size() + (trace.initial().shared().isPresent() ? 1 : 0);
         }
         return lane;
@@ -254,8 +261,8 @@ public final class Sequencer {
         if (trace.initial().shared().isPresent()) {
             lanes.add(new Lane("shared", roles.size()));
         }
-        if (!others.isEmpty()) {
-            lanes.add(new Lane(String.join(", ", others), roles.size()));
+        if (!externalRoles.isEmpty()) {
+            lanes.add(new Lane(String.join(", ", externalRoles), roles.size()));
         }
         return lanes;
     }

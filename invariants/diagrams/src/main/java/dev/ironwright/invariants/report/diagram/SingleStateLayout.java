@@ -21,7 +21,7 @@ import java.util.Objects;
 /// then routes the packet arrows.
 final class SingleStateLayout {
 
-    private static final int MOST_MESSAGES = 4;
+    private static final int MAX_MESSAGES = 4;
     private static final double GAP = 8;
 
     private final Ruler ruler;
@@ -29,11 +29,11 @@ final class SingleStateLayout {
     private final List<Name> names = new ArrayList<>();
     private final List<List<Point2D>> arrows = new ArrayList<>();
 
-    /// What is drawn of each host, with its name.
+    /// The bounds of each host, including its name.
     private final Map<HostId, Rectangle2D> hosts = new LinkedHashMap<>();
 
-    private final List<Rectangle2D> taken = new ArrayList<>();
-    private Rectangle2D room = new Rectangle2D.Double();
+    private final List<Rectangle2D> occupied = new ArrayList<>();
+    private Rectangle2D extent = new Rectangle2D.Double();
 
     SingleStateLayout(StatePicture state, Map<Subject, Rectangle2D> places, Ruler ruler) {
         this.ruler = ruler;
@@ -47,24 +47,24 @@ final class SingleStateLayout {
         packets(state);
     }
 
-    /// Where something is, or may be in another state.
+    /// Returns the area that is occupied in this state or reserved for another.
     Rectangle2D room() {
-        return room;
+        return extent;
     }
 
-    /// The picture, whose corner may be anywhere.
+    /// Returns the picture, which is not yet translated to the origin.
     PictureDiagram diagram() {
         return new PictureDiagram(0, 0, shapes, names, arrows);
     }
 
     private void reserve(Rectangle2D at) {
-        room = room.isEmpty() ? at : room.createUnion(at);
+        extent = extent.isEmpty() ? at : extent.createUnion(at);
     }
 
     private void put(Item item, Rectangle2D frame) {
         var shape = ruler.measure(PictureLayout.kind(item.subject()), item.shape());
-        boolean left = PictureLayout.isAtLeft(shape);
-        double anchor = left ? 0 : 0.5;
+        boolean leftAligned = PictureLayout.isAtLeft(shape);
+        double anchor = leftAligned ? 0 : 0.5;
         double x = frame.getX() + anchor * (frame.getWidth() - shape.width());
         double y = frame.getY();
         Rectangle2D drawn = new Rectangle2D.Double(x, y, shape.width(), shape.height());
@@ -84,7 +84,7 @@ final class SingleStateLayout {
             hosts.put(id, drawn);
         }
         shapes.add(new Placed(shape, x, y, false));
-        taken.add(drawn);
+        occupied.add(drawn);
     }
 
     private void packets(StatePicture state) {
@@ -98,38 +98,39 @@ final class SingleStateLayout {
                         .merge(item.shape(), 1, Integer::sum);
             }
         }
-        var router = new ArrowRouter(taken);
+        var router = new ArrowRouter(occupied);
         double widest =
                 messages.values().stream()
-                        .mapToDouble(said -> ruler.measure("packet", together(said)).width())
+                        .mapToDouble(label -> ruler.measure("packet", combine(label)).width())
                         .max()
                         .orElse(0);
         for (var packet : messages.keySet()) {
             arrows.add(
                     router.route(
-                            placeOf(packet.source()),
-                            placeOf(packet.destination()),
-                            isListed(packet),
+                            boundsOf(packet.source()),
+                            boundsOf(packet.destination()),
+                            isWithinColumn(packet),
                             widest));
         }
         arrows.forEach(arrow -> arrow.forEach(at -> reserve(around(at))));
-        var left = new ArrayList<Map.Entry<Subject.Packet, Shape>>();
+        var unplaced = new ArrayList<Map.Entry<Subject.Packet, Shape>>();
         int number = 0;
         for (var sent : messages.entrySet()) {
-            var said = together(sent.getValue());
-            if (!say(said, router, arrows.get(number++))) {
-                left.add(Map.entry(sent.getKey(), said));
+            var label = combine(sent.getValue());
+            if (!placeLabel(label, router, arrows.get(number++))) {
+                unplaced.add(Map.entry(sent.getKey(), label));
             }
         }
-        left.forEach(each -> list(each.getKey(), each.getValue()));
+        unplaced.forEach(each -> listBelow(each.getKey(), each.getValue()));
     }
 
-    private Rectangle2D placeOf(HostId host) {
+    private Rectangle2D boundsOf(HostId host) {
         return Objects.requireNonNull(hosts.get(host));
     }
 
-    /// True between hosts of a role that stand one below the other, as lines of text do.
-    private boolean isListed(Subject.Packet packet) {
+    /// Returns whether a packet travels between hosts of one role that are stacked in a
+    /// left-aligned column.
+    private boolean isWithinColumn(Subject.Packet packet) {
         return packet.source().role().equals(packet.destination().role())
                 && names.stream()
                                 .filter(name -> name.anchor() == 0)
@@ -147,40 +148,41 @@ final class SingleStateLayout {
         return new Rectangle2D.Double(at.getX() - 4, at.getY() - 4, 8, 8);
     }
 
-    /// Writes on an arrow; false when it is too full there.
-    private boolean say(Shape said, ArrowRouter router, List<Point2D> route) {
-        var size = ruler.measure("packet", said);
+    /// Places a label on an arrow, and returns false if there is no room.
+    private boolean placeLabel(Shape label, ArrowRouter router, List<Point2D> route) {
+        var size = ruler.measure("packet", label);
         var at = router.label(route, size.width(), size.height());
         at.ifPresent(it -> put(size, it));
         return at.isPresent();
     }
 
-    /// Writes below everything.
-    private void list(Subject.Packet packet, Shape said) {
+    /// Lists the messages between two hosts below the picture.
+    private void listBelow(Subject.Packet packet, Shape label) {
         var names = text("%s → %s ".formatted(packet.source(), packet.destination()));
-        var size = ruler.measure("packet", compound(Shape.Form.ROW, List.of(names, said)));
+        var size = ruler.measure("packet", compound(Shape.Form.ROW, List.of(names, label)));
         put(
                 size,
                 new Rectangle2D.Double(
-                        room.getX(), room.getMaxY() + GAP, size.width(), size.height()));
+                        extent.getX(), extent.getMaxY() + GAP, size.width(), size.height()));
     }
 
-    private void put(MeasuredShape said, Rectangle2D at) {
-        shapes.add(new Placed(said, at.getX(), at.getY(), true));
+    private void put(MeasuredShape label, Rectangle2D at) {
+        shapes.add(new Placed(label, at.getX(), at.getY(), true));
         reserve(at);
     }
 
-    /// What one host has sent another, equal messages once.
-    private static Shape together(Map<Shape, Integer> messages) {
+    /// Combines the messages from one host to another into one label, showing equal messages
+    /// once with a count.
+    private static Shape combine(Map<Shape, Integer> messages) {
         var all = new ArrayList<Shape>();
         messages.forEach((message, times) ->
                 all.add(
                         times == 1
                                 ? message
                                 : compound(Shape.Form.ROW, List.of(message, text("×" + times)))));
-        if (all.size() > MOST_MESSAGES) {
-            int more = all.size() - MOST_MESSAGES + 1;
-            all.subList(MOST_MESSAGES - 1, all.size()).clear();
+        if (all.size() > MAX_MESSAGES) {
+            int more = all.size() - MAX_MESSAGES + 1;
+            all.subList(MAX_MESSAGES - 1, all.size()).clear();
             all.add(text("and %d more".formatted(more)));
         }
         return all.size() == 1 ? all.getFirst() : compound(Shape.Form.COLUMN, all);

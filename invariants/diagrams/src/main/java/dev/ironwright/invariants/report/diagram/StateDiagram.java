@@ -19,7 +19,7 @@ public record StateDiagram(
         List<Line> lines,
         List<Line> starts) {
 
-    /// How high a line of text is, and what letters are as wide as.
+    /// The font size.
     public static final double TEXT = 12;
 
     public static final double LINE = 17;
@@ -40,7 +40,7 @@ public record StateDiagram(
     /// @param labelAt the bounds of the label
     public record Line(List<Point2D> points, List<String> label, Bounds labelAt) {
 
-        /// The corners of the arrow at its end.
+        /// Returns the corners of the arrowhead.
         public List<Point2D> head() {
             var end = points.getLast();
             var before = points.get(points.size() - 2);
@@ -60,13 +60,13 @@ public record StateDiagram(
         starts = List.copyOf(starts);
     }
 
-    /// Places a machine that [StateMachine#isReadable].
+    /// Lays out a machine for which [StateMachine#isReadable] is true.
     public static StateDiagram of(StateMachine machine) {
         return of(machine, "");
     }
 
-    /// The same, where each node has room for one more line like this.
-    public static StateDiagram of(StateMachine machine, String more) {
-        return new StateLayout(machine, more).diagram();
+    /// Lays out a machine, leaving room in each node for an extra line of text.
+    public static StateDiagram of(StateMachine machine, String extraLine) {
+        return new StateLayout(machine, extraLine).diagram();
     }
 }

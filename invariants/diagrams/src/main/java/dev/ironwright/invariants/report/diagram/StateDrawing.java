@@ -12,12 +12,12 @@ import java.util.stream.IntStream;
 /// Renders a state machine diagram for export, with the path of a trace highlighted in blue.
 final class StateDrawing implements Drawing {
 
-    private static final Color INK = new Color(0x24292f);
+    private static final Color TEXT_COLOUR = new Color(0x24292f);
     private static final Color MUTED = new Color(0x57606a);
     private static final Color FRAME = new Color(0x8c959f);
     private static final Color FILL = new Color(0xf6f8fa);
-    private static final Color LIT = new Color(0x0969da);
-    private static final Color LIT_FILL = new Color(0xddf4ff);
+    private static final Color HIGHLIGHT = new Color(0x0969da);
+    private static final Color HIGHLIGHT_FILL = new Color(0xddf4ff);
 
     private final StateDiagram diagram;
     private final TracePath path;
@@ -39,22 +39,27 @@ final class StateDrawing implements Drawing {
 
     @Override
     public void on(Pen pen) {
-        var taken = path.taken();
+        var takenEdges = path.taken();
         var visited = path.visited();
         diagram.starts().forEach(line -> start(pen, line));
         for (int i = 0; i < diagram.lines().size(); i++) {
-            if (!taken.contains(i)) {
+            if (!takenEdges.contains(i)) {
                 line(pen, diagram.lines().get(i), false);
             }
         }
-        taken.forEach(i -> line(pen, diagram.lines().get(i), true));
+        takenEdges.forEach(i -> line(pen, diagram.lines().get(i), true));
         for (int i = 0; i < diagram.boxes().size(); i++) {
             box(pen, diagram.boxes().get(i), visited.contains(i));
         }
         for (int i = 0; i < diagram.lines().size(); i++) {
             var line = diagram.lines().get(i);
             double y = line.labelAt().y() + StateDiagram.LINE / 2;
-            text(pen, line.label(), middle(line.labelAt()), y, taken.contains(i) ? LIT : INK);
+            text(
+                    pen,
+                    line.label(),
+                    middle(line.labelAt()),
+                    y,
+                    takenEdges.contains(i) ? HIGHLIGHT : TEXT_COLOUR);
         }
     }
 
@@ -65,21 +70,21 @@ final class StateDrawing implements Drawing {
     private static void start(Pen pen, Line line) {
         line(pen, line, false);
         var from = line.points().getFirst();
-        double r = 6;
+        double radius = 6;
         pen.shape(
                 IntStream.range(0, 24)
                         .mapToObj(i -> Math.TAU * i / 24)
-                        .<Point2D>map(turn ->
+                        .<Point2D>map(angle ->
                                 new Point2D.Double(
-                                        from.getX() + r * Math.cos(turn),
-                                        from.getY() - r + r * Math.sin(turn)))
+                                        from.getX() + radius * Math.cos(angle),
+                                        from.getY() - radius + radius * Math.sin(angle)))
                         .toList(),
                 MUTED);
     }
 
-    private static void line(Pen pen, Line line, boolean lit) {
-        var colour = lit ? LIT : FRAME;
-        double width = lit ? 2.2 : 1.2;
+    private static void line(Pen pen, Line line, boolean highlighted) {
+        var colour = highlighted ? HIGHLIGHT : FRAME;
+        double width = highlighted ? 2.2 : 1.2;
         var points = line.points();
         for (int i = 1; i < points.size(); i++) {
             pen.line(points.get(i - 1), points.get(i), width, false, colour);
@@ -87,15 +92,15 @@ final class StateDrawing implements Drawing {
         pen.shape(line.head(), colour);
     }
 
-    private static void box(Pen pen, Box box, boolean lit) {
+    private static void box(Pen pen, Box box, boolean highlighted) {
         var at = box.at();
-        pen.box(at, lit ? LIT_FILL : FILL, lit ? LIT : FRAME);
+        pen.box(at, highlighted ? HIGHLIGHT_FILL : FILL, highlighted ? HIGHLIGHT : FRAME);
         double y = at.y() + 0.7 * StateDiagram.PADDING + StateDiagram.LINE / 2;
         for (var line : box.title()) {
             pen.text(
                     line,
                     new Point2D.Double(middle(at), y),
-                    new Pen.Type(StateDiagram.TEXT, true, 0.5, INK),
+                    new Pen.Type(StateDiagram.TEXT, true, 0.5, TEXT_COLOUR),
                     line);
             y += StateDiagram.LINE;
         }

@@ -3,9 +3,9 @@ package dev.ironwright.invariants.report.diagram;
 import dev.ironwright.invariants.report.diagram.Pen.Bounds;
 import dev.ironwright.invariants.report.diagram.StateDiagram.Box;
 import dev.ironwright.invariants.report.diagram.StateDiagram.Line;
-import dev.ironwright.invariants.report.machine.TransitionLabel;
 import dev.ironwright.invariants.report.machine.StateMachine;
 import dev.ironwright.invariants.report.machine.StateMachine.Node;
+import dev.ironwright.invariants.report.machine.TransitionLabel;
 
 import org.eclipse.elk.alg.layered.options.CycleBreakingStrategy;
 import org.eclipse.elk.alg.layered.options.LayeredMetaDataProvider;
@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 /// Lays out a state machine diagram with the layered algorithm of the Eclipse Layout Kernel.
 final class StateLayout {
 
-    private static final int MOST_LINES = 6;
-    private static final double DOT = 12;
+    private static final int MAX_LABEL_LINES = 6;
+    private static final double START_DOT_SIZE = 12;
 
     static {
         LayoutMetaDataService.getInstance()
@@ -40,16 +40,16 @@ final class StateLayout {
     }
 
     private final StateMachine machine;
-    private final List<String> more;
+    private final List<String> extraLine;
     private final ElkNode graph = ElkGraphUtil.createGraph();
     private final List<ElkNode> nodes = new ArrayList<>();
     private final List<ElkEdge> edges = new ArrayList<>();
     private final List<ElkEdge> starts = new ArrayList<>();
 
-    /// @param more another line of each node; empty for none
-    StateLayout(StateMachine machine, String more) {
+    /// @param extraLine an extra line for which each node leaves room; empty for none
+    StateLayout(StateMachine machine, String extraLine) {
         this.machine = machine;
-        this.more = more.isEmpty() ? List.of() : List.of(more);
+        this.extraLine = extraLine.isEmpty() ? List.of() : List.of(extraLine);
         graph.setProperty(CoreOptions.ALGORITHM, LayeredOptions.ALGORITHM_ID);
         graph.setProperty(CoreOptions.DIRECTION, Direction.DOWN);
         graph.setProperty(CoreOptions.EDGE_ROUTING, EdgeRouting.ORTHOGONAL);
@@ -74,7 +74,7 @@ final class StateLayout {
                         .filter(Node::initial)
                         .map(_ -> ElkGraphUtil.createNode(graph))
                         .toList();
-        dots.forEach(dot -> dot.setDimensions(DOT, DOT));
+        dots.forEach(dot -> dot.setDimensions(START_DOT_SIZE, START_DOT_SIZE));
         machine.nodes().forEach(node -> nodes.add(node(node)));
         for (int i = 0; i < dots.size(); i++) { // the initial nodes are the first ones
             starts.add(ElkGraphUtil.createSimpleEdge(dots.get(i), nodes.get(i)));
@@ -99,19 +99,20 @@ final class StateLayout {
 
     private ElkNode node(Node node) {
         var title = node.lines();
-        var staying = lines(node.staying());
-        var made = ElkGraphUtil.createNode(graph);
-        int lines = title.size() + staying.size() + more.size();
-        made.setDimensions(
-                Math.max(widest(title) * 1.08, Math.max(widest(staying), widest(more)))
+        var selfLoops = lines(node.staying());
+        var elkNode = ElkGraphUtil.createNode(graph);
+        int lines = title.size() + selfLoops.size() + extraLine.size();
+        elkNode.setDimensions(
+                Math.max(widest(title) * 1.08, Math.max(widest(selfLoops), widest(extraLine)))
                         + 2 * StateDiagram.PADDING,
-                lines * StateDiagram.LINE + (staying.isEmpty() ? 1.4 : 2.2) * StateDiagram.PADDING);
-        return made;
+                lines * StateDiagram.LINE
+                        + (selfLoops.isEmpty() ? 1.4 : 2.2) * StateDiagram.PADDING);
+        return elkNode;
     }
 
     private Box box(int node) {
-        var written = machine.nodes().get(node);
-        return new Box(bounds(nodes.get(node)), written.lines(), lines(written.staying()));
+        var machineNode = machine.nodes().get(node);
+        return new Box(bounds(nodes.get(node)), machineNode.lines(), lines(machineNode.staying()));
     }
 
     private static Bounds bounds(ElkNode node) {
@@ -137,11 +138,12 @@ final class StateLayout {
 
     private static List<String> lines(Collection<TransitionLabel> labels) {
         var all = labels.stream().map(TransitionLabel::text).toList();
-        return all.size() <= MOST_LINES
+        return all.size() <= MAX_LABEL_LINES
                 ? all
                 : Stream.concat(
-                                all.stream().limit(MOST_LINES - 1L),
-                                Stream.of("and %d more".formatted(all.size() - MOST_LINES + 1)))
+                                all.stream().limit(MAX_LABEL_LINES - 1L),
+                                Stream.of(
+                                        "and %d more".formatted(all.size() - MAX_LABEL_LINES + 1)))
                         .toList();
     }
 

@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.report.diagram;
 
-import dev.ironwright.invariants.report.machine.TransitionLabel;
 import dev.ironwright.invariants.report.machine.StateMachine;
+import dev.ironwright.invariants.report.machine.TransitionLabel;
 
 import java.util.Collection;
 import java.util.List;
@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 final class StateMachineSource {
 
     private final StateMachine machine;
-    private final UnaryOperator<String> text;
-    private final StringBuilder written = new StringBuilder();
+    private final UnaryOperator<String> escape;
+    private final StringBuilder source = new StringBuilder();
 
-    private StateMachineSource(StateMachine machine, UnaryOperator<String> text) {
+    private StateMachineSource(StateMachine machine, UnaryOperator<String> escape) {
         this.machine = machine;
-        this.text = text;
+        this.escape = escape;
     }
 
     static String mermaid(StateMachine machine) {
@@ -32,31 +32,31 @@ final class StateMachineSource {
 
     private String lines() {
         for (int i = 0; i < machine.nodes().size(); i++) {
-            written.append(
+            source.append(
                     "state \"%s\" as s%d\n"
                             .formatted(joined(machine.nodes().get(i).lines(), ", "), i));
         }
         for (int i = 0; i < machine.nodes().size(); i++) {
             if (machine.nodes().get(i).initial()) {
-                written.append("[*] --> s%d\n".formatted(i));
+                source.append("[*] --> s%d\n".formatted(i));
             }
         }
         for (int i = 0; i < machine.nodes().size(); i++) {
             transition(i, i, machine.nodes().get(i).staying());
         }
         machine.edges().forEach(edge -> transition(edge.from(), edge.to(), edge.steps()));
-        return written.toString();
+        return source.toString();
     }
 
     private void transition(int from, int to, Collection<TransitionLabel> labels) {
         if (!labels.isEmpty()) {
             var all = labels.stream().map(TransitionLabel::text).toList();
-            written.append("s%d --> s%d : %s\n".formatted(from, to, joined(all, "\\n")));
+            source.append("s%d --> s%d : %s\n".formatted(from, to, joined(all, "\\n")));
         }
     }
 
-    /// @param between is no text of the model
-    private String joined(List<String> lines, String between) {
-        return lines.stream().map(text).collect(Collectors.joining(between));
+    /// Escapes the lines and joins them with a separator, which is not escaped.
+    private String joined(List<String> lines, String separator) {
+        return lines.stream().map(escape).collect(Collectors.joining(separator));
     }
 }

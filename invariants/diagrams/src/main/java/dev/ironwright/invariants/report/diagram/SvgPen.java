@@ -13,7 +13,7 @@ final class SvgPen implements Pen {
 
     private final StringBuilder content = new StringBuilder();
 
-    /// A drawing as an element of a page, or as a whole file.
+    /// Returns a drawing as an SVG element, which is also a valid file.
     static String svg(Drawing drawing) {
         var pen = new SvgPen();
         drawing.on(pen);
@@ -39,7 +39,7 @@ final class SvgPen implements Pen {
                                 number(from.getY()),
                                 number(to.getX()),
                                 number(to.getY()),
-                                web(colour),
+                                hexColour(colour),
                                 number(width),
                                 dashed ? " stroke-dasharray=\"5 4\"" : ""));
     }
@@ -48,12 +48,12 @@ final class SvgPen implements Pen {
     public void path(List<Point2D> points, double width, Color colour) {
         add(
                 "<polyline points=\"%s\" fill=\"none\" stroke=\"%s\" stroke-width=\"%s\"/>"
-                        .formatted(points(points), web(colour), number(width)));
+                        .formatted(points(points), hexColour(colour), number(width)));
     }
 
     @Override
     public void shape(List<Point2D> corners, Color fill) {
-        add("<polygon points=\"%s\" fill=\"%s\"/>".formatted(points(corners), web(fill)));
+        add("<polygon points=\"%s\" fill=\"%s\"/>".formatted(points(corners), hexColour(fill)));
     }
 
     private static String points(List<Point2D> points) {
@@ -71,8 +71,8 @@ final class SvgPen implements Pen {
                                 number(at.y() + at.height() / 2),
                                 number(at.width() / 2),
                                 number(at.height() / 2),
-                                web(fill),
-                                web(border)));
+                                hexColour(fill),
+                                hexColour(border)));
     }
 
     @Override
@@ -84,8 +84,8 @@ final class SvgPen implements Pen {
                                 number(at.y()),
                                 number(at.width()),
                                 number(at.height()),
-                                web(fill),
-                                web(border)));
+                                hexColour(fill),
+                                hexColour(border)));
     }
 
     @Override
@@ -99,7 +99,7 @@ final class SvgPen implements Pen {
                                 number(type.size()),
                                 type.bold() ? " font-weight=\"600\"" : "",
                                 anchor,
-                                web(type.colour()),
+                                hexColour(type.colour()),
                                 text.equals(whole) ? "" : "<title>" + escaped(whole) + "</title>",
                                 escaped(text)));
     }
@@ -108,12 +108,12 @@ final class SvgPen implements Pen {
         content.append(element).append('\n');
     }
 
-    /// The same in every language, to a tenth.
+    /// Formats a number with one decimal, independently of the locale.
     private static String number(double value) {
         return String.valueOf(Math.round(value * 10) / 10.0);
     }
 
-    private static String web(Color colour) {
+    private static String hexColour(Color colour) {
         return "#" + HexFormat.of().toHexDigits(colour.getRGB() & 0xffffff, 6);
     }
 

@@ -24,32 +24,33 @@ final class TextWidth {
     }
 
     /// Returns the width of a character as a multiple of the font size.
-    static double of(int letter) {
-        return letter < ASCII.length ? ASCII[letter] : estimate(letter);
+    static double of(int codePoint) {
+        return codePoint < ASCII.length ? ASCII[codePoint] : estimate(codePoint);
     }
 
-    private static double estimate(int letter) {
-        if (NARROW.indexOf(letter) >= 0) {
+    private static double estimate(int codePoint) {
+        if (NARROW.indexOf(codePoint) >= 0) {
             return 0.38;
         }
-        if (Character.isIdeographic(letter) || isFull(letter)) {
+        if (Character.isIdeographic(codePoint) || isFullWidth(codePoint)) {
             return 1.02;
         }
-        if (OPERATORS.indexOf(letter) >= 0) {
+        if (OPERATORS.indexOf(codePoint) >= 0) {
             return 0.8;
         }
-        if (Character.isDigit(letter)) {
+        if (Character.isDigit(codePoint)) {
             return 0.64;
         }
-        return WIDE.indexOf(letter) >= 0 ? 0.95 : Character.isUpperCase(letter) ? 0.74 : 0.61;
+        return WIDE.indexOf(codePoint) >= 0 ? 0.95 : Character.isUpperCase(codePoint) ? 0.74 : 0.61;
     }
 
-    /// Kana, Hangul, full forms and signs such as emoji are as wide as ideographs.
-    private static boolean isFull(int letter) {
-        return letter >= 0x1100 && letter <= 0x115f
-                || letter >= 0x2e80 && letter <= 0xd7a3
-                || letter >= 0xf900 && letter <= 0xfaff
-                || letter >= 0xff00 && letter <= 0xff60
-                || letter >= 0x1f000;
+    /// Returns whether a character is as wide as an ideograph, as are kana, Hangul,
+    /// full-width forms and emoji.
+    private static boolean isFullWidth(int codePoint) {
+        return codePoint >= 0x1100 && codePoint <= 0x115f
+                || codePoint >= 0x2e80 && codePoint <= 0xd7a3
+                || codePoint >= 0xf900 && codePoint <= 0xfaff
+                || codePoint >= 0xff00 && codePoint <= 0xff60
+                || codePoint >= 0x1f000;
     }
 }

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 /// Exports a trace as a self-contained HTML page with its steps, notes, diagrams and states.
 final class TracePage {
 
-    private static final Pattern PLACE = Pattern.compile("\\{\\{(\\w+)}}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(\\w+)}}");
 
     /// The room for the diagram between the steps and the state, on a laptop's screen.
     private static final double DIAGRAM_WIDTH = 760;
@@ -42,11 +42,12 @@ final class TracePage {
     }
 
     static String of(Execution execution) {
-        return new TracePage(execution).text();
+        return new TracePage(execution).render();
     }
 
-    /// Each place of the template is filled once, so that what a model says is never a place.
-    private String text() {
+    /// Fills in the page template in a single pass, so that text from the model is never
+    /// treated as a placeholder.
+    private String render() {
         var parts =
                 Map.of(
                         "title",
@@ -65,8 +66,9 @@ final class TracePage {
                         SvgPen.svg(SequenceDrawing.header(layout)),
                         "notes",
                         notes());
-        return PLACE.matcher(template())
-                .replaceAll(place -> Matcher.quoteReplacement(parts.get(place.group(1))));
+        return PLACEHOLDER
+                .matcher(template())
+                .replaceAll(match -> Matcher.quoteReplacement(parts.get(match.group(1))));
     }
 
     private static String template() {
@@ -127,24 +129,24 @@ final class TracePage {
 
     private String states() {
         return IntStream.range(0, execution.states().length())
-                .mapToObj(place ->
+                .mapToObj(index ->
                         state(
-                                place == 0
+                                index == 0
                                         ? Optional.empty()
-                                        : Optional.of(execution.states().before(place - 1)),
-                                execution.states().before(place)))
+                                        : Optional.of(execution.states().before(index - 1)),
+                                execution.states().before(index)))
                 .collect(Collectors.joining());
     }
 
-    private static String state(Optional<Snapshot> before, Snapshot now) {
+    private static String state(Optional<Snapshot> before, Snapshot current) {
         var text = new StringBuilder("<section hidden>\n");
-        var old = before.map(TracePage::parts).orElseGet(() -> parts(now));
-        parts(now).forEach((name, value) -> part(name, old.get(name), value, text));
+        var old = before.map(TracePage::parts).orElseGet(() -> parts(current));
+        parts(current).forEach((name, value) -> part(name, old.get(name), value, text));
         text.append("<h3>network</h3>\n<ul>\n");
-        var packets = now.packets();
-        var known = new ArrayList<>(before.map(Snapshot::packets).orElse(packets));
+        var packets = current.packets();
+        var earlierPackets = new ArrayList<>(before.map(Snapshot::packets).orElse(packets));
         for (var packet : packets) {
-            var start = known.remove(packet) ? "<li>" : "<li class=\"new\">";
+            var start = earlierPackets.remove(packet) ? "<li>" : "<li class=\"new\">";
             for (var letter : Envelope.letters(List.of(packet))) {
                 text.append(start).append(escaped(letter.toString())).append("</li>\n");
             }
@@ -152,17 +154,17 @@ final class TracePage {
         return text.append("</ul>\n</section>\n").toString();
     }
 
-    private static void part(String name, @Nullable Tree before, Tree now, StringBuilder text) {
+    private static void part(String name, @Nullable Tree before, Tree current, StringBuilder text) {
         text.append("<h3>").append(escaped(name)).append("</h3>\n<table>\n");
         Map<String, Tree> old = before == null ? Map.of() : fields(before);
-        fields(now).forEach((field, value) -> text.append(row(field, old.get(field), value)));
+        fields(current).forEach((field, value) -> text.append(row(field, old.get(field), value)));
         text.append("</table>\n");
     }
 
-    private static String row(String field, @Nullable Tree before, Tree now) {
+    private static String row(String field, @Nullable Tree before, Tree current) {
         var name = escaped(field);
-        var shown = escaped(ValueText.shown(now));
-        if (now.equals(before)) {
+        var shown = escaped(ValueText.shown(current));
+        if (current.equals(before)) {
             return "<tr><th>%s</th><td>%s</td></tr>\n".formatted(name, shown);
         }
         var old =
@@ -170,7 +172,7 @@ final class TracePage {
         return "<tr class=\"new\"><th>%s</th><td>%s%s</td></tr>\n".formatted(name, old, shown);
     }
 
-    /// Hosts and variables by name.
+    /// Returns the hosts' states and the variables of a state, by display name.
     private static Map<String, Tree> parts(Snapshot state) {
         var parts = new LinkedHashMap<>(state.hosts());
         state.shared().ifPresent(it -> parts.put("shared variables", it));

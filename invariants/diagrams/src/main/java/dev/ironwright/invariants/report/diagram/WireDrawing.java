@@ -34,13 +34,13 @@ record WireDrawing(Pen pen, Color colour, Color background, double width) {
             case DOT -> pen.oval(new Pen.Bounds(x - 2, y - 2, 4, 4), colour, colour);
             case RING -> pen.oval(new Pen.Bounds(x - 3.5, y - 3.5, 7, 7), background, colour);
             case CROSS -> {
-                pen.line(at(x - 4, y - 4), at(x + 4, y + 4), 2, false, colour);
-                pen.line(at(x - 4, y + 4), at(x + 4, y - 4), 2, false, colour);
+                pen.line(point(x - 4, y - 4), point(x + 4, y + 4), 2, false, colour);
+                pen.line(point(x - 4, y + 4), point(x + 4, y - 4), 2, false, colour);
             }
             case HEAD -> {
                 double angle = Math.atan2(before.getY() - y, before.getX() - x);
-                var left = at(x + 8 * Math.cos(angle - 0.48), y + 8 * Math.sin(angle - 0.48));
-                var right = at(x + 8 * Math.cos(angle + 0.48), y + 8 * Math.sin(angle + 0.48));
+                var left = point(x + 8 * Math.cos(angle - 0.48), y + 8 * Math.sin(angle - 0.48));
+                var right = point(x + 8 * Math.cos(angle + 0.48), y + 8 * Math.sin(angle + 0.48));
                 pen.shape(List.of(end, left, right), colour);
             }
         }
@@ -54,7 +54,7 @@ record WireDrawing(Pen pen, Color colour, Color background, double width) {
             var after = towards(corner, corners.get(i + 1));
             points.add(before);
             points.add(
-                    at(
+                    point(
                             (before.getX() + 2 * corner.getX() + after.getX()) / 4,
                             (before.getY() + 2 * corner.getY() + after.getY()) / 4));
             points.add(after);
@@ -64,13 +64,13 @@ record WireDrawing(Pen pen, Color colour, Color background, double width) {
     }
 
     private static Point2D towards(Point2D corner, Point2D other) {
-        double part = Math.min(0.5, RADIUS / corner.distance(other));
-        return at(
-                corner.getX() + (other.getX() - corner.getX()) * part,
-                corner.getY() + (other.getY() - corner.getY()) * part);
+        double fraction = Math.min(0.5, RADIUS / corner.distance(other));
+        return point(
+                corner.getX() + (other.getX() - corner.getX()) * fraction,
+                corner.getY() + (other.getY() - corner.getY()) * fraction);
     }
 
-    private static Point2D at(double x, double y) {
+    private static Point2D point(double x, double y) {
         return new Point2D.Double(x, y);
     }
 }

@@ -12,13 +12,13 @@ record WrappedText(List<String> lines, double width) {
 
     /// Breaks text between arguments if possible, otherwise between the words of an identifier,
     /// otherwise anywhere. Text beyond `maxLines` is replaced by an ellipsis.
-    static WrappedText of(String text, double size, double room, int maxLines) {
+    static WrappedText of(String text, double size, double maxWidth, int maxLines) {
         var lines = new ArrayList<String>();
         int from = 0;
         do {
-            int end = fitting(text, from, size, room);
+            int end = fittingEnd(text, from, size, maxWidth);
             if (end < text.length() && lines.size() == maxLines - 1) {
-                end = fitting(text, from, size, room - TextWidth.of(ELLIPSIS, size));
+                end = fittingEnd(text, from, size, maxWidth - TextWidth.of(ELLIPSIS, size));
                 lines.add(text.substring(from, end) + ELLIPSIS);
                 break;
             }
@@ -34,13 +34,13 @@ record WrappedText(List<String> lines, double width) {
     }
 
     /// Returns the end of the longest substring that fits, which has at least one character.
-    private static int fitting(String text, int from, double size, double room) {
+    private static int fittingEnd(String text, int from, double size, double maxWidth) {
         double width = 0;
         int end = from;
         while (end < text.length()) {
             int character = text.codePointAt(end);
             width += TextWidth.of(character) * size;
-            if (width > room + 1e-6 && end > from) {
+            if (width > maxWidth + 1e-6 && end > from) {
                 break;
             }
             end += Character.charCount(character);

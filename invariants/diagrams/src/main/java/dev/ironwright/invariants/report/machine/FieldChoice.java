@@ -16,11 +16,11 @@ import java.util.Optional;
 /// fields.
 final class FieldChoice {
 
-    /// As many states as one takes in at a glance.
-    private static final int FEW = 9;
+    /// The number of nodes that can be read at a glance.
+    private static final int PREFERRED_NODES = 9;
 
-    /// So many are shown whole, in all that changes.
-    private static final int ALL = 16;
+    /// All changing fields are shown if that yields at most this many nodes.
+    private static final int MAX_NODES_FOR_ALL_FIELDS = 16;
 
     private final List<Map<String, Tree>> states;
     private final List<String> fields;
@@ -34,7 +34,7 @@ final class FieldChoice {
 
     List<String> best() {
         var changing = fields.stream().filter(this::changes).toList();
-        if (nodes(changing, ALL) <= ALL) {
+        if (countNodes(changing, MAX_NODES_FOR_ALL_FIELDS) <= MAX_NODES_FOR_ALL_FIELDS) {
             return changing;
         }
         var chosen = new ArrayList<String>();
@@ -45,10 +45,10 @@ final class FieldChoice {
                                         .thenComparingInt(field -> values(field).size()))
                         .toList();
         for (var field : candidates) {
-            boolean telling = chosen.isEmpty() || rank(field) == rank(chosen.getFirst());
-            var more = new ArrayList<>(chosen);
-            more.add(field);
-            if (telling && nodes(more, FEW) <= FEW) {
+            boolean hasBestRank = chosen.isEmpty() || rank(field) == rank(chosen.getFirst());
+            var extended = new ArrayList<>(chosen);
+            extended.add(field);
+            if (hasBestRank && countNodes(extended, PREFERRED_NODES) <= PREFERRED_NODES) {
                 chosen.add(field);
             }
         }
@@ -76,19 +76,20 @@ final class FieldChoice {
                 .filter(state -> state.containsKey(field))
                 .map(state -> state.get(field))
                 .distinct()
-                .limit(FEW + 1)
+                .limit(PREFERRED_NODES + 1)
                 .toList();
     }
 
-    /// How many states differ in these fields; no more than one too many are counted.
-    private int nodes(List<String> chosen, int most) {
-        var met = new HashSet<Map<String, Tree>>();
+    /// Counts the distinct projections of the states onto the chosen fields, stopping at
+    /// `limit + 1`.
+    private int countNodes(List<String> chosen, int limit) {
+        var distinct = new HashSet<Map<String, Tree>>();
         for (var state : states) {
-            met.add(Machines.chosen(state, chosen));
-            if (met.size() > most) {
+            distinct.add(Machines.chosen(state, chosen));
+            if (distinct.size() > limit) {
                 break;
             }
         }
-        return met.size();
+        return distinct.size();
     }
 }

@@ -36,9 +36,9 @@ final class LocalSteps {
     }
 
     private int id(Object state) {
-        var known = ids.get(state);
-        if (known != null) {
-            return known;
+        var existing = ids.get(state);
+        if (existing != null) {
+            return existing;
         }
         ids.put(state, states.size());
         states.add(StateFields.of(state));
@@ -50,18 +50,18 @@ final class LocalSteps {
         return states;
     }
 
-    /// The steps of one host, or of all.
+    /// Returns the steps of one host, or of all hosts.
     List<LocalStep> steps(Optional<Integer> host) {
         return steps.stream().filter(each -> host.isEmpty() || host.get() == each.host).toList();
     }
 
-    /// The states in which one host begins, or any.
+    /// Returns the initial states of one host, or of all hosts.
     Set<Integer> starts(Optional<Integer> host) {
-        var begun = new LinkedHashSet<Integer>();
+        var initial = new LinkedHashSet<Integer>();
         starts.stream()
                 .filter(each -> host.isEmpty() || host.get() == each.host)
-                .forEach(each -> begun.add(each.state));
-        return begun;
+                .forEach(each -> initial.add(each.state));
+        return initial;
     }
 
     /// The names of all fields, in the order in which states have them.

@@ -30,18 +30,17 @@ public final class Machines {
     /// The name of the shared variables as a subject.
     static final String SHARED = "shared";
 
-    /// The name of all hosts with the network and the variables as a subject: its states are those that
-    /// a search counts.
+    /// The subject name of the whole system, whose states are the global states.
     public static final String SYSTEM = "system";
 
-    /// A system of more states is none.
-    public static final int MOST_OF_SYSTEM = SystemSteps.MOST;
+    /// The maximum number of global states for which the whole system is offered.
+    public static final int MOST_OF_SYSTEM = SystemSteps.MAX_STATES;
 
     private final Report report;
     private final Instance instance;
 
-    /// True when the states of the whole system are few enough to look at.
-    private final boolean small;
+    /// Whether the whole system has few enough states to display.
+    private final boolean isSystemSmall;
 
     private final Map<String, LocalSteps> byRole = new LinkedHashMap<>();
     private final Map<Class<?>, ActionType> types = new HashMap<>();
@@ -49,12 +48,12 @@ public final class Machines {
     private Machines(Report report) {
         this.report = report;
         instance = report.instance();
-        small = SystemSteps.isSmall(report);
+        isSystemSmall = SystemSteps.isSmall(report);
         instance.model().actions().forEach(type -> types.put(type.record(), type));
         instance.hosts().forEach(host -> byRole.putIfAbsent(host.role(), new LocalSteps()));
     }
 
-    /// Reads what hosts did from the tables of a search. May take long.
+    /// Collects the hosts' transitions from the tables of a search. May be slow.
     public static Machines of(Report report) {
         var machines = new Machines(report);
         for (var state : new Stepper(report.instance()).initial()) {
@@ -87,7 +86,9 @@ public final class Machines {
         var type = types.get(cell.action().getClass());
         var message =
                 Optional.ofNullable(type).flatMap(ActionType::message).map(Class::getSimpleName);
-        var label = new TransitionLabel(cell.action().getClass().getSimpleName(), message.orElse(""), false);
+        var label =
+                new TransitionLabel(
+                        cell.action().getClass().getSimpleName(), message.orElse(""), false);
         if (cell.host().isEmpty()) {
             steps(SHARED).step(0, cell.state(), move.next(), label);
             return;
@@ -112,7 +113,8 @@ public final class Machines {
                 .step(crash.host().index(), crash.before(), crash.survivor(), label);
     }
 
-    /// Whose state machines there are: `server`, which is all servers together, then `server0` and so on.
+    /// Returns the available subjects: each role, such as `server`, followed by its hosts,
+    /// such as `server0`.
     public List<String> subjects() {
         var names = new ArrayList<String>();
         byRole.keySet().stream()
@@ -125,13 +127,13 @@ public final class Machines {
                         names.addAll(each);
                     }
                 });
-        if (small && !names.contains(SYSTEM)) {
+        if (isSystemSmall && !names.contains(SYSTEM)) {
             names.add(SYSTEM);
         }
         return List.copyOf(names);
     }
 
-    /// The hosts that a subject stands for; of the whole system, its name.
+    /// Returns the hosts that a subject stands for, or [#SYSTEM] for the whole system.
     public List<String> hosts(String subject) {
         if (isSystem(subject)) {
             return List.of(SYSTEM);
@@ -144,19 +146,19 @@ public final class Machines {
 
     /// The fields to choose from.
     public List<String> fields(String subject) {
-        return of(subject).fields();
+        return localSteps(subject).fields();
     }
 
-    /// The fields that make a graph that can be read and says most.
+    /// Returns the fields that give the most informative graph that is still readable.
     public List<String> suggested(String subject) {
         return isSystem(subject)
-                ? SystemSteps.telling(of(subject))
-                : new FieldChoice(of(subject)).best();
+                ? SystemSteps.distinguishingFields(localSteps(subject))
+                : new FieldChoice(localSteps(subject)).best();
     }
 
     /// The state machine of a host or role, where states that are equal in these fields are one node.
     public StateMachine machine(String subject, List<String> fields) {
-        var all = of(subject);
+        var all = localSteps(subject);
         var host = host(subject).map(HostId::index);
         var steps = all.steps(host);
         var starts = all.starts(host);
@@ -169,7 +171,7 @@ public final class Machines {
             if (from == to) {
                 from.staying.add(step.label());
             } else {
-                edges.computeIfAbsent(List.of(from.place, to.place), _ -> new TreeSet<>())
+                edges.computeIfAbsent(List.of(from.index, to.index), _ -> new TreeSet<>())
                         .add(step.label());
             }
         }
@@ -202,8 +204,9 @@ public final class Machines {
                 && instance.hosts().stream().noneMatch(host -> host.role().equals(SYSTEM));
     }
 
-    /// The whole system is walked through when somebody asks for it.
-    private LocalSteps of(String subject) {
+    /// Returns the transitions of a subject. Those of the whole system are computed on first
+    /// use.
+    private LocalSteps localSteps(String subject) {
         if (isSystem(subject)) {
             return byRole.computeIfAbsent(SYSTEM, _ -> SystemSteps.of(report));
         }

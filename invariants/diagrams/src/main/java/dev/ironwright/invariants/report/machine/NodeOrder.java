@@ -22,12 +22,12 @@ final class NodeOrder {
         this.edges = edges;
     }
 
-    /// The places of the nodes, in this order.
+    /// Returns the indices of the nodes in canonical order.
     List<Integer> places() {
-        var byName = Comparator.comparing((Integer place) -> nodes.get(place).lines().toString());
+        var byName = Comparator.comparing((Integer index) -> nodes.get(index).lines().toString());
         var found =
                 new LinkedHashSet<>(
-                        all().filter(place -> nodes.get(place).initial()).sorted(byName).toList());
+                        all().filter(index -> nodes.get(index).initial()).sorted(byName).toList());
         var next = new ArrayList<>(found);
         while (!next.isEmpty()) {
             var from = next.removeFirst();

@@ -12,10 +12,10 @@ import java.util.Optional;
 /// Flattens a state into a map from field paths, such as `replica.ballot`, to values.
 final class StateFields {
 
-    /// What kind of record a state is, where there are several.
+    /// The pseudo-field that holds a record's class if its type has several cases.
     static final String KIND = "kind";
 
-    /// A state that is no record.
+    /// The pseudo-field that holds a state that is not a record.
     private static final String VALUE = "value";
 
     private StateFields() {}
@@ -32,7 +32,7 @@ final class StateFields {
         }
         var tree = Trees.of(state);
         if (tree instanceof Tree.Fields(var fields, var _)) {
-            // Whatever a state calls itself, its fields are what is chosen from.
+            // The fields are used even if the record has a custom `toString`.
             fields.forEach((name, value) -> add(name, value, all));
         } else {
             add("", tree, all);
@@ -40,7 +40,8 @@ final class StateFields {
         return all;
     }
 
-    /// As often as they are there, in whatever order equal states have them.
+    /// Returns the packets of a state as text, one element per copy, in the order of the
+    /// state's network.
     private static Tree packets(GlobalState state) {
         return new Tree.Sequence(
                 state.network().stream()
@@ -54,17 +55,17 @@ final class StateFields {
                         .toList());
     }
 
-    private static void add(String name, Tree value, Map<String, Tree> to) {
+    private static void add(String name, Tree value, Map<String, Tree> values) {
         var prefix = name.isEmpty() ? "" : name + ".";
         switch (value) {
             case Tree.Fields(var fields, Optional<String> words)
                     when words.isEmpty() && !fields.isEmpty() ->
-                    fields.forEach((each, part) -> add(prefix + each, part, to));
+                    fields.forEach((each, part) -> add(prefix + each, part, values));
             case Tree.Variant(var tag, Tree.Fields(var fields, var _)) when !tag.equals("Some") -> {
-                to.put(prefix + KIND, new Tree.Text(tag));
-                fields.forEach((each, part) -> add(prefix + each, part, to));
+                values.put(prefix + KIND, new Tree.Text(tag));
+                fields.forEach((each, part) -> add(prefix + each, part, values));
             }
-            default -> to.put(name.isEmpty() ? VALUE : name, value);
+            default -> values.put(name.isEmpty() ? VALUE : name, value);
         }
     }
 }

@@ -18,10 +18,10 @@ import java.util.SortedSet;
 public record StateMachine(
         String subject, List<String> fields, List<Node> nodes, List<Edge> edges, int states) {
 
-    /// More nodes or edges than these are read as a table.
-    private static final int MOST_NODES = 40;
+    /// A larger machine is displayed as a table.
+    private static final int MAX_NODES = 40;
 
-    private static final int MOST_EDGES = 120;
+    private static final int MAX_EDGES = 120;
 
     private static final int LONG_LINE = 60;
 
@@ -32,16 +32,21 @@ public record StateMachine(
     /// @param initial whether one of them is an initial state
     /// @param staying the labels of the self-loops
     public record Node(
-            Map<String, Tree> values, int states, boolean initial, SortedSet<TransitionLabel> staying) {
+            Map<String, Tree> values,
+            int states,
+            boolean initial,
+            SortedSet<TransitionLabel> staying) {
 
-        /// The values, one in a line: the name of a field is left out where the value says it all.
+        /// Returns one line per field. The field's name is omitted if the value is
+        /// self-explanatory.
         public List<String> lines() {
             var lines = new ArrayList<String>();
             values.forEach((name, value) -> lines.addAll(lines(name, value)));
             return lines.isEmpty() ? List.of("any state") : List.copyOf(lines);
         }
 
-        /// What is too long for a line, such as a network, has one for each element.
+        /// Formats a field. A list that is too long for one line, such as the network, gets a
+        /// line per element.
         private List<String> lines(String name, Tree value) {
             var line = line(name, value, values.size() == 1);
             if (line.length() <= LONG_LINE
@@ -54,12 +59,12 @@ public record StateMachine(
             return lines;
         }
 
-        private static String line(String name, Tree value, boolean alone) {
+        private static String line(String name, Tree value, boolean isOnlyField) {
             var text = ValueText.shown(value);
-            var speaks =
-                    value instanceof Tree.Text && (alone || name.endsWith(StateFields.KIND))
+            var isSelfExplanatory =
+                    value instanceof Tree.Text && (isOnlyField || name.endsWith(StateFields.KIND))
                             || value instanceof Tree.Variant;
-            return speaks && alone ? text : name + " = " + text;
+            return isSelfExplanatory && isOnlyField ? text : name + " = " + text;
         }
     }
 
@@ -73,12 +78,13 @@ public record StateMachine(
         edges = List.copyOf(edges);
     }
 
-    /// True when a graph of it can be read.
+    /// Returns whether the machine is small enough to draw.
     public boolean isReadable() {
-        return nodes.size() <= MOST_NODES && edges.size() <= MOST_EDGES;
+        return nodes.size() <= MAX_NODES && edges.size() <= MAX_EDGES;
     }
 
-    /// The place of the node that a state of the host belongs to, or -1 when the search met none like it.
+    /// Returns the index of the node that represents a host state, or -1 if the search found
+    /// no such state.
     public int nodeOf(Object state) {
         var values = Machines.chosen(StateFields.of(state), fields);
         for (int i = 0; i < nodes.size(); i++) {

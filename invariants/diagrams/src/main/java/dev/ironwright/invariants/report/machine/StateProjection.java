@@ -14,19 +14,19 @@ final class StateProjection {
 
     private final LocalSteps steps;
     private final List<String> fields;
-    private final Map<Integer, Building> byState = new HashMap<>();
-    private final Map<Map<String, Tree>, Building> byValues = new LinkedHashMap<>();
+    private final Map<Integer, NodeBuilder> byState = new HashMap<>();
+    private final Map<Map<String, Tree>, NodeBuilder> byValues = new LinkedHashMap<>();
 
     /// A state machine node under construction.
-    static final class Building {
+    static final class NodeBuilder {
 
-        final int place;
+        final int index;
         final TreeSet<TransitionLabel> staying = new TreeSet<>();
         boolean initial;
         private int states;
 
-        private Building(int place) {
-            this.place = place;
+        private NodeBuilder(int index) {
+            this.index = index;
         }
     }
 
@@ -36,12 +36,13 @@ final class StateProjection {
     }
 
     /// The node of a state, by its id.
-    Building of(int state) {
+    NodeBuilder of(int state) {
         return byState.computeIfAbsent(
                 state,
                 _ -> {
                     var values = Machines.chosen(steps.states().get(state), fields);
-                    var node = byValues.computeIfAbsent(values, _ -> new Building(byValues.size()));
+                    var node =
+                            byValues.computeIfAbsent(values, _ -> new NodeBuilder(byValues.size()));
                     node.states++;
                     return node;
                 });

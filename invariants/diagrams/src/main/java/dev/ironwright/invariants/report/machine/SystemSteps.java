@@ -18,40 +18,40 @@ import java.util.List;
 /// Builds the global state graph of a model that is small enough to display.
 final class SystemSteps {
 
-    /// Nobody looks at a graph of more.
-    static final int MOST = 2_000;
+    /// The maximum number of states in a graph of the whole system.
+    static final int MAX_STATES = 2_000;
 
     private SystemSteps() {}
 
-    /// True when there are no more states than can be looked at. Another search counts them where this one
-    /// ended early or left states out.
+    /// Returns whether the system is small enough to display. If the search ended early or
+    /// was reduced, another search counts the states.
     static boolean isSmall(Report report) {
-        if (report.census().distinct() > MOST) {
+        if (report.census().distinct() > MAX_STATES) {
             return false;
         }
-        boolean whole =
+        boolean isExactCount =
                 report.exploredAll()
                         && !report.symmetry().reduced()
                         && !report.partialOrder().reduced();
-        var counted = whole ? report : countedAgain(report);
-        return counted.census().distinct() <= MOST
+        var counted = isExactCount ? report : recount(report);
+        return counted.census().distinct() <= MAX_STATES
                 && !(counted.verdict() instanceof Verdict.Failed);
     }
 
-    /// No claim ends this search.
-    private static Report countedAgain(Report report) {
+    /// Counts the states again without claims, so that no violation ends the search early.
+    private static Report recount(Report report) {
         var plan =
                 Plan.DEFAULT
                         .withWorkers(report.plan().workers())
                         .withMaxDepth(report.plan().maxDepth())
-                        .withMaxStates(MOST + 1)
+                        .withMaxStates(MAX_STATES + 1)
                         .withDeadlock(false);
         var instance = report.instance().claiming(List.of());
         return Checker.check(
                 instance, plan.withAllCells(), new Control(), Progress.Listener.SILENT);
     }
 
-    /// Walks through all states of a small system, as deep as this search was to go.
+    /// Explores all states of a small system, up to the depth limit of the search.
     static LocalSteps of(Report report) {
         var steps = new LocalSteps();
         var stepper = new Stepper(report.instance());
@@ -81,30 +81,32 @@ final class SystemSteps {
         return steps;
     }
 
-    /// Who does what.
+    /// Returns the label of a step: its host and action, or the fault.
     private static TransitionLabel label(Step step) {
         return switch (step) {
             case Step.Taken(var host, var action, var _, var _) ->
                     new TransitionLabel(host + " " + action.getClass().getSimpleName(), "", false);
-            case Step.Shared(var action) -> new TransitionLabel(action.getClass().getSimpleName(), "", false);
-            case Step.Environmental environmental -> new TransitionLabel(environmental.words(), "", true);
+            case Step.Shared(var action) ->
+                    new TransitionLabel(action.getClass().getSimpleName(), "", false);
+            case Step.Environmental environmental ->
+                    new TransitionLabel(environmental.words(), "", true);
         };
     }
 
-    /// The fields without which no two states would look alike: as few as can be.
-    static List<String> telling(LocalSteps steps) {
+    /// Returns a minimal set of fields that distinguishes all states.
+    static List<String> distinguishingFields(LocalSteps steps) {
         var fields = new ArrayList<>(steps.fields());
-        long all = nodes(steps, fields);
+        long all = countNodes(steps, fields);
         for (var field : List.copyOf(fields).reversed()) {
             fields.remove(field);
-            if (nodes(steps, fields) < all) {
+            if (countNodes(steps, fields) < all) {
                 fields.add(field);
             }
         }
         return steps.fields().stream().filter(fields::contains).toList();
     }
 
-    private static long nodes(LocalSteps steps, List<String> fields) {
+    private static long countNodes(LocalSteps steps, List<String> fields) {
         return steps.states().stream()
                 .map(state -> Machines.chosen(state, fields))
                 .distinct()

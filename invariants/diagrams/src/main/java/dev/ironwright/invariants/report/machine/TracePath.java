@@ -33,36 +33,37 @@ public record TracePath(List<Position> positions) {
         var before = Map.<String, Object>of();
         var places = Map.<String, Integer>of();
         for (var state : trace.states()) {
-            var now = parts(machine.subject(), state);
+            var current = parts(machine.subject(), state);
             var next = new LinkedHashMap<String, Integer>();
             var taken = new TreeSet<Integer>();
-            for (var part : now.entrySet()) {
+            for (var part : current.entrySet()) {
                 var name = part.getKey();
-                boolean same = part.getValue().equals(before.get(name));
-                int place = same ? places.getOrDefault(name, -1) : machine.nodeOf(part.getValue());
-                int edge = edge(machine, places.getOrDefault(name, -1), place);
+                boolean unchanged = part.getValue().equals(before.get(name));
+                int node =
+                        unchanged ? places.getOrDefault(name, -1) : machine.nodeOf(part.getValue());
+                int edge = edge(machine, places.getOrDefault(name, -1), node);
                 if (edge >= 0) {
                     taken.add(edge);
                 }
-                if (place >= 0) {
-                    next.put(name, place);
+                if (node >= 0) {
+                    next.put(name, node);
                 }
             }
             positions.add(new Position(next, taken));
-            before = now;
+            before = current;
             places = next;
         }
         return new TracePath(positions);
     }
 
-    /// Every edge that is taken.
+    /// Returns the indices of all edges that the trace takes.
     public Set<Integer> taken() {
         var all = new TreeSet<Integer>();
         positions.forEach(each -> all.addAll(each.taken));
         return all;
     }
 
-    /// Every node that a host comes to.
+    /// Returns the indices of all nodes that the trace visits.
     public Set<Integer> visited() {
         var all = new TreeSet<Integer>();
         positions.forEach(each -> all.addAll(each.places.values()));

@@ -7,7 +7,8 @@ import java.util.Comparator;
 /// @param action the name of the action, or a fault such as `crashes`
 /// @param message the message type that it receives or reads; empty if there is none
 /// @param fault whether the environment causes the transition
-public record TransitionLabel(String action, String message, boolean fault) implements Comparable<TransitionLabel> {
+public record TransitionLabel(String action, String message, boolean fault)
+        implements Comparable<TransitionLabel> {
 
     private static final Comparator<TransitionLabel> ORDER =
             Comparator.comparing(TransitionLabel::fault)

@@ -61,7 +61,7 @@ final class PendingPackets {
         return Sets.union(deliverable, unread).immutableCopy();
     }
 
-    /// Tests whether no action receives the packet on its own, as for a vote that waits for a
+    /// Returns whether no `Receive` action handles the packet, as for a vote that waits for a
     /// quorum or a reply that only claims read.
     private boolean staysInInbox(Packet<?> packet) {
         return instance.model().actions().stream()
@@ -70,21 +70,22 @@ final class PendingPackets {
                 .noneMatch(type -> type.isInstance(packet.message()));
     }
 
-    /// Those of a state. Where delivery consumes, every packet is pending; so it is where a step of the model
-    /// fails, since nobody knows then.
+    /// Returns the pending packets of a state. All packets count as pending on a
+    /// non-duplicating network, and if a step of the model fails.
     Set<Packet<?>> of(GlobalState state) {
         if (instance.setup().network().consumes()) {
             return Set.copyOf(state.network());
         }
         try {
-            return read(connected(state));
+            return deliverablePackets(withoutFaults(state));
         } catch (MistakeException _) {
             return Set.copyOf(state.network());
         }
     }
 
-    /// A packet is no less pending while its receiver is down or behind a partition.
-    private static GlobalState connected(GlobalState state) {
+    /// Returns the state without crashes and partitions, because a packet stays pending while
+    /// its receiver is down or cut off.
+    private static GlobalState withoutFaults(GlobalState state) {
         return new GlobalState(
                 state.hosts(),
                 state.network(),
@@ -94,18 +95,18 @@ final class PendingPackets {
                         .map(it -> new Environment(it.left(), Set.of(), Set.of(), it.clocks())));
     }
 
-    private Set<Packet<?>> read(GlobalState state) {
+    private Set<Packet<?>> deliverablePackets(GlobalState state) {
         var ids = values.idsOf(state);
         var after = new Arrival(tables.width());
         var pending = new HashSet<Packet<?>>();
-        int n = tables.rowsOf(ids, rows);
-        for (int r = 0; r < n; r++) {
+        int rowCount = tables.rowsOf(ids, rows);
+        for (int r = 0; r < rowCount; r++) {
             for (int i = 0; i < rows[r].moving(); i++) {
                 int transition = rows[r].moving(i);
                 if (rows[r].event(transition).step()
                         instanceof Step.Taken(var host, var action, var received, var _)) {
                     tables.apply(ids, rows[r], transition, after);
-                    if (isNew(after)) {
+                    if (changesRealState(after)) {
                         pending.addAll(packets(host, action, received, state));
                     }
                 }
@@ -114,14 +115,14 @@ final class PendingPackets {
         return pending;
     }
 
-    /// True when more than the ghost variables has changed, which only watch.
-    private boolean isNew(Arrival after) {
+    /// Returns whether a step changes anything other than the ghost variables.
+    private boolean changesRealState(Arrival after) {
         return IntStream.range(0, after.changes())
                 .map(after::changed)
                 .anyMatch(slot -> slot != tables.ghostSlot());
     }
 
-    /// What a step has read: one packet, or all that an action over an inbox looks at.
+    /// Returns the packets that a step reads: the one it receives, or its whole inbox.
     private List<Packet<?>> packets(
             HostId host, Action<?> action, Optional<Packet<?>> received, GlobalState state) {
         return action instanceof ReadInbox<?, ?>

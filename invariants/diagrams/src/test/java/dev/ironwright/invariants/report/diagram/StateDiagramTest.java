@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.ironwright.invariants.report.Tree;
-import dev.ironwright.invariants.report.machine.TransitionLabel;
 import dev.ironwright.invariants.report.machine.StateMachine;
 import dev.ironwright.invariants.report.machine.StateMachine.Edge;
 import dev.ironwright.invariants.report.machine.StateMachine.Node;
+import dev.ironwright.invariants.report.machine.TransitionLabel;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,7 +75,8 @@ class StateDiagramTest {
 
     private static List<TransitionLabel> labels(SplittableRandom random, int count) {
         return random.ints(count, 0, 50)
-                .mapToObj(i -> new TransitionLabel("Action" + i, i % 2 == 0 ? "" : "SomeMessage", false))
+                .mapToObj(i ->
+                        new TransitionLabel("Action" + i, i % 2 == 0 ? "" : "SomeMessage", false))
                 .toList();
     }
 }

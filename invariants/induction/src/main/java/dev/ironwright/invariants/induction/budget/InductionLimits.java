@@ -10,15 +10,15 @@ import java.time.Duration;
 /// @param problem the time limit for the obligations of one claim, before the others are tried
 public record InductionLimits(int values, int tuples, Duration time, Duration problem) {
 
-    /// Ten minutes in all, one for a problem.
+    /// Ten minutes in total, and one minute for each claim's first attempt.
     public static final InductionLimits DEFAULT =
             new InductionLimits(200_000, 50_000_000, Duration.ofMinutes(10), Duration.ofMinutes(1));
 
-    public InductionLimits withValues(int most) {
-        return new InductionLimits(most, tuples, time, problem);
+    public InductionLimits withValues(int limit) {
+        return new InductionLimits(limit, tuples, time, problem);
     }
 
-    public InductionLimits withTime(Duration most) {
-        return new InductionLimits(values, tuples, most, problem);
+    public InductionLimits withTime(Duration limit) {
+        return new InductionLimits(values, tuples, limit, problem);
     }
 }

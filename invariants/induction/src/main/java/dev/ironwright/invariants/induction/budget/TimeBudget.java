@@ -7,14 +7,14 @@ import java.time.Duration;
 /// Tracks the time remaining for an induction check, or for one of its proof obligations.
 public final class TimeBudget {
 
-    private static final Duration LEAST = Duration.ofMillis(1);
+    private static final Duration MIN_REMAINING = Duration.ofMillis(1);
 
     private final InductionLimits limits;
     private final Control control;
     private final long start;
     private final Duration end;
 
-    /// Begins now.
+    /// Creates a budget that starts now.
     public TimeBudget(InductionLimits limits, Control control) {
         this(limits, control, System.nanoTime(), limits.time());
     }
@@ -26,9 +26,9 @@ public final class TimeBudget {
         this.end = end;
     }
 
-    /// A part of the time that begins now.
-    public TimeBudget part(Duration most) {
-        var until = elapsed().plus(most);
+    /// Returns a shorter budget that starts now and ends no later than this one.
+    public TimeBudget part(Duration maxDuration) {
+        var until = elapsed().plus(maxDuration);
         return new TimeBudget(limits, control, start, until.compareTo(end) < 0 ? until : end);
     }
 
@@ -36,7 +36,7 @@ public final class TimeBudget {
         return Duration.ofNanos(System.nanoTime() - start);
     }
 
-    /// True when no more should be begun.
+    /// Returns whether the time has run out or the check was cancelled.
     public boolean isOver() {
         return control.stopped() || !end.minus(elapsed()).isPositive();
     }
@@ -49,10 +49,10 @@ public final class TimeBudget {
         return control.stopped();
     }
 
-    /// A millisecond at least.
+    /// Returns the remaining time, but at least a millisecond.
     public Duration left() {
         var left = end.minus(elapsed());
-        return left.compareTo(LEAST) < 0 ? LEAST : left;
+        return left.compareTo(MIN_REMAINING) < 0 ? MIN_REMAINING : left;
     }
 
     /// How long one problem may take.
@@ -60,7 +60,7 @@ public final class TimeBudget {
         return left().compareTo(limits.problem()) < 0 ? left() : limits.problem();
     }
 
-    /// Why something was not decided.
+    /// Returns the reason to report for an undecided obligation.
     public String why() {
         if (control.stopped()) {
             return "the check was interrupted";

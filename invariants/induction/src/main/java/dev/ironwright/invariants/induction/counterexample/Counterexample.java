@@ -45,10 +45,10 @@ public record Counterexample(
                 + " (Witnessed), or one stating that a packet is not resent while in flight.";
     }
 
-    /// The two states, or the one.
+    /// Returns the state and its step, if any, as a trace.
     public Trace trace() {
-        var alone = new Trace(before, List.of());
-        return step.map(alone::then).orElse(alone);
+        var stateOnly = new Trace(before, List.of());
+        return step.map(stateOnly::then).orElse(stateOnly);
     }
 
     /// Returns an unclassified counterexample from a trace of one or two states.
@@ -70,9 +70,9 @@ public record Counterexample(
                 before, step, tuple, explanation, parts, reach, skeleton, searched);
     }
 
-    public Counterexample withReach(Reach known) {
+    public Counterexample withReach(Reach newReach) {
         return new Counterexample(
-                before, step, tuple, explanation, pattern, known, skeleton, searched);
+                before, step, tuple, explanation, pattern, newReach, skeleton, searched);
     }
 
     public Counterexample withSkeleton(String lemma) {

@@ -45,10 +45,10 @@ public final class CounterexampleReplayer {
     /// them may be the one, so all are returned.
     public List<String> violated(GlobalState state, List<String> names) {
         try {
-            var wrong =
+            var violatedNames =
                     claims.violations(new Trace(state, List.of())).stream()
                             .map(StateClaims.Violation::property);
-            var all = Stream.concat(wrong, claims.leavingOut(state).stream()).toList();
+            var all = Stream.concat(violatedNames, claims.leavingOut(state).stream()).toList();
             return names.stream().filter(all::contains).toList();
         } catch (MistakeException _) {
             return names;
@@ -60,7 +60,7 @@ public final class CounterexampleReplayer {
     public Optional<Counterexample> of(FactStep found, String claim) {
         var before = before(found);
         if (found.escape().isPresent()) {
-            var step = words(found.move().orElseThrow().label().step());
+            var step = describe(found.move().orElseThrow().label().step());
             var explanation = step + ": " + found.escape().get().description();
             return Optional.of(
                     Counterexample.of(
@@ -102,7 +102,7 @@ public final class CounterexampleReplayer {
         };
     }
 
-    private static String words(Step step) {
+    private static String describe(Step step) {
         return switch (step) {
             case Step.Taken(var host, var action, var received, var _) ->
                     host + " " + action + received.map(p -> " " + p).orElse("");

@@ -15,7 +15,7 @@ public final class Fields {
 
     private Fields() {}
 
-    /// The paths of all components that are no records themselves.
+    /// Returns the paths of all leaf components.
     public static List<String> paths(Object value) {
         var paths = new ArrayList<String>();
         collect("", value, paths);
@@ -26,7 +26,7 @@ public final class Fields {
         for (var component : Records.components(value.getClass())) {
             var path = prefix + component.getName();
             var inner = Records.get(component, value);
-            if (component.getType() == inner.getClass() && isOpened(inner)) {
+            if (component.getType() == inner.getClass() && isExpandable(inner)) {
                 collect(path + ".", inner, paths);
             } else {
                 paths.add(path);
@@ -34,14 +34,14 @@ public final class Fields {
         }
     }
 
-    /// True of a record whose components are looked at one by one.
-    static boolean isOpened(Object value) {
+    /// Returns whether a value is a record whose components are examined individually.
+    static boolean isExpandable(Object value) {
         return value instanceof Record
                 && !(value instanceof HostId)
                 && !Records.components(value.getClass()).isEmpty();
     }
 
-    /// What is at the end of a path, when the value has it.
+    /// Returns the value at a path, if the path exists.
     public static Optional<Object> at(String path, Object value) {
         Object current = value;
         for (var name : Splitter.on('.').split(path)) {
@@ -65,11 +65,11 @@ public final class Fields {
         return Optional.empty();
     }
 
-    /// True when two values of one type differ in nothing but these components.
-    static boolean alike(Object one, Object other, Set<String> except) {
+    /// Returns whether two values have the same type and differ only in the given components.
+    static boolean alike(Object one, Object other, Set<String> ignoredPaths) {
         return one.getClass() == other.getClass()
                 && paths(one).stream()
-                        .filter(path -> !except.contains(path))
+                        .filter(path -> !ignoredPaths.contains(path))
                         .allMatch(path -> at(path, one).equals(at(path, other)));
     }
 }

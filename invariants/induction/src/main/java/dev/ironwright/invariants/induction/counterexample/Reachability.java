@@ -46,9 +46,12 @@ public record Reachability(Instance instance, Plan plan, TimeBudget budget) {
 
     /// Runs the model checker on some claims, without reductions.
     public Report check(List<String> claims) {
-        var left = budget.left();
+        var remaining = budget.left();
         var limited =
-                plan.withMaxTime(left.compareTo(plan.maxTime()) < 0 ? left : plan.maxTime())
+                plan.withMaxTime(
+                                remaining.compareTo(plan.maxTime()) < 0
+                                        ? remaining
+                                        : plan.maxTime())
                         .withDeadlock(false)
                         .withSymmetry(Plan.Symmetry.OFF)
                         .withPartialOrder(Plan.PartialOrder.OFF);
@@ -57,17 +60,17 @@ public record Reachability(Instance instance, Plan plan, TimeBudget budget) {
     }
 
     /// Searches for a state that contains a fact.
-    public Reach ofFact(Predicate<Object> wanted) {
+    public Reach ofFact(Predicate<Object> isTarget) {
         var walker = new Walker(instance.claiming(List.of()));
         var visited = new HashSet<Long>();
-        var open = new ArrayDeque<>(walker.initial());
-        open.removeIf(state -> !visited.add(walker.fingerprint(state)));
+        var queue = new ArrayDeque<>(walker.initial());
+        queue.removeIf(state -> !visited.add(walker.fingerprint(state)));
         int examined = 0;
-        while (!open.isEmpty()) {
-            var state = open.remove();
+        while (!queue.isEmpty()) {
+            var state = queue.remove();
             walker.factsOf(state);
             for (; examined < walker.size(); examined++) {
-                if (wanted.test(walker.fact(examined))) {
+                if (isTarget.test(walker.fact(examined))) {
                     return new Reach.Reachable(walker.trace(state));
                 }
             }
@@ -78,7 +81,7 @@ public record Reachability(Instance instance, Plan plan, TimeBudget budget) {
             }
             walker.successors(state).stream()
                     .filter(next -> visited.add(walker.fingerprint(next)))
-                    .forEach(open::add);
+                    .forEach(queue::add);
         }
         return walker.failed()
                 ? new Reach.Unknown("model code fails in a reachable state, which check reports")

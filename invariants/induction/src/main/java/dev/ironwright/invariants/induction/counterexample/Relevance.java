@@ -80,42 +80,48 @@ public final class Relevance {
         if (space.fact(fact) instanceof SecondCopy(var packet)) {
             return Optional.of(new RelevantPart.Present(packet, Set.of()));
         }
-        if (slot >= 0 && !essential && isFree(fact, space.factsOf(slot).boxed().toList())) {
+        if (slot >= 0 && !essential && tryReplacing(fact, space.factsOf(slot).boxed().toList())) {
             variants.remove(fact);
             return Optional.empty();
         }
-        var any = new TreeSet<String>();
-        if (Fields.isOpened(content(fact))) {
+        var irrelevantFields = new TreeSet<String>();
+        if (Fields.isExpandable(content(fact))) {
             for (var path : Fields.paths(content(fact))) {
-                any.add(path);
+                irrelevantFields.add(path);
                 var peers = slot >= 0 ? space.factsOf(slot) : space.packets();
-                if (!isFree(fact, peers.filter(it -> isAlike(fact, it, any)).boxed().toList())) {
-                    any.remove(path);
+                if (!tryReplacing(
+                        fact,
+                        peers.filter(it -> differsOnlyIn(fact, it, irrelevantFields))
+                                .boxed()
+                                .toList())) {
+                    irrelevantFields.remove(path);
                 }
             }
         }
         return Optional.of(
                 slot < 0
-                        ? new RelevantPart.Present(space.packet(fact), any)
-                        : new RelevantPart.Part(space.name(slot), space.fact(fact), any));
+                        ? new RelevantPart.Present(space.packet(fact), irrelevantFields)
+                        : new RelevantPart.Part(
+                                space.name(slot), space.fact(fact), irrelevantFields));
     }
 
     private Object content(int fact) {
         return space.fact(fact) instanceof Packet<?> packet ? packet.message() : space.value(fact);
     }
 
-    private boolean isAlike(int fact, int other, Set<String> except) {
+    private boolean differsOnlyIn(int fact, int other, Set<String> ignoredPaths) {
         return (space.slotOf(fact) >= 0
                         || space.packet(fact).source().equals(space.packet(other).source())
                                 && space.packet(fact)
                                         .destination()
                                         .equals(space.packet(other).destination()))
-                && Fields.alike(content(fact), content(other), except);
+                && Fields.alike(content(fact), content(other), ignoredPaths);
     }
 
-    /// Tests whether a fact can be replaced by any of the others, together with the replacements
-    /// accepted so far, and if so accepts them.
-    private boolean isFree(int fact, List<Integer> replacements) {
+    /// Returns whether the counterexample persists when a fact is replaced by each
+    /// alternative, in combination with the replacements accepted so far. If so, accepts
+    /// these too.
+    private boolean tryReplacing(int fact, List<Integer> replacements) {
         var tried = new LinkedHashMap<>(variants);
         tried.put(fact, replacements);
         if (tried.values().stream().mapToDouble(List::size).reduce(1, (a, b) -> a * b)

@@ -27,11 +27,11 @@ record DeclaredDomains(Domains domains) {
         if (site.name().isEmpty()) {
             return Optional.empty();
         }
-        var in = site.annotation(In.class).map(In::value);
-        var wanted = Primitives.wrap(type);
-        return domains.find(new Parameter(site.name(), type, in))
-                .map(all -> all.stream().map(each -> convert(wanted, each)).distinct().toList())
-                .filter(all -> all.stream().allMatch(wanted::isInstance))
+        var domainName = site.annotation(In.class).map(In::value);
+        var boxedType = Primitives.wrap(type);
+        return domains.find(new Parameter(site.name(), type, domainName))
+                .map(all -> all.stream().map(each -> convert(boxedType, each)).distinct().toList())
+                .filter(all -> all.stream().allMatch(boxedType::isInstance))
                 .filter(all -> !all.isEmpty() || !isContainer(type));
     }
 
@@ -41,12 +41,12 @@ record DeclaredDomains(Domains domains) {
                 || Map.class.isAssignableFrom(type);
     }
 
-    static Object convert(Class<?> wanted, Object value) {
+    static Object convert(Class<?> boxedType, Object value) {
         if (!(value instanceof Number number)) return value;
-        if (wanted == Long.class) return number.longValue();
-        if (wanted == Integer.class) return Math.toIntExact(number.longValue());
-        if (wanted == Short.class) return number.shortValue();
-        return wanted == Byte.class ? (Object) number.byteValue() : number;
+        if (boxedType == Long.class) return number.longValue();
+        if (boxedType == Integer.class) return Math.toIntExact(number.longValue());
+        if (boxedType == Short.class) return number.shortValue();
+        return boxedType == Byte.class ? (Object) number.byteValue() : number;
     }
 
     /// Returns the values that an explicit [In] annotation allows.

@@ -37,7 +37,7 @@ public record PacketGroup(StateSpace space, Optional<HostId> host, ImmutableIntA
     }
 
     private static PacketGroup sorted(
-            StateSpace space, Optional<HostId> host, Predicate<Packet<?>> wanted) {
+            StateSpace space, Optional<HostId> host, Predicate<Packet<?>> isIncluded) {
         var instance = space.instance();
         Comparator<Packet<?>> order =
                 Comparator.<Packet<?>>comparingInt(p -> instance.indexOf(p.source()))
@@ -46,7 +46,7 @@ public record PacketGroup(StateSpace space, Optional<HostId> host, ImmutableIntA
         var all =
                 space.packets()
                         .boxed()
-                        .filter(id -> wanted.test(space.packet(id)))
+                        .filter(id -> isIncluded.test(space.packet(id)))
                         .sorted(Comparator.comparing(space::packet, order))
                         .toList();
         return new PacketGroup(space, host, ImmutableIntArray.copyOf(all));

@@ -135,37 +135,39 @@ public final class StateSpace implements Facts {
         return slot;
     }
 
-    /// The environment changes independently of the hosts, so its reachable values are exact.
+    /// Enumerates the reachable environments. The result is exact, because the environment
+    /// changes independently of the hosts.
     private Collection<Environment> environments() {
         var rules = new Environments(instance);
         var all = new LinkedHashSet<Environment>();
-        var open = new ArrayDeque<>(List.of(Environments.calm(instance)));
-        while (!open.isEmpty()) {
+        var queue = new ArrayDeque<>(List.of(Environments.calm(instance)));
+        while (!queue.isEmpty()) {
             HangGuard.checkDeadline();
-            var now = open.remove();
-            if (!all.add(now)) {
+            var environment = queue.remove();
+            if (!all.add(environment)) {
                 continue;
             }
             if (all.size() > InductionLimits.DEFAULT.values()) {
                 throw new InductionException(
                         "the faults and clocks have too many states. Lower their budgets.");
             }
-            rules.after(now).forEach(next -> open.add(next.after()));
+            rules.after(environment).forEach(next -> queue.add(next.after()));
             instance.hosts().stream()
-                    .filter(host -> mayCrash(now, host))
-                    .forEach(host -> open.add(Environments.crashed(now, host)));
-            if (now.left().drops() > 0) {
-                open.add(Environments.dropped(now));
+                    .filter(host -> mayCrash(environment, host))
+                    .forEach(host -> queue.add(Environments.crashed(environment, host)));
+            if (environment.left().drops() > 0) {
+                queue.add(Environments.dropped(environment));
             }
-            if (now.left().duplicates() > 0) {
-                open.add(Environments.doubled(now));
+            if (environment.left().duplicates() > 0) {
+                queue.add(Environments.doubled(environment));
             }
         }
         return all;
     }
 
-    public static boolean mayCrash(Environment now, HostId host) {
-        return now.isUp(host) && now.left().crashes().getOrDefault(host.role(), 0) > 0;
+    public static boolean mayCrash(Environment environment, HostId host) {
+        return environment.isUp(host)
+                && environment.left().crashes().getOrDefault(host.role(), 0) > 0;
     }
 
     /// Adds every packet that has the same source, destination and message class as the given one.

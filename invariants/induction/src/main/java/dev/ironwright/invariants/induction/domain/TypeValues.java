@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 /// than `limit` values is restricted to the observed ones. Combinations that a constructor rejects
 /// are omitted.
 final class TypeValues {
-    private static final int LISTED = 6;
+    private static final int MAX_LISTED_VALUES = 6;
 
     private final Domains domains;
     private final DeclaredDomains declarations;
@@ -63,7 +63,7 @@ final class TypeValues {
     /// Returns the values of a state or message type. The list may contain duplicates.
     List<Object> of(Class<?> type) {
         var site = Site.of(type);
-        var all = new ArrayList<>(limit == 0 ? restricted(site, type) : values(site, type));
+        var all = new ArrayList<>(limit == 0 ? restrictedDomain(site, type) : values(site, type));
         observed.added(type).stream().filter(declarations::allow).forEach(all::add);
         sizes.putIfAbsent(site, all.size());
         return all;
@@ -82,28 +82,31 @@ final class TypeValues {
                                 .thenComparing(Map.Entry::getValue))
                 .map(it ->
                         "The largest domain is that of %s, with %,d values. %s"
-                                .formatted(it.getKey(), it.getValue(), lower(it.getKey())))
+                                .formatted(it.getKey(), it.getValue(), boundsAdvice(it.getKey())))
                 .orElse("Choose smaller bounds.");
     }
 
-    private String lower(Site site) {
-        var sizing = new LinkedHashMap<String, Long>();
+    private String boundsAdvice(Site site) {
+        var boundSizes = new LinkedHashMap<String, Long>();
         BoundsType.valuesOf(domains.bounds())
                 .forEach((name, value) -> {
                     long size = value instanceof List<?> list ? list.size() : 0;
-                    sizing.put(name, value instanceof Number number ? number.longValue() : size);
+                    boundSizes.put(
+                            name, value instanceof Number number ? number.longValue() : size);
                 });
-        sizing.values().removeIf(size -> size <= 1);
+        boundSizes.values().removeIf(size -> size <= 1);
         var named =
                 site.annotation(AtMost.class)
                         .map(AtMost::value)
                         .or(() -> site.annotation(In.class).map(In::value))
-                        .filter(sizing::containsKey);
+                        .filter(boundSizes::containsKey);
         var candidates =
-                sizing.keySet().stream()
-                        .sorted(Comparator.comparingLong(name -> -sizing.getOrDefault(name, 0L)))
+                boundSizes.keySet().stream()
+                        .sorted(
+                                Comparator.comparingLong(
+                                        name -> -boundSizes.getOrDefault(name, 0L)))
                         .limit(3);
-        return sizing.isEmpty()
+        return boundSizes.isEmpty()
                 ? "Choose smaller bounds."
                 : "Choose smaller bounds: lower %s."
                         .formatted(named.orElse(candidates.collect(Collectors.joining(" or "))));
@@ -136,7 +139,9 @@ final class TypeValues {
         var suggested = declarations.listed(site, raw);
         if (suggested.isPresent()) {
             var all = new LinkedHashSet<>(suggested.get());
-            return all.addAll(seen(site, raw)) ? explored(site, all) : suggested.get();
+            return all.addAll(observedValues(site, raw))
+                    ? derivedDomain(site, all)
+                    : suggested.get();
         }
         if (raw.isRecord() && !enclosing.contains(raw)) {
             return records(TypeToken.of(type));
@@ -148,22 +153,24 @@ final class TypeValues {
         }
         return type instanceof ParameterizedType generic
                 ? containers(site, raw, generic.getActualTypeArguments())
-                : explored(site, seen(site, raw));
+                : derivedDomain(site, observedValues(site, raw));
     }
 
     private List<Object> range(Site site, Class<?> type, Range range) {
         if ((double) range.max() - range.min() >= limit) {
-            return restricted(site, type);
+            return restrictedDomain(site, type);
         }
         return LongStream.rangeClosed(range.min(), range.max())
                 .mapToObj(n -> DeclaredDomains.convert(Primitives.wrap(type), n))
                 .toList();
     }
 
-    /// A host id ranges over the roles that the field was observed to contain.
+    /// Returns the domain of a host id: the hosts of every role that the field was observed
+    /// to contain.
     private List<Object> hosts(Site site) {
-        var seen = seen(site, HostId.class);
-        var roles = seen.stream().map(id -> ((HostId) id).role()).collect(Collectors.toSet());
+        var observedAtSite = observedValues(site, HostId.class);
+        var roles =
+                observedAtSite.stream().map(id -> ((HostId) id).role()).collect(Collectors.toSet());
         var all = new LinkedHashSet<Object>();
         domains.hosts().stream().filter(id -> roles.contains(id.role())).forEach(all::add);
         declarations
@@ -171,8 +178,10 @@ final class TypeValues {
                 .filter(named ->
                         domains.setup().roles().size() == 1 || !named.equals(domains.hosts()))
                 .ifPresent(all::addAll);
-        all.addAll(seen);
-        return all.equals(Set.copyOf(domains.hosts())) ? List.copyOf(all) : explored(site, all);
+        all.addAll(observedAtSite);
+        return all.equals(Set.copyOf(domains.hosts()))
+                ? List.copyOf(all)
+                : derivedDomain(site, all);
     }
 
     private List<Object> containers(Site site, Class<?> raw, Type[] arguments) {
@@ -194,9 +203,9 @@ final class TypeValues {
                             values(site.keys(), arguments[0]),
                             values(site.content(), arguments[1]));
         } else {
-            return explored(site, seen(site, raw));
+            return derivedDomain(site, observedValues(site, raw));
         }
-        return all.orElseGet(() -> restricted(site, raw));
+        return all.orElseGet(() -> restrictedDomain(site, raw));
     }
 
     private Optional<List<Object>> lists(Site site, List<Object> elements) {
@@ -205,7 +214,7 @@ final class TypeValues {
             return new Containers(limit).lists(elements, 0, declared.get());
         }
         var lengths =
-                seen(site, List.class).stream()
+                observedValues(site, List.class).stream()
                         .mapToInt(list -> ((List<?>) list).size())
                         .summaryStatistics();
         int longest = Math.max(0, lengths.getMax());
@@ -216,10 +225,11 @@ final class TypeValues {
     }
 
     private Optional<List<Object>> maps(Site site, List<Object> keys, List<Object> values) {
-        var seen = seen(site, Map.class);
+        var observedAtSite = observedValues(site, Map.class);
         boolean total =
-                !seen.isEmpty()
-                        && seen.stream().allMatch(map -> ((Map<?, ?>) map).size() == keys.size());
+                !observedAtSite.isEmpty()
+                        && observedAtSite.stream()
+                                .allMatch(map -> ((Map<?, ?>) map).size() == keys.size());
         if (total) {
             derived.put(site, new FieldDomain(site.toString(), "maps with every key", false));
         }
@@ -243,13 +253,14 @@ final class TypeValues {
         for (int i : largestFirst) {
             var site = Site.of(components.get(i));
             var column = components.get(i).getType();
-            if (product(columns) > limit && seen(site, column).size() < columns.get(i).size()) {
-                columns.set(i, restricted(site, column));
+            if (product(columns) > limit
+                    && observedValues(site, column).size() < columns.get(i).size()) {
+                columns.set(i, restrictedDomain(site, column));
             }
         }
         if (product(columns) > limit) {
             derived.keySet().removeIf(site -> site.owner() == raw);
-            return restricted(Site.of(raw), raw);
+            return restrictedDomain(Site.of(raw), raw);
         }
         return Lists.cartesianProduct(columns).stream()
                 .flatMap(tuple -> construct(raw, tuple))
@@ -272,21 +283,21 @@ final class TypeValues {
         }
     }
 
-    private List<Object> seen(Site site, Class<?> type) {
+    private List<Object> observedValues(Site site, Class<?> type) {
         return observed.at(site).stream()
                 .filter(Primitives.wrap(type)::isInstance)
                 .filter(value -> declarations.allow(site, value))
                 .toList();
     }
 
-    private List<Object> restricted(Site site, Class<?> type) {
-        var all = seen(site, type);
-        var text = "only the %,d observed values. %s".formatted(all.size(), lower(site));
+    private List<Object> restrictedDomain(Site site, Class<?> type) {
+        var all = observedValues(site, type);
+        var text = "only the %,d observed values. %s".formatted(all.size(), boundsAdvice(site));
         derived.put(site, new FieldDomain(site.toString(), text, true));
         return all;
     }
 
-    private List<Object> explored(Site site, Collection<Object> values) {
+    private List<Object> derivedDomain(Site site, Collection<Object> values) {
         var all = new ArrayList<>(values);
         var text = "%,d observed values".formatted(all.size());
         if (!all.isEmpty()
@@ -302,7 +313,7 @@ final class TypeValues {
                 return all;
             }
         }
-        if (all.size() <= LISTED) {
+        if (all.size() <= MAX_LISTED_VALUES) {
             text =
                     all.stream()
                             .map(String::valueOf)

@@ -105,10 +105,10 @@ public final class ClaimEncoder {
             }
             values[depth] = axis.values().get(index);
             bind(slot, fact);
-            var rest = violation(depth + 1);
+            var remainingCondition = violation(depth + 1);
             bind(slot, bound);
-            if (!rest.isFalse()) {
-                cases.computeIfAbsent(rest, _ -> new BitSet()).set(index);
+            if (!remainingCondition.isFalse()) {
+                cases.computeIfAbsent(remainingCondition, _ -> new BitSet()).set(index);
             }
         }
         return cases.isEmpty() ? Formula.FALSE : axis.exists(cases);

@@ -108,7 +108,8 @@ final class ClaimHeader {
                         ImmutableIntArray.copyOf(space.factsOf(slot))));
     }
 
-    /// On a non-duplicating network an inbox counts copies, which a set of facts does not.
+    /// Returns the possible packets of each host's inbox. A non-duplicating network is
+    /// rejected, because its inboxes count copies, which a set of facts cannot represent.
     private List<PacketGroup> inboxes(Class<?> message) {
         var network = space.instance().setup().network();
         if (network.consumes()) {
@@ -177,7 +178,8 @@ final class ClaimHeader {
                 : tuples(sizes, new BitSet());
     }
 
-    /// A variable that one axis has bound has only that value on the remaining axes.
+    /// Counts the value combinations of the remaining axes. A state variable that an earlier
+    /// axis has bound contributes only one value.
     private static double tuples(List<Multiset<Integer>> sizes, BitSet bound) {
         if (sizes.isEmpty()) {
             return 1;

@@ -40,7 +40,8 @@ public record Axis(List<Object> values, ImmutableIntArray facts) {
     /// @param cases the indices of the values, grouped by the condition that remains for them
     public Formula exists(Map<Formula, BitSet> cases) {
         var all = new ArrayList<Formula>();
-        cases.forEach((rest, indices) -> all.add(Formula.and(any(indices), rest)));
+        cases.forEach((remainingCondition, indices) ->
+                all.add(Formula.and(any(indices), remainingCondition)));
         return Formula.or(all);
     }
 }

@@ -20,8 +20,8 @@ public interface Facts {
     Object fact(int id);
 
     /// Returns the facts that satisfy a condition.
-    default Axis axis(Predicate<Object> wanted) {
-        var ids = IntStream.range(0, size()).filter(id -> wanted.test(fact(id))).toArray();
+    default Axis axis(Predicate<Object> isIncluded) {
+        var ids = IntStream.range(0, size()).filter(id -> isIncluded.test(fact(id))).toArray();
         return new Axis(
                 Arrays.stream(ids).mapToObj(this::fact).toList(), ImmutableIntArray.copyOf(ids));
     }

@@ -18,7 +18,8 @@ record Closure(Set<Lemma> needed, Optional<Open> open) {
     /// A goal, and a step that breaks it in one instance.
     record Open(Prover prover, Goal goal, FactStep step) {}
 
-    /// Type correctness comes last, because it may need every other lemma.
+    /// Collects the lemmas that the properties need. Type correctness is checked last,
+    /// because it may need every other lemma.
     static Closure of(List<Prover> provers, Set<Lemma> lemmas) {
         var needed = new LinkedHashSet<Lemma>();
         var roots = provers.getFirst().roots();

@@ -44,8 +44,8 @@ public final class Inferrer {
     private final InferenceRequest request;
     private final TimeBudget budget;
     private final Consumer<String> progress;
-    private final JavaText java;
-    private final Set<String> taken;
+    private final JavaText javaText;
+    private final Set<String> usedNames;
     private final List<Sample> training = new ArrayList<>();
     private final List<InferenceOutcome.Exploration> unsafe = new ArrayList<>();
     private Optional<Instance> refuted = Optional.empty();
@@ -55,19 +55,19 @@ public final class Inferrer {
     private record Failure(Closure.Open cause, StateSpace space) {}
 
     /// @param instance the instance with only the properties and constraints as its claims
-    /// @param taken the names that new records must not have
+    /// @param usedNames the names that new records must not have
     public Inferrer(
             Instance instance,
             InferenceRequest request,
             TimeBudget budget,
-            Set<String> taken,
+            Set<String> usedNames,
             Consumer<String> progress) {
         this.instance = instance;
         this.request = request;
         this.budget = budget;
-        this.taken = taken;
+        this.usedNames = usedNames;
         this.progress = progress;
-        java = new JavaText(instance.model().type(), request.imported());
+        javaText = new JavaText(instance.model().type(), request.imported());
     }
 
     /// Returns the best result so far. Any thread may call this.
@@ -142,7 +142,7 @@ public final class Inferrer {
                 var text = new LemmaText(lemma);
                 yield open.prover()
                         .breach(
-                                text.name(new HashSet<>(taken)),
+                                text.name(new HashSet<>(usedNames)),
                                 Optional.of(text.comment()),
                                 open.step());
             }
@@ -155,7 +155,7 @@ public final class Inferrer {
                         .formatted(
                                 language.components(),
                                 language.arithmetic() ? " with arithmetic" : "");
-        var finder = new LemmaFinder(prover.problem().space(), training, java, language);
+        var finder = new LemmaFinder(prover.problem().space(), training, javaText, language);
         return new Strengthening(finder, text -> progress.accept(stage + text));
     }
 
@@ -199,7 +199,8 @@ public final class Inferrer {
         outcome = new InferenceOutcome.Violated(violation.property(), violation.tuple(), trace);
     }
 
-    /// Explores other bounds. If a property fails there, nothing can be learned from them.
+    /// Samples an instance with other bounds. Returns empty if a property fails there,
+    /// because no lemma can be learned from such an instance.
     private Optional<Sample> safeSample(Instance other) {
         var sample = new Sample(other);
         if (sample.violation().isEmpty()) {
@@ -222,10 +223,11 @@ public final class Inferrer {
                 sample.instance(), sample.states(), sample.isComplete(), violated);
     }
 
-    /// Each phase publishes a valid result, so that the time limit loses only improvements.
+    /// Extends the lemmas to larger instances, prunes them, and validates them at other
+    /// bounds. Each phase publishes a valid result, so a timeout loses only improvements.
     private void generalize(LargerInstances.Result first, List<Supplier<Strengthening>> richer) {
         publish(
-                new Proof(first.provers(), first.lemmas(), java, taken),
+                new Proof(first.provers(), first.lemmas(), javaText, usedNames),
                 first.search(),
                 List.of(),
                 false);
@@ -236,19 +238,23 @@ public final class Inferrer {
         var provers = extended.provers();
         var lemmas = extended.lemmas();
         refuted = extended.refuted();
-        var fresh = new NearbyBounds(instance).validation().iterator();
+        var validationInstances = new NearbyBounds(instance).validation().iterator();
         for (int attempt = 0; ; attempt++) {
             progress.accept("removing lemmas that are not needed");
             var pruning = new Pruning(provers, lemmas);
             boolean minimal =
                     HangGuard.within(budget.part(budget.left().dividedBy(2)), pruning::run);
             var proof =
-                    new Proof(provers, Closure.of(provers, pruning.kept()).needed(), java, taken);
+                    new Proof(
+                            provers,
+                            Closure.of(provers, pruning.kept()).needed(),
+                            javaText,
+                            usedNames);
             publish(proof, search, List.of(), minimal);
             progress.accept("exploring bounds that were not learned from");
             var samples = new ArrayList<Sample>();
-            while (samples.size() < VALIDATION_INSTANCES && fresh.hasNext()) {
-                safeSample(fresh.next()).ifPresent(samples::add);
+            while (samples.size() < VALIDATION_INSTANCES && validationInstances.hasNext()) {
+                safeSample(validationInstances.next()).ifPresent(samples::add);
             }
             var validated =
                     samples.stream().map(it -> exploration(it, proof.violatedIn(it))).toList();

@@ -82,8 +82,8 @@ final class LargerInstances {
         HangGuard.within(budget.part(Comparators.min(time, budget.left().dividedBy(3))), work);
     }
 
-    private void extend(Strengthening search, List<Prover> known) {
-        var provers = new ArrayList<>(known);
+    private void extend(Strengthening search, List<Prover> initialProvers) {
+        var provers = new ArrayList<>(initialProvers);
         for (var sample : samples) {
             var prover =
                     provers.size() < MAX_PROVERS

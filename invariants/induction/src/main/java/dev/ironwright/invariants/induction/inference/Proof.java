@@ -21,17 +21,17 @@ import java.util.Set;
 final class Proof {
     private final List<Prover> provers;
     private final Set<Lemma> lemmas;
-    private final JavaText java;
+    private final JavaText javaText;
     private final Map<Goal, String> names = new LinkedHashMap<>();
     private final Map<Goal, Set<Goal>> needs = new LinkedHashMap<>();
     private final Map<Lemma, InferenceOutcome.Breach> breaches = new HashMap<>();
 
-    /// @param taken the names that the model uses
-    Proof(List<Prover> provers, Set<Lemma> lemmas, JavaText java, Set<String> taken) {
+    /// @param usedNames the names that the model uses
+    Proof(List<Prover> provers, Set<Lemma> lemmas, JavaText javaText, Set<String> usedNames) {
         this.provers = List.copyOf(provers);
         this.lemmas = lemmas;
-        this.java = java;
-        var used = new HashSet<>(taken);
+        this.javaText = javaText;
+        var used = new HashSet<>(usedNames);
         for (var goal : provers.getFirst().roots()) {
             names.put(goal, goal instanceof Goal.Property(var name) ? name : "(types)");
         }
@@ -60,7 +60,7 @@ final class Proof {
     /// Computes the dependencies, and a counterexample that each lemma excludes.
     void explain() {
         // If the time runs out, the dependencies that the existing proofs used must suffice.
-        names.keySet().forEach(goal -> needs.put(goal, used(goal)));
+        names.keySet().forEach(goal -> needs.put(goal, goalsUsedBy(goal)));
         for (var goal : names.keySet()) {
             var all = new LinkedHashSet<Goal>();
             for (var prover : provers) {
@@ -68,12 +68,12 @@ final class Proof {
                         names.keySet().stream()
                                 .filter(it -> !it.equals(goal) && !(it instanceof Goal.Types))
                                 .toList();
-                var own = prover.violation(goal);
+                var violation = prover.violation(goal);
                 var optional =
                         others.stream()
                                 .filter(it -> !all.contains(it))
                                 .map(prover::violation)
-                                .filter(it -> !it.equals(own))
+                                .filter(it -> !it.equals(violation))
                                 .distinct()
                                 .toList();
                 var core =
@@ -88,7 +88,7 @@ final class Proof {
         lemmas.forEach(lemma -> breach(lemma).ifPresent(breach -> breaches.put(lemma, breach)));
     }
 
-    private Set<Goal> used(Goal goal) {
+    private Set<Goal> goalsUsedBy(Goal goal) {
         var all = new LinkedHashSet<>(provers.getFirst().roots());
         provers.forEach(it ->
                 it.proof(goal, lemmas)
@@ -141,7 +141,7 @@ final class Proof {
                     new InferenceOutcome.InferredLemma(
                             name,
                             text.comment(),
-                            text.record(name, java),
+                            text.record(name, javaText),
                             Optional.ofNullable(breaches.get(lemma))));
         }
         var dependencies = new LinkedHashMap<String, List<String>>();

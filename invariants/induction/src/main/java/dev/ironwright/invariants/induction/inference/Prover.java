@@ -8,9 +8,9 @@ import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.lemma.Lemma;
 import dev.ironwright.invariants.induction.moves.Escape;
 import dev.ironwright.invariants.induction.moves.FactStep;
-import dev.ironwright.invariants.induction.solver.SolverResult;
 import dev.ironwright.invariants.induction.solver.InductionProblem;
 import dev.ironwright.invariants.induction.solver.Query;
+import dev.ironwright.invariants.induction.solver.SolverResult;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
@@ -100,7 +100,8 @@ final class Prover {
         var query =
                 query(goal, lemmas.stream().sorted(Comparator.comparingInt(Lemma::cost)).toList());
         return switch (problem.solver().solve(query)) {
-            case SolverResult.Found(var step) -> Optional.of(problem.solver().simplify(query, step));
+            case SolverResult.Found(var step) ->
+                    Optional.of(problem.solver().simplify(query, step));
             case SolverResult.Impossible(var core) -> {
                 var formulas = new HashSet<>(core);
                 var used = new LinkedHashSet<>(lemmas);

@@ -69,7 +69,7 @@ final class Pruning {
                     kept = closure.needed();
                     break;
                 }
-                require(closure.open().get());
+                addRequirement(closure.open().get());
                 if (closure.open().get().goal() instanceof Goal.Helper(var broken)) {
                     next = broken;
                 }
@@ -77,7 +77,7 @@ final class Pruning {
         }
     }
 
-    private void require(Closure.Open open) {
+    private void addRequirement(Closure.Open open) {
         var space = open.prover().problem().space();
         var excluding =
                 candidates.stream().filter(it -> it.violation(space).holds(open.step().before()));
@@ -85,15 +85,15 @@ final class Pruning {
     }
 
     private boolean isInductive(Set<Lemma> lemmas) {
-        int known = requirements.size();
+        int knownRequirements = requirements.size();
         for (var prover : provers) {
             for (var goal :
                     Iterables.concat(
                             prover.roots(), Iterables.transform(lemmas, Goal.Helper::new))) {
                 prover.counterexample(goal, lemmas)
-                        .ifPresent(step -> require(new Closure.Open(prover, goal, step)));
+                        .ifPresent(step -> addRequirement(new Closure.Open(prover, goal, step)));
             }
-            if (requirements.size() > known) {
+            if (requirements.size() > knownRequirements) {
                 return false;
             }
         }

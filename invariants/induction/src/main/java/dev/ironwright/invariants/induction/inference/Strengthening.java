@@ -26,7 +26,7 @@ final class Strengthening {
     private final Consumer<String> progress;
     private final Set<Lemma> lemmas = new LinkedHashSet<>();
     private final List<Withdrawal> withdrawals = new ArrayList<>();
-    private int found;
+    private int lemmasTried;
 
     /// Lemmas that were withdrawn because no lemma excludes the first state of a step.
     private record Withdrawal(List<Lemma> lemmas, Closure.Open cause, StateSpace space) {}
@@ -38,7 +38,7 @@ final class Strengthening {
 
     /// Returns whether the search ended because it had tried too many lemmas.
     boolean gaveUp() {
-        return found >= MAX_LEMMAS;
+        return lemmasTried >= MAX_LEMMAS;
     }
 
     List<Sample> samples() {
@@ -58,7 +58,7 @@ final class Strengthening {
             if (lemmas.removeIf(Lemma::failed)) {
                 continue;
             }
-            progress.accept("%d tried, %d in use".formatted(found, closure.needed().size()));
+            progress.accept("%d tried, %d in use".formatted(lemmasTried, closure.needed().size()));
             if (closure.open().isEmpty() || gaveUp() || !repair(closure.open().get())) {
                 return closure;
             }
@@ -97,7 +97,7 @@ final class Strengthening {
                 finder.excluding(
                         space, step.before(), prover.problem().solver().essentialFacts(step));
         if (lemma.isPresent()) {
-            found++;
+            lemmasTried++;
             return lemmas.add(lemma.get());
         }
         if (open.goal() instanceof Goal.Helper) {

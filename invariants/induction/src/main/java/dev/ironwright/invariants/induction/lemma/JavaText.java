@@ -26,11 +26,13 @@ public record JavaText(Class<?> place, Predicate<Class<?>> imported) {
                 return type.getSimpleName();
             }
         }
-        var full = type.getCanonicalName();
-        var home = type.getPackageName();
-        return home.equals(place.getPackageName()) && !home.isEmpty() && !type.isPrimitive()
-                ? full.substring(home.length() + 1)
-                : full;
+        var qualifiedName = type.getCanonicalName();
+        var packageName = type.getPackageName();
+        return packageName.equals(place.getPackageName())
+                        && !packageName.isEmpty()
+                        && !type.isPrimitive()
+                ? qualifiedName.substring(packageName.length() + 1)
+                : qualifiedName;
     }
 
     /// Returns whether code inside the protocol's class may call a method.

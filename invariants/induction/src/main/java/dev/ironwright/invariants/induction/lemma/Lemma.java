@@ -76,41 +76,42 @@ public final class Lemma {
                     var axes = signature.axes(facts);
                     var classes =
                             IntStream.range(0, axes.size())
-                                    .mapToObj(i -> classes(i, axes.get(i)))
+                                    .mapToObj(i -> equivalenceClasses(i, axes.get(i)))
                                     .toList();
                     return violation(axes, classes, 0);
                 });
     }
 
-    /// Groups the values of a component that satisfy its own literals, and that the other literals
-    /// cannot tell apart.
-    private Collection<BitSet> classes(int component, Axis axis) {
+    /// Partitions the values of a component that satisfy its single-component literals into
+    /// classes that the remaining literals cannot distinguish.
+    private Collection<BitSet> equivalenceClasses(int component, Axis axis) {
         var binding = signature.binding();
-        var own = new ArrayList<Literal>();
-        var shared = new LinkedHashSet<Term>();
+        var ownLiterals = new ArrayList<Literal>();
+        var sharedTerms = new LinkedHashSet<Term>();
         for (var literal : literals) {
             if ((literal.components() & ~(1 << component)) == 0) {
-                own.add(literal);
+                ownLiterals.add(literal);
             } else {
-                literal.atom.test().collectReading(component, shared);
+                literal.atom.test().collectReading(component, sharedTerms);
             }
         }
         var classes = new LinkedHashMap<List<@Nullable Object>, BitSet>();
         for (int index = 0; index < axis.size(); index++) {
             binding.set(component, axis.values().get(index));
-            if (allHold(own)) {
+            if (allHold(ownLiterals)) {
                 var key = new ArrayList<@Nullable Object>();
-                shared.forEach(term -> key.add(term.value(binding)));
+                sharedTerms.forEach(term -> key.add(term.value(binding)));
                 classes.computeIfAbsent(key, _ -> new BitSet()).set(index);
             }
         }
         return classes.values();
     }
 
-    /// Evaluates every literal, so that a helper method that throws is noticed.
-    private boolean allHold(List<Literal> some) {
+    /// Returns whether all literals hold. Does not short-circuit, so that a helper method
+    /// that throws is detected.
+    private boolean allHold(List<Literal> selected) {
         boolean all = true;
-        for (var literal : some) {
+        for (var literal : selected) {
             all &= literal.holds(signature.binding());
         }
         return all;
@@ -128,11 +129,12 @@ public final class Lemma {
                                         && Integer.bitCount(it.components()) > 1)
                         .toList();
         var cases = new LinkedHashMap<Formula, BitSet>();
-        for (var same : classes.get(depth)) {
-            signature.binding().set(depth, axes.get(depth).values().get(same.nextSetBit(0)));
-            var rest = allHold(decided) ? violation(axes, classes, depth + 1) : Formula.FALSE;
-            if (!rest.isFalse()) {
-                cases.computeIfAbsent(rest, _ -> new BitSet()).or(same);
+        for (var valueClass : classes.get(depth)) {
+            signature.binding().set(depth, axes.get(depth).values().get(valueClass.nextSetBit(0)));
+            var remainingCondition =
+                    allHold(decided) ? violation(axes, classes, depth + 1) : Formula.FALSE;
+            if (!remainingCondition.isFalse()) {
+                cases.computeIfAbsent(remainingCondition, _ -> new BitSet()).or(valueClass);
             }
         }
         return axes.get(depth).exists(cases);

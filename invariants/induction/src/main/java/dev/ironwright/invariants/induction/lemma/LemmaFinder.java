@@ -44,10 +44,10 @@ public final class LemmaFinder {
     private record Member(Sort sort, Object value, boolean essential) {}
 
     /// @param domain the type-correct facts of an instance
-    public LemmaFinder(Facts domain, List<Sample> samples, JavaText java, Language language) {
+    public LemmaFinder(Facts domain, List<Sample> samples, JavaText javaText, Language language) {
         this.samples = new ArrayList<>(samples);
         this.language = language;
-        traits = new Traits(domain, samples, java);
+        traits = new Traits(domain, samples, javaText);
         valueSorts = hasCollections(domain) ? traits.valueSorts() : List.of();
     }
 
@@ -113,9 +113,9 @@ public final class LemmaFinder {
     }
 
     private void addMembers(Object fact, boolean essential, List<Member> members) {
-        var own = Sort.of(fact);
-        members.add(new Member(own, fact, essential));
-        for (var sort : elementSorts.computeIfAbsent(own, Sort::elementSorts)) {
+        var factSort = Sort.of(fact);
+        members.add(new Member(factSort, fact, essential));
+        for (var sort : elementSorts.computeIfAbsent(factSort, Sort::elementSorts)) {
             sort.valuesIn(fact)
                     .distinct()
                     .sorted(Comparator.comparing(Object::toString))
@@ -123,7 +123,8 @@ public final class LemmaFinder {
         }
     }
 
-    /// An element includes its owner, which therefore needs no component of its own.
+    /// Returns whether a tuple contains both a collection element and its owner. That is
+    /// redundant, because an element already gives access to its owner.
     private static boolean repeatsAnOwner(List<Member> tuple) {
         return tuple.stream()
                 .anyMatch(one ->
@@ -139,7 +140,8 @@ public final class LemmaFinder {
                             .boxed()
                             .collect(ImmutableSet.toImmutableSet());
             Sets.combinations(indices, size)
-                    .forEach(some -> all.add(some.stream().sorted().map(members::get).toList()));
+                    .forEach(combination ->
+                            all.add(combination.stream().sorted().map(members::get).toList()));
         }
         all.removeIf(tuple ->
                 tuple.getFirst().sort.kind() == Sort.Kind.VALUE
@@ -169,7 +171,8 @@ public final class LemmaFinder {
         return Optional.ofNullable(best);
     }
 
-    /// Checks a lemma, and records the vectors of a state that violates it.
+    /// Returns whether a lemma holds in all known states. If not, records the truth vectors
+    /// of a violating state, so that the lemma is not proposed again.
     private boolean holdsInKnownStates(Lemma lemma) {
         for (var state : assumed) {
             if (lemma.violation(state.facts).holds(state.members)) {

@@ -23,8 +23,8 @@ import javax.lang.model.SourceVersion;
 
 /// Prints a lemma as a Java record with a descriptive name and a comment.
 public final class LemmaText {
-    private static final int LONG_NAME = 60;
-    private static final int LINE = 92;
+    private static final int MAX_NAME_LENGTH = 60;
+    private static final int MAX_LINE_LENGTH = 92;
     private static final Pattern TOKEN = Pattern.compile("(\\.?)([\\p{L}\\p{N}_=!<>+]+)");
 
     /// A comparison that only says which hosts and packets are meant. Names omit it.
@@ -51,7 +51,8 @@ public final class LemmaText {
                 lemma.literals().stream().sorted(Comparator.comparingInt(LemmaText::rank)).toList();
     }
 
-    /// Comparisons of hosts come first, since they only select the components.
+    /// Returns the sort key of a literal. Comparisons of hosts come first, since they only
+    /// select the components.
     private static int rank(Lemma.Literal literal) {
         if (literal.atom().test().arguments().stream().allMatch(it -> it.is(HostId.class))) {
             return 0;
@@ -123,7 +124,7 @@ public final class LemmaText {
     }
 
     /// Chooses a name that is not taken, and adds it to the taken ones.
-    public String name(Set<String> taken) {
+    public String name(Set<String> usedNames) {
         if (singleCopy.isPresent()) {
             return "(one copy of " + singleCopy.get().getSimpleName() + ")";
         }
@@ -147,17 +148,18 @@ public final class LemmaText {
                                             .filter(it -> !mentioned.contains(it))
                                             .findFirst());
             var full = phrase(premise.map(it -> it + " implies ").orElse("") + conclusion);
-            name = full.length() <= LONG_NAME ? full : phrase(conclusion);
+            name = full.length() <= MAX_NAME_LENGTH ? full : phrase(conclusion);
         }
         var start = SourceVersion.isName(name) ? name : "Lemma" + name;
-        var free = start;
-        for (int n = 2; !taken.add(free); n++) {
-            free = start + n;
+        var uniqueName = start;
+        for (int n = 2; !usedNames.add(uniqueName); n++) {
+            uniqueName = start + n;
         }
-        return free;
+        return uniqueName;
     }
 
-    /// Joins words to a name, which mentions each host and record of variables only once.
+    /// Converts a sentence to a CamelCase name that mentions each host and each record of
+    /// variables only once.
     private String phrase(String sentence) {
         var owners = new HashSet<>(components(Sort.Kind.HOST));
         owners.addAll(components(Sort.Kind.VARIABLES));
@@ -201,12 +203,12 @@ public final class LemmaText {
         }
         var list = String.join(", ", components);
         var header = "record %s(%s)".formatted(name, list);
-        if (header.length() > LINE) {
+        if (header.length() > MAX_LINE_LENGTH) {
             header =
                     "record %s(\n        %s)"
                             .formatted(
                                     name,
-                                    list.length() + 9 > LINE
+                                    list.length() + 9 > MAX_LINE_LENGTH
                                             ? String.join(",\n        ", components)
                                             : list);
         }
@@ -223,12 +225,15 @@ public final class LemmaText {
                 .formatted(
                         comment(),
                         header,
-                        header.length() + implemented.length() < LINE ? " " : "\n        ",
+                        header.length() + implemented.length() < MAX_LINE_LENGTH
+                                ? " "
+                                : "\n        ",
                         implemented,
                         quantified(body()));
     }
 
-    /// Wraps a condition in a loop for each element. A tab in it stands for a continued line.
+    /// Wraps a Java condition in an `allMatch` call for each element variable. A tab in the
+    /// condition stands for the indentation of a continuation line.
     private String quantified(String condition) {
         var loops = new StringBuilder();
         signature
@@ -242,23 +247,29 @@ public final class LemmaText {
                 + ")".repeat(signature.elementNames().size());
     }
 
-    /// The lemma holds if one literal fails. Earlier disjuncts guard later ones.
+    /// Returns the Java expression of the lemma: the disjunction of its negated literals, in
+    /// which earlier disjuncts guard later ones.
     private String body() {
         var disjuncts = new ArrayList<String>();
         for (var literal : literals) {
-            var open =
+            var uncheckedGuards =
                     literal.atom().test().guards().stream()
                             .filter(guard -> !disjuncts.contains(guard.fails()))
                             .toList();
             var comparison = literal.atom().text(!literal.value()).java();
             if (literal.value()) {
-                open.forEach(guard -> disjuncts.add(guard.fails()));
+                uncheckedGuards.forEach(guard -> disjuncts.add(guard.fails()));
                 disjuncts.add(comparison);
             } else {
                 var conjuncts =
-                        Stream.concat(open.stream().map(Term.Guard::holds), Stream.of(comparison));
+                        Stream.concat(
+                                uncheckedGuards.stream().map(Term.Guard::holds),
+                                Stream.of(comparison));
                 var text = conjuncts.collect(Collectors.joining("\n                        && "));
-                disjuncts.add(open.isEmpty() || literals.size() == 1 ? text : "(" + text + ")");
+                disjuncts.add(
+                        uncheckedGuards.isEmpty() || literals.size() == 1
+                                ? text
+                                : "(" + text + ")");
             }
         }
         return disjuncts.isEmpty()

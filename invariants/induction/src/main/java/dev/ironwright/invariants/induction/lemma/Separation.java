@@ -68,18 +68,18 @@ final class Separation {
         var mask = new long[vector.length];
         atoms.forEach(atom -> mask[atom / Long.SIZE] |= 1L << atom);
         long[] closest = null;
-        int least = Integer.MAX_VALUE;
+        int minimum = Integer.MAX_VALUE;
         for (var other : seen) {
             int distance = 0;
-            for (int word = 0; word < mask.length && distance < least; word++) {
+            for (int word = 0; word < mask.length && distance < minimum; word++) {
                 long difference = other[word] ^ vector[word];
                 distance =
                         (difference & mask[word]) != 0
                                 ? Integer.MAX_VALUE
                                 : distance + Long.bitCount(difference & usable[word]);
             }
-            if (distance < least) {
-                least = distance;
+            if (distance < minimum) {
+                minimum = distance;
                 closest = other;
             }
         }
@@ -97,7 +97,7 @@ final class Separation {
         constraints.add(atoms);
     }
 
-    private Optional<List<Integer>> solve(int least, int limit) {
+    private Optional<List<Integer>> solve(int minimum, int limit) {
         banDominated();
         int[] choices =
                 constraints.stream()
@@ -111,13 +111,14 @@ final class Separation {
                         .toList();
         best = Optional.empty();
         bestCost = Integer.MAX_VALUE;
-        for (int size = least; size <= limit && best.isEmpty(); size++) {
+        for (int size = minimum; size <= limit && best.isEmpty(); size++) {
             search(size, 0, 0, 0);
         }
         return best;
     }
 
-    /// An atom is useless if another one costs no more and satisfies all of its constraints.
+    /// Excludes each atom for which another one costs no more and satisfies all of its
+    /// constraints.
     private void banDominated() {
         var kept = new ArrayList<Integer>();
         Arrays.fill(banned, true);
@@ -141,7 +142,7 @@ final class Separation {
                 });
     }
 
-    private void search(int left, long low, long high, int cost) {
+    private void search(int atomsLeft, long low, long high, int cost) {
         if (cost >= bestCost) {
             return;
         }
@@ -150,23 +151,27 @@ final class Separation {
             bestCost = cost;
             return;
         }
-        if (left == 0 || ++nodes > MAX_NODES) {
+        if (atomsLeft == 0 || ++nodes > MAX_NODES) {
             return;
         }
         var tried = new ArrayList<Integer>();
-        for (int atom : firstOpen(low, high)) {
+        for (int atom : firstUnsatisfied(low, high)) {
             if (!banned[atom]) {
                 banned[atom] = true;
                 tried.add(atom);
                 chosen.addLast(atom);
-                search(left - 1, low | hits[atom][0], high | hits[atom][1], cost + costs[atom]);
+                search(
+                        atomsLeft - 1,
+                        low | hits[atom][0],
+                        high | hits[atom][1],
+                        cost + costs[atom]);
                 chosen.removeLast();
             }
         }
         tried.forEach(atom -> banned[atom] = false);
     }
 
-    private int[] firstOpen(long low, long high) {
+    private int[] firstUnsatisfied(long low, long high) {
         for (int row : order) {
             if (((row < Long.SIZE ? low : high) >>> row & 1) == 0) {
                 return constraints.get(row);

@@ -37,7 +37,7 @@ final class Signature {
     private final Binding binding = new Binding();
     private final Language language;
     private final List<Atom> atoms;
-    private final List<long[]> seen = new ArrayList<>();
+    private final List<long[]> knownVectors = new ArrayList<>();
     private final Set<ImmutableLongArray> inseparable = new HashSet<>();
     private final Set<ImmutableLongArray> distinct = new HashSet<>();
     private final Map<Facts, List<Axis>> axes = new HashMap<>();
@@ -47,25 +47,25 @@ final class Signature {
         this.language = language;
         for (var sort : sorts) {
             // There is only one record of shared variables, however many components lie in it.
-            int same =
+            int earlier =
                     Iterables.indexOf(
                             sorts.subList(0, names.size()),
                             it -> it.kind() == Sort.Kind.VARIABLES && it.type() == sort.type());
-            names.add(same < 0 ? unused(sort.name()) : names.get(same));
+            names.add(earlier < 0 ? uniqueName(sort.name()) : names.get(earlier));
         }
         for (int i = 0; i < sorts.size(); i++) {
             var contents = sorts.get(i).contents();
             if (contents.isPresent()) {
-                elementNames.put(i, unused(Sort.variable(contents.get().noun())));
+                elementNames.put(i, uniqueName(Sort.variable(contents.get().noun())));
             }
         }
         atoms = Atoms.of(new Terms(sorts, names, elementNames, traits, binding), traits, language);
     }
 
-    private String unused(String wanted) {
-        var name = wanted;
+    private String uniqueName(String preferred) {
+        var name = preferred;
         for (int i = 0; names.contains(name) || elementNames.containsValue(name); i++) {
-            name = PREFIXES.get(i) + LemmaText.capitalized(wanted);
+            name = PREFIXES.get(i) + LemmaText.capitalized(preferred);
         }
         return name;
     }
@@ -145,18 +145,19 @@ final class Signature {
         return all;
     }
 
-    private int observe(Facts facts, int[][] ranges, Set<Long> done) {
+    private int observe(Facts facts, int[][] ranges, Set<Long> visitedTuples) {
         HangGuard.checkDeadline();
         binding.set(Binding.BOUNDS, facts.instance().bounds());
-        return observe(axes(facts), ranges, 0, 0, done);
+        return observe(axes(facts), ranges, 0, 0, visitedTuples);
     }
 
-    private int observe(List<Axis> domains, int[][] ranges, int depth, long key, Set<Long> done) {
+    private int observe(
+            List<Axis> domains, int[][] ranges, int depth, long key, Set<Long> visitedTuples) {
         if (depth == ranges.length) {
-            if (done.add(key * 0x9E3779B97F4A7C15L)) {
+            if (visitedTuples.add(key * 0x9E3779B97F4A7C15L)) {
                 var vector = vector();
                 if (distinct.add(ImmutableLongArray.copyOf(vector))) {
-                    seen.add(vector);
+                    knownVectors.add(vector);
                 }
             }
             return 1;
@@ -164,7 +165,7 @@ final class Signature {
         int visits = 0;
         for (int index : ranges[depth]) {
             binding.set(depth, domains.get(depth).values().get(index));
-            visits += observe(domains, ranges, depth + 1, key << 21 | index, done);
+            visits += observe(domains, ranges, depth + 1, key << 21 | index, visitedTuples);
         }
         return visits;
     }
@@ -199,7 +200,7 @@ final class Signature {
         }
         var chosen =
                 new Separation(vector, usable, costs)
-                        .from(seen, Math.min(limit, language.comparisons()));
+                        .from(knownVectors, Math.min(limit, language.comparisons()));
         // That a collection is empty is better said of its owner.
         chosen = chosen.filter(indices -> !indices.isEmpty() || elementNames.isEmpty());
         if (chosen.isEmpty() && limit >= language.comparisons()) {

@@ -124,17 +124,17 @@ record Sort(Kind kind, Class<?> type, Optional<Parameter> parameter, Optional<Co
     }
 
     String declaration(JavaText java, String name) {
-        var own = java.type(type);
+        var typeName = java.type(type);
         return switch (kind) {
-            case HOST -> "%s<%s> %s".formatted(java.api(At.class), own, name);
-            case PACKET, COPY -> "%s<%s> %s".formatted(java.api(Packet.class), own, name);
-            case VARIABLES -> own + " " + name;
+            case HOST -> "%s<%s> %s".formatted(java.api(At.class), typeName, name);
+            case PACKET, COPY -> "%s<%s> %s".formatted(java.api(Packet.class), typeName, name);
+            case VARIABLES -> typeName + " " + name;
             case VALUE ->
                     "@%s(\"%s\") %s %s"
                             .formatted(
                                     java.api(In.class),
                                     parameter.flatMap(Parameter::in).orElseThrow(),
-                                    own,
+                                    typeName,
                                     name);
         };
     }

@@ -37,12 +37,12 @@ final class Term {
         Text with(List<Term> terms) {
             var result = this;
             for (int i = 0; i < terms.size(); i++) {
-                var own = terms.get(i).text;
-                var hole = "{" + i + "}";
+                var argumentText = terms.get(i).text;
+                var placeholder = "{" + i + "}";
                 result =
                         new Text(
-                                result.java.replace(hole, own.java),
-                                result.words.replace(hole, own.words));
+                                result.java.replace(placeholder, argumentText.java),
+                                result.words.replace(placeholder, argumentText.words));
             }
             return result;
         }
@@ -113,14 +113,14 @@ final class Term {
 
     @CanIgnoreReturnValue
     Term guardedBy(String holds, String fails) {
-        var both = new Text(holds, "").with(arguments);
-        guards.add(new Guard(both.java, new Text(fails, "").with(arguments).java));
+        var guardText = new Text(holds, "").with(arguments);
+        guards.add(new Guard(guardText.java, new Text(fails, "").with(arguments).java));
         return this;
     }
 
     @CanIgnoreReturnValue
-    Term costing(int more) {
-        cost += more;
+    Term costing(int extraCost) {
+        cost += extraCost;
         return this;
     }
 

@@ -349,7 +349,8 @@ final class Terms {
         }
     }
 
-    /// A host's index selects an element only from a list that is as long as the host's role.
+    /// Returns whether a list always has one element for each host of the role, so that a
+    /// host's index may select an element.
     private boolean hasOnePerHost(Term list, Term index) {
         var hosts = range(index.arguments().getFirst());
         return range(list).stream()
@@ -360,7 +361,8 @@ final class Terms {
                                                 == ((List<?>) each).size()));
     }
 
-    /// @param base the number of the list's first element
+    /// Adds the term for a list's element at an index. `base` is the index of the first
+    /// element, 0 or 1.
     private void addElement(List<Term> listAndIndex, int base) {
         var index = listAndIndex.get(1);
         var offset = base == 0 ? "" : " - 1";
@@ -380,11 +382,12 @@ final class Terms {
         add(element.costing(1 + 2 * base), 2);
     }
 
-    static boolean fits(Type wanted, Term term) {
-        return TypeToken.of(wanted).wrap().isSupertypeOf(TypeToken.of(term.type()).wrap());
+    static boolean fits(Type expected, Term term) {
+        return TypeToken.of(expected).wrap().isSupertypeOf(TypeToken.of(term.type()).wrap());
     }
 
-    /// @param receiver the term on which to call the method; empty for a static method
+    /// Adds the calls of a helper method with all suitable arguments. `receiver` holds the
+    /// term on which to call it, and is empty for a static method.
     private void addCalls(Method method, List<Term> receiver, List<Term> candidates) {
         var choices = new ArrayList<List<Term>>();
         receiver.forEach(term -> choices.add(List.of(term)));
@@ -398,7 +401,7 @@ final class Terms {
         if (choices.isEmpty() || choices.size() > 4) {
             return;
         }
-        var holes =
+        var template =
                 IntStream.range(receiver.size(), choices.size())
                         .mapToObj(i -> "{" + i + "}")
                         .collect(Collectors.joining(", ", method.getName() + "(", ")"));
@@ -406,8 +409,8 @@ final class Terms {
         var qualifier = owner == traits.java().place() ? "" : traits.java().type(owner) + ".";
         var text =
                 receiver.isEmpty()
-                        ? new Term.Text(qualifier + holes, holes)
-                        : new Term.Text("{0}." + holes, "{0}." + holes);
+                        ? new Term.Text(qualifier + template, template)
+                        : new Term.Text("{0}." + template, "{0}." + template);
         Term.Operation operation =
                 a ->
                         call(

@@ -44,7 +44,8 @@ final class Traits {
         samples.forEach(this::findRings);
     }
 
-    /// A role is a ring if, among three or more hosts, some message goes only to the next one.
+    /// Marks a role as a ring if it has at least three hosts and sends some message type only
+    /// to the next host.
     private void findRings(Sample sample) {
         var onlyToNext = new HashMap<Map.Entry<String, Class<?>>, Boolean>();
         var instance = sample.instance();

@@ -254,13 +254,16 @@ final class ActionMoves {
                         received >= 0 && space.instance().setup().network().consumes(),
                         ImmutableIntArray.copyOf(sent.stream().mapToInt(space::id)),
                         false);
-        return new LocalTransition(label, before, ImmutableIntArray.copyOf(after), guard, Optional.empty());
+        return new LocalTransition(
+                label, before, ImmutableIntArray.copyOf(after), guard, Optional.empty());
     }
 
     private LocalTransition escaping(
             ImmutableIntArray before, Formula guard, List<Packet<?>> sent, Escape escape) {
         var none = ImmutableIntArray.of();
-        var label = new TransitionSignature(action.type().name(), step(sent), slots, received, false, none, true);
+        var label =
+                new TransitionSignature(
+                        action.type().name(), step(sent), slots, received, false, none, true);
         return new LocalTransition(label, before, before, guard, Optional.of(escape));
     }
 

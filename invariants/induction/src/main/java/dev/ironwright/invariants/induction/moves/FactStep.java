@@ -9,7 +9,10 @@ import java.util.Optional;
 ///
 /// @param after the successor; empty if there is no step, or if the step escapes
 public record FactStep(
-        BitSet before, Optional<LocalTransition> move, Optional<BitSet> after, Optional<Escape> escape) {
+        BitSet before,
+        Optional<LocalTransition> move,
+        Optional<BitSet> after,
+        Optional<Escape> escape) {
 
     public static FactStep at(BitSet state) {
         return new FactStep(state, Optional.empty(), Optional.empty(), Optional.empty());

@@ -57,16 +57,17 @@ record FaultMoves(StateSpace space, WorkLimit work, Consumer<LocalTransition> ou
         var rules = new Environments(space.instance());
         var slot = ImmutableIntArray.of(space.environmentSlot());
         for (int fact : space.factsOf(space.environmentSlot()).toArray()) {
-            var now = (Environment) space.value(fact);
-            for (var next : rules.after(now)) {
+            var current = (Environment) space.value(fact);
+            for (var next : rules.after(current)) {
                 add(
-                        new TransitionSignature(ENVIRONMENT, next.step(), slot, -1, false, NONE, false),
+                        new TransitionSignature(
+                                ENVIRONMENT, next.step(), slot, -1, false, NONE, false),
                         fact,
                         next.after());
             }
             for (int host = 0; host < space.hosts(); host++) {
                 var id = space.instance().hosts().get(host);
-                if (StateSpace.mayCrash(now, id)) {
+                if (StateSpace.mayCrash(current, id)) {
                     crashes(host, fact, Objects.requireNonNull(rules.crashing().get(id.role())));
                 }
             }
@@ -82,23 +83,23 @@ record FaultMoves(StateSpace space, WorkLimit work, Consumer<LocalTransition> ou
     }
 
     private void channelFaults(int packet, int fact) {
-        var now = (Environment) space.value(fact);
+        var current = (Environment) space.value(fact);
         var slot = ImmutableIntArray.of(space.environmentSlot());
         var value = space.packet(packet);
         if (!space.instance().setup().network().loses()) {
-            if (!now.connects(value.source(), value.destination())) {
-                add(loss(packet, slot), fact, now);
-            } else if (now.left().drops() > 0) {
-                add(loss(packet, slot), fact, Environments.dropped(now));
+            if (!current.connects(value.source(), value.destination())) {
+                add(loss(packet, slot), fact, current);
+            } else if (current.left().drops() > 0) {
+                add(loss(packet, slot), fact, Environments.dropped(current));
             }
         }
-        if (now.left().duplicates() > 0) {
+        if (current.left().duplicates() > 0) {
             var step = new Step.Duplicate(value, 0);
             var copy = ImmutableIntArray.of(packet);
             add(
                     new TransitionSignature(DUPLICATION, step, slot, packet, false, copy, false),
                     fact,
-                    Environments.doubled(now));
+                    Environments.doubled(current));
         }
     }
 
@@ -131,16 +132,20 @@ record FaultMoves(StateSpace space, WorkLimit work, Consumer<LocalTransition> ou
                             before,
                             new Escape("the next state is " + next, List.of(next)));
                 } else {
-                    var label = new TransitionSignature(CRASH, new Step.Crash(id), slots, -1, false, NONE, false);
+                    var label =
+                            new TransitionSignature(
+                                    CRASH, new Step.Crash(id), slots, -1, false, NONE, false);
                     add(label, before, ImmutableIntArray.of(space.id(host, next), down));
                 }
             }
         }
     }
 
-    private void escape(HostId id, ImmutableIntArray slots, ImmutableIntArray before, Escape how) {
-        var label = new TransitionSignature(CRASH, new Step.Crash(id), slots, -1, false, NONE, true);
-        out.accept(new LocalTransition(label, before, before, Formula.TRUE, Optional.of(how)));
+    private void escape(
+            HostId id, ImmutableIntArray slots, ImmutableIntArray before, Escape escape) {
+        var label =
+                new TransitionSignature(CRASH, new Step.Crash(id), slots, -1, false, NONE, true);
+        out.accept(new LocalTransition(label, before, before, Formula.TRUE, Optional.of(escape)));
     }
 
     private int id(Environment environment) {

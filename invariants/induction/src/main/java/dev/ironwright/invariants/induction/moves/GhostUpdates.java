@@ -28,10 +28,10 @@ public final class GhostUpdates {
         if (space.ghostSlot() < 0) {
             return;
         }
-        var seen = labels.stream().filter(label -> !label.escapes() && sees(label)).toList();
-        work.charge((double) seen.size() * space.size(space.ghostSlot()));
+        var observed = labels.stream().filter(label -> !label.escapes() && sees(label)).toList();
+        work.charge((double) observed.size() * space.size(space.ghostSlot()));
         var distinct = new HashMap<ImmutableIntArray, ImmutableIntArray>();
-        for (var label : seen) {
+        for (var label : observed) {
             var table =
                     ImmutableIntArray.copyOf(
                             space.factsOf(space.ghostSlot())

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /// @param failure the description of the exception
 record StepReply(Optional<Outcome<?>> outcome, String failure) {
 
-    /// @param site where the step stands
+    /// @param site locates the action in the model, for error reports
     static StepReply of(Supplier<Mistake.Site> site, Supplier<Outcome<?>> step) {
         try {
             return new StepReply(Optional.of(HangGuard.invoke(site, step)), "");

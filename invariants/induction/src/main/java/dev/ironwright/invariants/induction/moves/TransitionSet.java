@@ -62,15 +62,15 @@ public final class TransitionSet {
         space.openInitial().forEach(this::scheduleReceipt);
         instance.actions().forEach(this::schedule);
         var inboxMoves = new ArrayList<LocalTransition>();
-        int known;
+        int knownFacts;
         do {
             while (!pending.isEmpty()) {
                 pending.remove().generate(this::open, this::add);
             }
-            known = space.size();
+            knownFacts = space.size();
             inboxMoves.clear();
             readInboxes(inboxMoves::add);
-        } while (space.size() > known);
+        } while (space.size() > knownFacts);
         inboxMoves.forEach(this::add);
         new FaultMoves(space, work, this::add).generate();
         ghost = new GhostUpdates(space, byLabel.keySet(), work);
@@ -153,10 +153,12 @@ public final class TransitionSet {
 
     private void add(LocalTransition move) {
         work.charge(COST_OF_A_MOVE);
-        var same = byLabel.computeIfAbsent(move.label(), _ -> new ArrayList<>());
-        var label = same.isEmpty() ? move.label() : same.getFirst().label();
-        var kept = new LocalTransition(label, move.before(), move.after(), move.guard(), move.escape());
-        same.add(kept);
+        var withSameLabel = byLabel.computeIfAbsent(move.label(), _ -> new ArrayList<>());
+        var label = withSameLabel.isEmpty() ? move.label() : withSameLabel.getFirst().label();
+        var kept =
+                new LocalTransition(
+                        label, move.before(), move.after(), move.guard(), move.escape());
+        withSameLabel.add(kept);
         int key = move.before().isEmpty() ? label.received() : move.before().get(0);
         byFirstFact.computeIfAbsent(key, _ -> new ArrayList<>()).add(kept);
     }
@@ -179,7 +181,7 @@ public final class TransitionSet {
 
     /// Returns the steps of some actions from a state, or without actions the state itself.
     public Stream<FactStep> stepsOrState(BitSet state, Optional<Set<String>> actions) {
-        return actions.map(some -> from(state, some))
+        return actions.map(names -> from(state, names))
                 .orElseGet(() -> Stream.of(FactStep.at(state)));
     }
 
@@ -200,9 +202,10 @@ public final class TransitionSet {
         if (label.consumes()) {
             after.clear(after.get(label.received() + 1) ? label.received() + 1 : label.received());
         }
-        boolean counts = instance.setup().network().consumes();
+        boolean countsCopies = instance.setup().network().consumes();
         label.sent()
-                .forEach(packet -> after.set(counts && after.get(packet) ? packet + 1 : packet));
+                .forEach(packet ->
+                        after.set(countsCopies && after.get(packet) ? packet + 1 : packet));
         var escape = move.escape().or(() -> ghost.apply(label, after));
         return new FactStep(
                 before,

@@ -56,9 +56,9 @@ public record NearbyBounds(Instance base) {
         for (int step : new int[] {2, 3, -1, -2}) {
             names().forEach(name -> changes.add(Map.of(name, step)));
         }
-        var known = training().stream().map(Instance::bounds).toList();
+        var trainingBounds = training().stream().map(Instance::bounds).toList();
         return instances(changes.stream().map(change -> changed(change, 0)))
-                .filter(instance -> !known.contains(instance.bounds()))
+                .filter(instance -> !trainingBounds.contains(instance.bounds()))
                 .toList();
     }
 
@@ -88,12 +88,13 @@ public record NearbyBounds(Instance base) {
         var settings = new LinkedHashMap<String, String>();
         values().forEach((name, value) -> {
             var step = steps.get(name);
-            settings.put(name, BoundsType.setting(step == null ? value : moved(value, step, seed)));
+            settings.put(
+                    name, BoundsType.setting(step == null ? value : adjusted(value, step, seed)));
         });
         return settings;
     }
 
-    private static Object moved(Object value, int step, int seed) {
+    private static Object adjusted(Object value, int step, int seed) {
         if (value instanceof List<?> list) {
             var numbers = new ArrayList<Long>();
             list.forEach(each -> numbers.add(((Number) each).longValue()));

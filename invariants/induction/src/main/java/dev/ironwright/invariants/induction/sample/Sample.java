@@ -39,19 +39,20 @@ public final class Sample implements Facts {
     public Sample(Instance instance) {
         walker = new Walker(instance);
         var initial = walker.initial();
-        var open = new ArrayDeque<Walker.Node>();
-        initial.stream().filter(this::add).forEach(open::add);
-        while (!open.isEmpty() && states.size() < BREADTH_FIRST_STATES) {
-            walker.successors(open.remove()).stream().filter(this::add).forEach(open::add);
+        var queue = new ArrayDeque<Walker.Node>();
+        initial.stream().filter(this::add).forEach(queue::add);
+        while (!queue.isEmpty() && states.size() < BREADTH_FIRST_STATES) {
+            walker.successors(queue.remove()).stream().filter(this::add).forEach(queue::add);
         }
-        complete = open.isEmpty() && !walker.failed();
+        complete = queue.isEmpty() && !walker.failed();
         var random = new SplittableRandom(1);
-        for (int steps = 0; !open.isEmpty() && steps < WALK_STEPS; ) {
+        for (int steps = 0; !queue.isEmpty() && steps < WALK_STEPS; ) {
             steps += walk(initial.get(random.nextInt(initial.size())), random);
         }
     }
 
-    /// Each walk favours other hosts and actions, so that some walks reach unbalanced states.
+    /// Adds the states of one random walk, and returns its length. Each walk weights hosts
+    /// and actions differently, so that some walks reach unbalanced states.
     private int walk(Walker.Node start, SplittableRandom random) {
         var weights = new HashMap<Object, Double>();
         var state = start;
@@ -127,8 +128,8 @@ public final class Sample implements Facts {
         return satisfying(formula, new HashMap<>()).stream().findFirst();
     }
 
-    private BitSet satisfying(Formula formula, Map<Formula, BitSet> known) {
-        var cache = formula.operator() == Formula.Operator.ANY ? statesByFacts : known;
+    private BitSet satisfying(Formula formula, Map<Formula, BitSet> formulaCache) {
+        var cache = formula.operator() == Formula.Operator.ANY ? statesByFacts : formulaCache;
         var cached = cache.get(formula);
         if (cached != null) {
             return cached;
@@ -136,10 +137,10 @@ public final class Sample implements Facts {
         var all = new BitSet();
         switch (formula.operator()) {
             case ANY -> formula.facts().forEach(fact -> all.or(statesByFact.get(fact)));
-            case OR -> formula.operands().forEach(each -> all.or(satisfying(each, known)));
+            case OR -> formula.operands().forEach(each -> all.or(satisfying(each, formulaCache)));
             case AND -> {
                 all.set(0, states.size());
-                formula.operands().forEach(each -> all.and(satisfying(each, known)));
+                formula.operands().forEach(each -> all.and(satisfying(each, formulaCache)));
             }
             case NOT, NEXT, ESCAPES ->
                     throw new IllegalArgumentException("unsupported: " + formula.operator());

@@ -19,11 +19,11 @@ import java.util.stream.IntStream;
 
 /// An incremental SAT problem. Literals are non-zero integers, as in the DIMACS format.
 final class Clauses {
-    private static final int PAIRWISE = 8;
+    private static final int MAX_PAIRWISE = 8;
 
     private final ICDCL<?> solver = SolverFactory.newMiniLearningHeapEZSimp();
 
-    private final int truth;
+    private final int trueLiteral;
 
     private long conflictsLeft;
 
@@ -42,8 +42,8 @@ final class Clauses {
                         }
                     }
                 });
-        truth = variable();
-        add(truth);
+        trueLiteral = variable();
+        add(trueLiteral);
     }
 
     int variable() {
@@ -55,7 +55,7 @@ final class Clauses {
     }
 
     int constant(boolean value) {
-        return value ? truth : -truth;
+        return value ? trueLiteral : -trueLiteral;
     }
 
     void add(int... literals) {
@@ -76,10 +76,11 @@ final class Clauses {
         add(literals);
     }
 
-    /// Arranges the literals in a grid, and allows one row and one column. Unlike the solver's own
-    /// cardinality constraints, this explains each propagation by a binary clause.
+    /// Allows at most one of the literals, by arranging them in a grid and allowing one row
+    /// and one column. Unlike the solver's own cardinality constraints, this explains each
+    /// propagation by a binary clause.
     private void atMostOne(int[] literals) {
-        if (literals.length <= PAIRWISE) {
+        if (literals.length <= MAX_PAIRWISE) {
             for (int i = 0; i < literals.length; i++) {
                 for (int j = 0; j < i; j++) {
                     add(-literals[i], -literals[j]);
@@ -103,9 +104,9 @@ final class Clauses {
 
     /// Returns a literal that is equivalent to a disjunction.
     int or(int... literals) {
-        int[] kept = Arrays.stream(literals).filter(it -> it != -truth).distinct().toArray();
+        int[] kept = Arrays.stream(literals).filter(it -> it != -trueLiteral).distinct().toArray();
         if (kept.length < 2) {
-            return kept.length == 0 ? -truth : kept[0];
+            return kept.length == 0 ? -trueLiteral : kept[0];
         }
         int gate = variable();
         implies(gate, Arrays.stream(kept));

@@ -53,8 +53,10 @@ public final class InductionProblem {
         this.observed = observed;
         space = new StateSpace(instance, observed, limits.values());
         int largest = IntStream.range(0, space.slots()).map(space::size).max().orElse(0);
-        int most = space.slots() == 1 ? LARGEST_SINGLE_DOMAIN : LARGEST_DERIVED_DOMAIN;
-        if (largest > most && limits.values() > most && !space.derived().isEmpty()) {
+        int maxDomainSize = space.slots() == 1 ? LARGEST_SINGLE_DOMAIN : LARGEST_DERIVED_DOMAIN;
+        if (largest > maxDomainSize
+                && limits.values() > maxDomainSize
+                && !space.derived().isEmpty()) {
             throw new InductionException(
                     "the domains are too large for induction. " + space.advice());
         }

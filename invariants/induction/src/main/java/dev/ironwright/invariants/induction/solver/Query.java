@@ -23,8 +23,8 @@ public record Query(List<Formula> excluded, Formula goal, Optional<Set<String>> 
         return excluding(Stream.concat(excluded.stream(), Stream.of(further)).toList());
     }
 
-    public Query by(Set<String> some) {
-        return new Query(excluded, goal, Optional.of(Set.copyOf(some)));
+    public Query by(Set<String> actionNames) {
+        return new Query(excluded, goal, Optional.of(Set.copyOf(actionNames)));
     }
 
     public boolean admits(BitSet state) {

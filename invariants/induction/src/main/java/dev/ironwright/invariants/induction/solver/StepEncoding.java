@@ -10,9 +10,9 @@ import com.google.common.primitives.Ints;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.moves.GhostUpdates;
-import dev.ironwright.invariants.induction.moves.TransitionSignature;
 import dev.ironwright.invariants.induction.moves.LocalTransition;
 import dev.ironwright.invariants.induction.moves.TransitionSet;
+import dev.ironwright.invariants.induction.moves.TransitionSignature;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -75,12 +75,12 @@ final class StepEncoding {
         return Objects.requireNonNull(labels.get(label));
     }
 
-    private int anyLabel(Predicate<TransitionSignature> wanted) {
-        return anyOf(labels.keySet().stream().filter(wanted).toList());
+    private int anyLabel(Predicate<TransitionSignature> isIncluded) {
+        return anyOf(labels.keySet().stream().filter(isIncluded).toList());
     }
 
-    private int anyOf(Collection<TransitionSignature> some) {
-        return clauses.or(some.stream().mapToInt(this::label).toArray());
+    private int anyOf(Collection<TransitionSignature> selected) {
+        return clauses.or(selected.stream().mapToInt(this::label).toArray());
     }
 
     private void encodeSlot(int slot, GhostUpdates ghost) {
@@ -98,8 +98,9 @@ final class StepEncoding {
         clauses.exactlyOne(space.factsOf(slot).map(fact -> after[fact]).toArray());
     }
 
-    /// Copies are counted up to two, and consuming one of two leaves one. That is exact for the
-    /// presence of a packet, and for second copies if there were none before the step.
+    /// Encodes the packets in flight. Copies are counted up to two, and consuming one of two
+    /// leaves one. That is exact for the presence of a packet, and for second copies if there
+    /// were none before the step.
     private void encodePackets() {
         var sending = ArrayListMultimap.<Integer, TransitionSignature>create();
         var sendingTwice = ArrayListMultimap.<Integer, TransitionSignature>create();
@@ -111,24 +112,24 @@ final class StepEncoding {
                 consuming.put(label.received(), label);
             }
         }
-        boolean counts = space.instance().setup().network().consumes();
+        boolean countsCopies = space.instance().setup().network().consumes();
         for (int packet : space.packets().toArray()) {
-            int one = clauses.variable();
-            int two = counts ? clauses.variable() : clauses.constant(false);
-            clauses.add(-two, one);
+            int inFlight = clauses.variable();
+            int secondCopy = countsCopies ? clauses.variable() : clauses.constant(false);
+            clauses.add(-secondCopy, inFlight);
             int sent = anyOf(sending.get(packet));
             int consumed = anyOf(consuming.get(packet));
-            int remains = clauses.or(two, clauses.and(one, -consumed));
-            before[packet] = one;
-            before[packet + 1] = two;
+            int remains = clauses.or(secondCopy, clauses.and(inFlight, -consumed));
+            before[packet] = inFlight;
+            before[packet + 1] = secondCopy;
             after[packet] = clauses.or(sent, remains);
             after[packet + 1] =
-                    counts
+                    countsCopies
                             ? clauses.or(
                                     anyOf(sendingTwice.get(packet)),
                                     clauses.and(sent, remains),
-                                    clauses.and(two, -consumed))
-                            : two;
+                                    clauses.and(secondCopy, -consumed))
+                            : secondCopy;
         }
     }
 
@@ -146,12 +147,12 @@ final class StepEncoding {
             var enabled = new BitSet();
             results.keySet().forEach(enabled::set);
             clauses.add(-chosen, literal(Formula.any(enabled), false, true));
-            results.forEach((fact, same) ->
+            results.forEach((fact, group) ->
                     clauses.implies(
                             chosen,
                             IntStream.concat(
                                     IntStream.of(-before[fact]),
-                                    same.stream().mapToInt(move -> after[move.after().get(0)]))));
+                                    group.stream().mapToInt(move -> after[move.after().get(0)]))));
             var sources = LinkedHashMultimap.<Integer, Integer>create();
             moves.forEach(move -> sources.put(move.after().get(0), move.before().get(0)));
             encodeSources(chosen, label.slots().get(0), sources);
@@ -197,8 +198,8 @@ final class StepEncoding {
                 .forEach((label, table) ->
                         byTable.computeIfAbsent(table, _ -> new ArrayList<>()).add(label));
         var escaping = new ArrayList<Integer>();
-        byTable.forEach((table, same) -> {
-            int chosen = anyOf(same);
+        byTable.forEach((table, group) -> {
+            int chosen = anyOf(group);
             int first = space.first(space.ghostSlot());
             var outside = new ArrayList<Integer>();
             var sources = LinkedHashMultimap.<Integer, Integer>create();
@@ -241,9 +242,9 @@ final class StepEncoding {
     /// @param next whether to evaluate the formula after the step
     int literal(Formula formula, boolean next, boolean value) {
         var key = new Gate(formula, next, value);
-        var known = gates.get(key);
-        if (known != null) {
-            return known;
+        var cached = gates.get(key);
+        if (cached != null) {
+            return cached;
         }
         var operands = formula.operands();
         int literal =
@@ -269,7 +270,8 @@ final class StepEncoding {
         return formulas.stream().mapToInt(each -> literal(each, next, value)).toArray();
     }
 
-    /// Returns a literal that implies all of the operands, or else one of them.
+    /// Returns a literal that implies the conjunction of the operands if `all` is set, and
+    /// their disjunction otherwise.
     private int gate(int[] operands, boolean all) {
         if (operands.length < 2) {
             return operands.length == 0 ? clauses.constant(all) : operands[0];
@@ -316,9 +318,9 @@ final class StepEncoding {
                     : literal(Formula.any(others), next, false);
         }
         var key = new Gate(Formula.any(values), next, true);
-        var known = members.get(key);
-        if (known != null) {
-            return known;
+        var cached = members.get(key);
+        if (cached != null) {
+            return cached;
         }
         int gate = clauses.variable();
         clauses.implies(gate, values.stream().map(it -> facts[it]));

@@ -67,10 +67,11 @@ public final class StepSolver {
         if (variableLimit < 0) {
             variableLimit = clauses.variables() * 3 / 2 + SPARE_VARIABLES;
         }
-        return clauses.solve(Ints.toArray(assumptions), maxConflicts).map(it -> answer(query, it));
+        return clauses.solve(Ints.toArray(assumptions), maxConflicts)
+                .map(it -> toResult(query, it));
     }
 
-    private SolverResult answer(Query query, boolean satisfiable) {
+    private SolverResult toResult(Query query, boolean satisfiable) {
         if (satisfiable) {
             return new SolverResult.Found(
                     evaluate(query, encoding.solution())
@@ -89,7 +90,8 @@ public final class StepSolver {
         return encoding.literal(formula, false, false);
     }
 
-    /// The clauses of withdrawn lemmas slow down every call, so the problem is rebuilt at times.
+    /// Rebuilds the SAT problem once it has grown too large, because the clauses of withdrawn
+    /// lemmas slow down every call.
     private void discardUnusedClauses() {
         if (variableLimit >= 0 && clauses.variables() > variableLimit) {
             clauses = new Clauses();
@@ -132,7 +134,7 @@ public final class StepSolver {
     /// Simplifies a solution: removes packets and resets variables to their initial values, as long
     /// as the same action still satisfies the query.
     public FactStep simplify(Query query, FactStep found) {
-        var same = found.action().map(action -> query.by(Set.of(action))).orElse(query);
+        var sameAction = found.action().map(action -> query.by(Set.of(action))).orElse(query);
         var initial = initialFacts();
         var best = found;
         BitSet start;
@@ -148,7 +150,7 @@ public final class StepSolver {
                     simpler.clear(fact + 1);
                 }
                 if (!simpler.equals(best.before())) {
-                    best = evaluate(same, simpler).orElse(best);
+                    best = evaluate(sameAction, simpler).orElse(best);
                 }
             }
         } while (!best.before().equals(start));

@@ -19,9 +19,9 @@ import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.Warnings;
 import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Counterexamples;
 import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.invariants.report.document.ViolationDetails;
@@ -55,7 +55,7 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
             out.text(LivenessDetails.outcome(claim));
             new LivenessDetails(report.instance(), claim, out).proof();
         }
-        caveats(out);
+        addCaveats(out);
         var verdict = new VerdictSentence(report, continued);
         var conclusion = new ArrayList<>(List.of(verdict.all()));
         further.forEach(each -> conclusion.add(new VerdictSentence(each, continued).further()));
@@ -73,7 +73,7 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
                 && !(report.verdict() instanceof Verdict.Failed)) {
             SearchStatistics.addBrief(report, out);
         }
-        caveats(out);
+        addCaveats(out);
         var calls = Calls.of(report.instance());
         switch (report.verdict()) {
             case Verdict.Violated it -> calls.arguments(it.tuple()).forEach(out::code);
@@ -142,10 +142,12 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
 
     /// Returns a separate report for each result that `--keep-going` found after the first.
     public static List<Report> further(Report report) {
-        return report.remarks().further().stream().map(verdict -> alone(report, verdict)).toList();
+        return report.remarks().further().stream()
+                .map(verdict -> separateReport(report, verdict))
+                .toList();
     }
 
-    private static Report alone(Report report, Verdict verdict) {
+    private static Report separateReport(Report report, Verdict verdict) {
         var beyond =
                 verdict instanceof Verdict.Violated violated
                         ? new StateClaims(report.instance()).leavingOut(violated.trace().last())
@@ -178,7 +180,7 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
     private void liveness(ClaimResult claim, DocumentBuilder out) {
         var instance = result.report().instance();
         var details = new LivenessDetails(instance, claim, out);
-        if (claim.answer() instanceof LivenessVerdict.Evaded(var tuple, var lasso)) {
+        if (claim.answer() instanceof LivenessVerdict.Violated(var tuple, var lasso)) {
             out.code(Calls.of(instance).text(tuple));
             counterexamples(out).lasso(claim.claim(), lasso);
             details.position(lasso.trace());
@@ -192,7 +194,7 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
     }
 
     /// Adds the warnings and the undecided claims. The verdict itself names unreached goals.
-    private void caveats(DocumentBuilder out) {
+    private void addCaveats(DocumentBuilder out) {
         var report = result.report();
         report.remarks()
                 .forecast()

@@ -27,7 +27,7 @@ public record LivenessDetails(Instance instance, ClaimResult claim, DocumentBuil
                 switch (claim.answer()) {
                     case LivenessVerdict.Holds() ->
                             "holds in every fair behaviour, for " + count(claim.tuples(), "tuple");
-                    case LivenessVerdict.Evaded _ -> "does not hold";
+                    case LivenessVerdict.Violated _ -> "does not hold";
                     case LivenessVerdict.Broken(var _, var link) ->
                             "%s, but its proof chain fails at link “%s”"
                                     .formatted(
@@ -47,12 +47,12 @@ public record LivenessDetails(Instance instance, ClaimResult claim, DocumentBuil
 
     /// Describes the step that a link waits for, its fairness, and why it is disabled.
     public static String awaited(HelpfulStepStatus waiting) {
-        var by =
+        var fairnessNote =
                 waiting.fairness()
                         .map(it -> ", by " + it)
                         .orElse(", which has no fairness condition");
         return waiting.step()
-                + by
+                + fairnessNote
                 + (waiting.enabled()
                         ? ""
                         : "; cannot be taken: " + String.join("; ", waiting.reasons()));
@@ -92,7 +92,7 @@ public record LivenessDetails(Instance instance, ClaimResult claim, DocumentBuil
     }
 
     private void link(LinkReport link) {
-        var by = link.fairness().map(it -> ", by " + it).orElse("");
+        var fairnessNote = link.fairness().map(it -> ", by " + it).orElse("");
         var timing = link.timing().map(it -> "; needs timing: " + it).orElse("");
         out.text(
                 link.sound() ? Severity.GOOD : Severity.BAD,
@@ -101,7 +101,7 @@ public record LivenessDetails(Instance instance, ClaimResult claim, DocumentBuil
                         .formatted(
                                 link.name(),
                                 link.helper(),
-                                by,
+                                fairnessNote,
                                 timing,
                                 count(link.states(), "state")));
         for (var flaw : link.flaws()) {

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 public final class SearchStatistics {
 
     /// Memory use is reported only for searches that take longer than this.
-    private static final Duration LONG = Duration.ofSeconds(3);
+    private static final Duration LONG_SEARCH = Duration.ofSeconds(3);
 
     private SearchStatistics() {}
 
@@ -36,7 +36,7 @@ public final class SearchStatistics {
         speed.add(count(report.plan().workers(), "worker"));
         speed.add(collisions(census));
         out.items("", speed);
-        if (census.elapsed().compareTo(LONG) > 0) {
+        if (census.elapsed().compareTo(LONG_SEARCH) > 0) {
             var used = census.footprint();
             var bytes = new ArrayList<String>();
             bytes.add(Words.memory(used.memory()) + " of memory");
@@ -83,7 +83,8 @@ public final class SearchStatistics {
         }
     }
 
-    /// Returns true if only a constraint can explain why a symbolic search went level by level.
+    /// Returns whether a symbolic search ran level by level because of a constraint, that is,
+    /// when no other reason applies.
     private static boolean isSlowedByConstraint(Report report) {
         return report.census().symbolic().filter(Census.Symbolic::breadthFirst).isPresent()
                 && report.verdict().counterexample().isEmpty()

@@ -12,8 +12,8 @@ import dev.ironwright.invariants.advice.SizeReport;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 
 import java.util.ArrayList;
@@ -102,15 +102,16 @@ public record EstimateDocument(Estimation.Result result) {
     private static void contributions(Estimate estimate, DocumentBuilder out) {
         var unread = estimate.unmentioned().orElse(List.of());
         var rows = new ArrayList<List<DocumentBlock.Text>>();
-        var small = new ArrayList<String>();
+        var negligible = new ArrayList<String>();
         for (var each : estimate.contributions()) {
             if (each.factor() < SIGNIFICANT_FACTOR) {
-                small.add(each.part());
+                negligible.add(each.part());
             } else {
                 var note = unread.contains(each.part()) ? ", which no claim mentions" : "";
                 rows.add(
                         List.of(
-                                DocumentBlock.Text.of(String.format(Locale.ROOT, "%,6.1f", each.factor())),
+                                DocumentBlock.Text.of(
+                                        String.format(Locale.ROOT, "%,6.1f", each.factor())),
                                 DocumentBlock.Text.of(each.part() + note)));
             }
         }
@@ -118,7 +119,7 @@ public record EstimateDocument(Estimation.Result result) {
         if (!rows.isEmpty()) {
             out.table(List.of("factor", "variable"), rows);
         }
-        out.items("Negligible", small);
+        out.items("Negligible", negligible);
         if (estimate.unmentioned().isEmpty()) {
             out.text("The model's code is not available, so unused variables were not detected.");
         }
@@ -149,7 +150,8 @@ public record EstimateDocument(Estimation.Result result) {
                 ? measured
                 : measured
                         + "; at this rate, about %s states with %d"
-                                .formatted(about(growth.states().getAsDouble()), growth.value());
+                                .formatted(
+                                        approximate(growth.states().getAsDouble()), growth.value());
     }
 
     private Sentence verdict() {
@@ -165,7 +167,7 @@ public record EstimateDocument(Estimation.Result result) {
                                         " Extrapolating %s gives about %s states."
                                                 .formatted(
                                                         it.bound(),
-                                                        about(it.states().getAsDouble())))
+                                                        approximate(it.states().getAsDouble())))
                                 .collect(joining());
         if (estimate.complete()) {
             return Sentence.good("Fully explored: ", found);
@@ -187,15 +189,15 @@ public record EstimateDocument(Estimation.Result result) {
                 .orElseGet(() ->
                         Double.isInfinite(forecast.states())
                                 ? "more than %s states, and still growing"
-                                        .formatted(about(forecast.low()))
+                                        .formatted(approximate(forecast.low()))
                                 : "about %s states in all (90%% interval: %s to %s)"
                                         .formatted(
-                                                about(forecast.states()),
-                                                about(forecast.low()),
-                                                about(forecast.high())));
+                                                approximate(forecast.states()),
+                                                approximate(forecast.low()),
+                                                approximate(forecast.high())));
     }
 
-    private static String about(double states) {
+    private static String approximate(double states) {
         if (Double.isInfinite(states)) {
             return "infinity";
         }

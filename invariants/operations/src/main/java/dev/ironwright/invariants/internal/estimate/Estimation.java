@@ -54,9 +54,9 @@ public record Estimation(Instance instance, Plan plan, boolean apply) {
                 || explicit.forecast().flatMap(Forecast::whyEndless).isPresent()) {
             return Optional.empty();
         }
-        var brief =
+        var shortPlan =
                 plan.withMaxTime(
                         Comparators.max(SymbolicTrial.MIN_TRIAL, plan.maxTime().dividedBy(2)));
-        return SymbolicTrial.run(instance, brief, explicit.census(), control);
+        return SymbolicTrial.run(instance, shortPlan, explicit.census(), control);
     }
 }

@@ -62,7 +62,7 @@ final class ComparedSteps {
             Loader.configurations(spec)
                     .forEach(each -> configurations.put(each.name(), each.settings()));
         } catch (LoadException e) {
-            incomplete("named configurations", String.valueOf(e.getMessage()));
+            warnIncomplete("named configurations", String.valueOf(e.getMessage()));
         }
         var seen = new HashSet<Record>(Set.of(report.instance().bounds()));
         var sampled = new ArrayList<String>();
@@ -73,12 +73,12 @@ final class ComparedSteps {
                 var instance = within(model, settings).claiming(List.of());
                 if (!control.stopped() && seen.add(instance.bounds())) {
                     if (walk(instance, walks).verdict() instanceof Verdict.Failed failed) {
-                        incomplete(name, failed.mistake().what());
+                        warnIncomplete(name, failed.mistake().what());
                     }
                     sampled.add(name);
                 }
             } catch (IllegalArgumentException | MistakeException e) {
-                incomplete(name, String.valueOf(e.getMessage()));
+                warnIncomplete(name, String.valueOf(e.getMessage()));
             }
         });
         if (!sampled.isEmpty()) {
@@ -95,7 +95,7 @@ final class ComparedSteps {
 
     /// Samples with all of the servers' parameters, and without the search's limits.
     Verdict addServerWalks(int walks) {
-        var open = new Model(model.type(), model.bounds(), model.actions(), List.of());
+        var unconstrained = new Model(model.type(), model.bounds(), model.actions(), List.of());
         var settings = ShippedSettings.checked(report.instance());
         settings.putAll(model.bounds().running());
         for (var bound : model.bounds().configuration()) {
@@ -104,11 +104,11 @@ final class ComparedSteps {
                 try {
                     settings.put(bound.name(), BoundsType.setting(bound.parse(value)));
                 } catch (IllegalArgumentException e) {
-                    incomplete("the server's " + bound.name(), String.valueOf(e.getMessage()));
+                    warnIncomplete("the server's " + bound.name(), String.valueOf(e.getMessage()));
                 }
             }
         }
-        var result = walk(within(open, settings), walks);
+        var result = walk(within(unconstrained, settings), walks);
         notes.add(
                 new Sentence(
                         Severity.NEUTRAL,
@@ -160,7 +160,7 @@ final class ComparedSteps {
         return source.within(settings, Optional.of(report.instance().setup().network()));
     }
 
-    private void incomplete(String name, String reason) {
+    private void warnIncomplete(String name, String reason) {
         notes.add(new Sentence(Severity.CAUTION, "Not fully sampled: ", name + ": " + reason));
     }
 

@@ -8,8 +8,8 @@ import dev.ironwright.invariants.internal.generate.GenerationResult.Status;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.HandWritten;
@@ -104,7 +104,8 @@ final class GenerationDocument {
         return result(Status.MODEL_FAILED, Sentence.bad("Error: ", mistake.what() + "."));
     }
 
-    /// The report of rejected code must not conclude with the model's "Holds".
+    /// Builds the result for rejected code. The model's verdict goes into the body, so that
+    /// the report does not conclude with "Holds".
     private GenerationResult rejected(String lead, String cause) {
         out.text(verdict.toString());
         return result(Status.DIFFERENT, Sentence.bad(lead, cause + "nothing was written."));

@@ -17,8 +17,8 @@ import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.At;
@@ -116,7 +116,8 @@ public record InductionDocument(InductionReport result) {
         Multimaps.index(result.matrix(), Consecution::invariant)
                 .asMap()
                 .forEach((name, cells) -> {
-                    var row = new ArrayList<>(List.of(DocumentBlock.Text.of(name), initially(name)));
+                    var row =
+                            new ArrayList<>(List.of(DocumentBlock.Text.of(name), initially(name)));
                     actions.forEach(_ -> row.add(DocumentBlock.Text.of("")));
                     cells.forEach(
                             it -> row.set(2 + actions.indexOf(it.action()), status(it.answer())));

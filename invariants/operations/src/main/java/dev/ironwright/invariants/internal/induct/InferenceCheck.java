@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 public record InferenceCheck(Loaded loaded, Instance instance, List<String> properties, Plan plan) {
 
     public InferenceResult run(Control control, Consumer<String> progress) {
-        var clock = Stopwatch.createStarted();
+        var stopwatch = Stopwatch.createStarted();
         var source = LemmaSource.of(loaded);
         var request =
                 new InferenceRequest(
@@ -45,9 +45,9 @@ public record InferenceCheck(Loaded loaded, Instance instance, List<String> prop
         Optional<String> unconfirmed = Optional.empty();
         if (outcome instanceof InferenceOutcome.Inductive found) {
             progress.accept("confirming the lemmas with induct");
-            var left = plan.maxTime().minus(clock.elapsed());
+            var remaining = plan.maxTime().minus(stopwatch.elapsed());
             try {
-                report = Optional.of(confirm(found, left, control));
+                report = Optional.of(confirm(found, remaining, control));
                 unconfirmed = report.get().undecided().keySet().stream().findFirst();
             } catch (InductionException e) {
                 unconfirmed = Optional.of(String.valueOf(e.getMessage()));
@@ -64,7 +64,7 @@ public record InferenceCheck(Loaded loaded, Instance instance, List<String> prop
                 outcome,
                 report,
                 unconfirmed,
-                clock.elapsed(),
+                stopwatch.elapsed(),
                 control.stopped());
     }
 
@@ -73,8 +73,8 @@ public record InferenceCheck(Loaded loaded, Instance instance, List<String> prop
     }
 
     private InductionReport confirm(
-            InferenceOutcome.Inductive found, Duration left, Control control) {
-        if (!left.isPositive() || control.stopped()) {
+            InferenceOutcome.Inductive found, Duration remaining, Control control) {
+        if (!remaining.isPositive() || control.stopped()) {
             throw new InductionException(
                     control.stopped() ? "the check was interrupted" : "there was no time left");
         }
@@ -101,8 +101,8 @@ public record InferenceCheck(Loaded loaded, Instance instance, List<String> prop
                 new InductionRequest(
                         names,
                         List.of(),
-                        InductionLimits.DEFAULT.withTime(left),
-                        plan.withMaxTime(left),
+                        InductionLimits.DEFAULT.withTime(remaining),
+                        plan.withMaxTime(remaining),
                         false);
         return Induction.decide(extended, request, control, Induction.Listener.SILENT);
     }

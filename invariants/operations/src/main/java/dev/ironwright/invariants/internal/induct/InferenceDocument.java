@@ -10,8 +10,8 @@ import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.model.Instance;
@@ -23,7 +23,7 @@ import java.util.List;
 /// Builds the report of an inference: the lemmas, their dependencies, and what was shown.
 public record InferenceDocument(InferenceResult result) {
 
-    private static final int LISTED = 5;
+    private static final int MAX_LISTED = 5;
 
     public Document full() {
         var out = new DocumentBuilder();
@@ -83,12 +83,13 @@ public record InferenceDocument(InferenceResult result) {
                                 breach("No lemma excludes the state from which ", breach, out);
                                 advice(reach, out);
                                 unsafe.stream()
-                                        .limit(LISTED)
+                                        .limit(MAX_LISTED)
                                         .forEach(each -> exploration(each, out));
                                 yield Sentence.bad(
                                         "not inductive",
                                         ": no lemmas of the supported form were found for %s%s; %s"
-                                                .formatted(subject, elsewhere(unsafe), time));
+                                                .formatted(
+                                                        subject, otherBoundsRemark(unsafe), time));
                             }
                             case InferenceOutcome.Unknown(var why, var breach) -> {
                                 breach.ifPresent(it ->
@@ -104,7 +105,7 @@ public record InferenceDocument(InferenceResult result) {
     }
 
     /// Returns a remark for the verdict if a property is violated at other bounds.
-    private String elsewhere(List<InferenceOutcome.Exploration> explored) {
+    private String otherBoundsRemark(List<InferenceOutcome.Exploration> explored) {
         return explored.stream()
                 .filter(it -> !Collections.disjoint(it.violated(), result.properties()))
                 .findFirst()
@@ -217,15 +218,15 @@ public record InferenceDocument(InferenceResult result) {
                                 InductionDocument.qualifier(found.domains()),
                                 Words.list(result.properties()),
                                 Words.count(found.lemmas().size(), "lemma"),
-                                elsewhere(evidence.validated()),
+                                otherBoundsRemark(evidence.validated()),
                                 Words.duration(result.elapsed())));
     }
 
     private static List<String> abridged(List<Instance> all) {
         var listed = new ArrayList<String>();
-        all.stream().limit(LISTED).forEach(each -> listed.add(bounds(each)));
-        if (all.size() > LISTED) {
-            listed.add(Words.count(all.size() - LISTED, "more instance"));
+        all.stream().limit(MAX_LISTED).forEach(each -> listed.add(bounds(each)));
+        if (all.size() > MAX_LISTED) {
+            listed.add(Words.count(all.size() - MAX_LISTED, "more instance"));
         }
         return listed;
     }

@@ -36,16 +36,17 @@ public record LemmaSource(Span span) {
                         : breaks.get(span.lastLine() - 1).start();
         var line = text.substring(start, end).replaceFirst("}\\s*(//.*|/\\*[^}]*)$", "}");
         int brace = line.lastIndexOf('}');
-        boolean alone = line.substring(0, brace).isBlank();
-        var records = new StringBuilder(alone ? "" : "\n");
+        boolean braceOnOwnLine = line.substring(0, brace).isBlank();
+        var records = new StringBuilder(braceOnOwnLine ? "" : "\n");
         lemmas.forEach(lemma ->
-                records.append('\n').append(lemma.source().indent(4 + (alone ? brace : 0))));
+                records.append('\n')
+                        .append(lemma.source().indent(4 + (braceOnOwnLine ? brace : 0))));
         var separator = breaks.isEmpty() ? "\n" : breaks.getFirst().group();
-        int at = alone ? start : start + brace;
+        int insertionPoint = braceOnOwnLine ? start : start + brace;
         return new SourceFile(
                 span.file().name(),
-                text.substring(0, at)
+                text.substring(0, insertionPoint)
                         + records.toString().replace("\n", separator)
-                        + text.substring(at));
+                        + text.substring(insertionPoint));
     }
 }

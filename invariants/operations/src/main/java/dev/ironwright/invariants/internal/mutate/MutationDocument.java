@@ -11,8 +11,8 @@ import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.Words;
-import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.loader.Sources;
 
@@ -72,15 +72,15 @@ public record MutationDocument(MutationReport result, Sources sources) {
     public static DocumentBlock trial(Trial trial) {
         var mutant = trial.mutant();
         var location = mutant.place().toString();
-        var mood =
+        var severity =
                 switch (trial.fate()) {
                     case MutantOutcome.Survived _ -> Severity.BAD;
                     case MutantOutcome.Stopped _ -> Severity.CAUTION;
                     default -> trial.fate().killers().isEmpty() ? Severity.NEUTRAL : Severity.GOOD;
                 };
         return new DocumentBlock.Text(
-                mood,
-                mood == Severity.NEUTRAL ? 2 : 1,
+                severity,
+                severity == Severity.NEUTRAL ? 2 : 1,
                 "#%d  %s  %s %s: %s"
                         .formatted(
                                 mutant.id(),

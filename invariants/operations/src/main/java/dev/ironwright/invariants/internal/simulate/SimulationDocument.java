@@ -30,7 +30,7 @@ public record SimulationDocument(Instance instance, Sources sources, WalkReport 
                 .add(result.verdict(), "Counterexample", result.shrunkFrom());
         var lengths = result.lengths();
         var reach = result.reach();
-        var never =
+        var neverTaken =
                 reach.actions().entrySet().stream()
                         .filter(it -> it.getValue() == 0)
                         .map(Map.Entry::getKey)
@@ -49,9 +49,9 @@ public record SimulationDocument(Instance instance, Sources sources, WalkReport 
                 List.of(
                         count(reach.hostStates(), "host state"),
                         count(reach.localSteps(), "host step"),
-                        (actions - never.size()) + " of " + count(actions, "action")));
-        if (!never.isEmpty()) {
-            out.warn("these actions were never taken: " + Words.list(never));
+                        (actions - neverTaken.size()) + " of " + count(actions, "action")));
+        if (!neverTaken.isEmpty()) {
+            out.warn("these actions were never taken: " + Words.list(neverTaken));
         }
         var undecided = Undecided.of(instance.model(), reach.goals());
         if (!undecided.isEmpty()) {

@@ -20,7 +20,8 @@ import java.util.function.Supplier;
 ///
 /// @param time the time limit for all walks together
 /// @param after a trace whose last state replaces the initial states
-public record SimulationRequest(Instance instance, WalkPlan plan, Duration time, Optional<Trace> after) {
+public record SimulationRequest(
+        Instance instance, WalkPlan plan, Duration time, Optional<Trace> after) {
 
     /// Runs the walks, and passes a progress message to the listener after each one.
     public WalkReport run(Control control, Consumer<Supplier<String>> listener) {

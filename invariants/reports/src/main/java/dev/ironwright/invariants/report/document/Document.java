@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 /// @param body traces, explanations and statistics
 /// @param warnings reasons to doubt that the result covers what the user intended
 /// @param conclusion the verdict, or one sentence per verdict if there are several
-public record Document(List<DocumentBlock> body, List<Sentence> warnings, List<Sentence> conclusion) {
+public record Document(
+        List<DocumentBlock> body, List<Sentence> warnings, List<Sentence> conclusion) {
 
     public Document {
         body = List.copyOf(body);
@@ -32,7 +33,8 @@ public record Document(List<DocumentBlock> body, List<Sentence> warnings, List<S
         return with(
                 note.stream()
                         .flatMap(String::lines)
-                        .<DocumentBlock>map(line -> new DocumentBlock.Code(Severity.NEUTRAL, 1, line.strip()))
+                        .<DocumentBlock>map(
+                                line -> new DocumentBlock.Code(Severity.NEUTRAL, 1, line.strip()))
                         .toList());
     }
 }

@@ -25,8 +25,8 @@ public final class DocumentBuilder {
         add(DocumentBlock.Text.of(text));
     }
 
-    public void text(Severity mood, int depth, String text) {
-        add(new DocumentBlock.Text(mood, depth, text));
+    public void text(Severity severity, int depth, String text) {
+        add(new DocumentBlock.Text(severity, depth, text));
     }
 
     /// Adds a paragraph that is indented under the previous one.

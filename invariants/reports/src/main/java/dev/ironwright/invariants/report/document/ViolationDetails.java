@@ -11,9 +11,9 @@ import dev.ironwright.invariants.BrokenClaim;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.Why;
 import dev.ironwright.invariants.report.Calls;
-import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.Trees;
 import dev.ironwright.invariants.report.ValueText;
@@ -33,11 +33,11 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
     void brief(Verdict.Violated violated) {
         violated.beside().ifPresent(run -> refinement(run, violated.trace()));
         var broken = new StateClaims(instance).broken(violated.trace());
-        boolean obvious =
+        boolean needsNoDetails =
                 broken.size() == 1
                         && broken.getFirst().count() == 1
                         && broken.getFirst().tuples().getFirst().why() instanceof Why.Plainly;
-        if (!obvious) {
+        if (!needsNoDetails) {
             broken.forEach(claim -> claim(claim, false));
         }
     }
@@ -106,7 +106,7 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
     }
 
     private void history(Why.NoOrder history) {
-        var stuck = history.stuck();
+        var failingResponse = history.stuck();
         var possible = history.possible().stream().map(ValueText::of).collect(joining(" or "));
         out.add(new DocumentBlock.History(history));
         out.text(
@@ -114,9 +114,9 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
                 2,
                 "No sequential order explains this history: client%d's %s returned %s, but %s."
                         .formatted(
-                                stuck.client(),
-                                ValueText.call(stuck.call()),
-                                ValueText.of(stuck.result()),
+                                failingResponse.client(),
+                                ValueText.call(failingResponse.call()),
+                                ValueText.of(failingResponse.result()),
                                 possible.isEmpty()
                                         ? "no result is valid"
                                         : "could only return " + possible));
@@ -139,7 +139,8 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
             var step =
                     i == 0
                             ? "start"
-                            : TraceEvent.of(trace.transitions().get(i - 1).step(), instance).words();
+                            : TraceEvent.of(trace.transitions().get(i - 1).step(), instance)
+                                    .words();
             var mapped =
                     i == 0 ? "start" : i <= run.steps().size() ? calls(run.steps().get(i - 1)) : "";
             boolean unchanged = i > 0 && states.get(i).equals(states.get(i - 1));

@@ -8,13 +8,13 @@ public final class ControlCharacters {
 
     /// Control characters other than tabs and line endings, bidirectional controls, and
     /// unpaired surrogates, which UTF-8 cannot encode.
-    private static final String STEERING =
+    private static final String UNSAFE =
             "[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x9f"
                 + "\\u061c\\u200e\\u200f\\u202a-\\u202e\\u2066-\\u2069\\p{Cs}]|\\r(?![\\r\\n]|$)";
 
-    private static final Pattern ALL = Pattern.compile(STEERING);
+    private static final Pattern ALL = Pattern.compile(UNSAFE);
     private static final Pattern ALL_BUT_COLOURS =
-            Pattern.compile("(?!\\x1b\\[[0-9;]*m)(?:" + STEERING + ")");
+            Pattern.compile("(?!\\x1b\\[[0-9;]*m)(?:" + UNSAFE + ")");
 
     private ControlCharacters() {}
 
@@ -27,8 +27,8 @@ public final class ControlCharacters {
     ///
     /// @param style whether colour codes are preserved
     public static String text(String text, AnsiStyle style) {
-        var steering = style == AnsiStyle.NONE ? ALL : ALL_BUT_COLOURS;
-        return steering.matcher(text)
+        var unsafe = style == AnsiStyle.NONE ? ALL : ALL_BUT_COLOURS;
+        return unsafe.matcher(text)
                 .replaceAll(match -> "\\\\u%04x".formatted((int) match.group().charAt(0)));
     }
 }

@@ -5,8 +5,8 @@ import static dev.ironwright.invariants.report.text.LineWrapper.fold;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.Document;
+import dev.ironwright.invariants.report.document.DocumentBlock;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,13 +44,13 @@ public record DocumentText(AnsiStyle style) {
     public List<String> lines(DocumentBlock block) {
         return switch (block) {
             case DocumentBlock.Heading(var text) -> List.of("", style.strong(text + ":"));
-            case DocumentBlock.Text(var mood, var depth, var text) ->
-                    fold(INDENT.repeat(depth) + mark(mood) + text, INDENT.repeat(depth + 1));
+            case DocumentBlock.Text(var severity, var depth, var text) ->
+                    fold(INDENT.repeat(depth) + mark(severity) + text, INDENT.repeat(depth + 1));
             case DocumentBlock.Items(var label, var items) ->
                     fold(label.isEmpty() ? INDENT : INDENT + label + ": ", " · ", items);
-            case DocumentBlock.Code(var mood, var depth, var text) ->
+            case DocumentBlock.Code(var severity, var depth, var text) ->
                     text.lines()
-                            .map(line -> INDENT.repeat(depth) + style.coloured(mood, line))
+                            .map(line -> INDENT.repeat(depth) + style.coloured(severity, line))
                             .toList();
             case DocumentBlock.Table(var rows) -> table(rows);
             case DocumentBlock.Steps steps -> trace(steps);
@@ -63,8 +63,8 @@ public record DocumentText(AnsiStyle style) {
         };
     }
 
-    private String mark(Severity mood) {
-        return switch (mood) {
+    private String mark(Severity severity) {
+        return switch (severity) {
             case GOOD -> style.good("✓ ");
             case BAD -> style.bad("✗ ");
             case CAUTION -> style.careful("! ");
@@ -80,16 +80,16 @@ public record DocumentText(AnsiStyle style) {
         var lines = new ArrayList<String>();
         for (var row : rows) {
             var cells = row.stream().map(it -> style.coloured(it.mood(), it.text())).toList();
-            var head = new StringBuilder(INDENT);
+            var prefix = new StringBuilder(INDENT);
             for (int i = 0; i < widths.length; i++) {
                 int width = Math.min(i == 0 ? WIDEST_NAME : WIDEST_COLUMN, widths[i]);
-                head.append(LineWrapper.padded(cells.get(i), width)).append(INDENT);
+                prefix.append(LineWrapper.padded(cells.get(i), width)).append(INDENT);
             }
-            boolean room = LineWrapper.visible(head) < LineWrapper.WIDTH - WIDEST_COLUMN / 2;
+            boolean hasRoom = LineWrapper.visible(prefix) < LineWrapper.WIDTH - WIDEST_COLUMN / 2;
             lines.addAll(
-                    room
-                            ? fold(head.toString(), "", List.of(cells.getLast()))
-                            : List.of((head + cells.getLast()).stripTrailing()));
+                    hasRoom
+                            ? fold(prefix.toString(), "", List.of(cells.getLast()))
+                            : List.of((prefix + cells.getLast()).stripTrailing()));
         }
         return lines;
     }

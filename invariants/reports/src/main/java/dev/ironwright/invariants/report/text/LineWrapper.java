@@ -15,7 +15,7 @@ public final class LineWrapper {
     private LineWrapper() {}
 
     /// An unbreakable piece of text, with the separator that precedes it within a line.
-    private record Piece(String glue, String text) {}
+    private record Piece(String joiner, String text) {}
 
     /// Joins the parts after `head`, aligning continuation lines with the first part.
     public static List<String> fold(String head, String separator, List<String> parts) {
@@ -31,31 +31,31 @@ public final class LineWrapper {
             String head, String indent, String separator, List<String> parts) {
         var lines = new ArrayList<String>();
         var line = new StringBuilder(head);
-        var begun = false;
+        var hasContent = false;
         for (var piece : pieces(separator, parts, WIDTH - indent.length())) {
-            var wider = visible(line) + piece.glue().length() + visible(piece.text()) > WIDTH;
-            if (begun && wider) {
-                lines.add((line + piece.glue()).stripTrailing());
+            var overflows = visible(line) + piece.joiner().length() + visible(piece.text()) > WIDTH;
+            if (hasContent && overflows) {
+                lines.add((line + piece.joiner()).stripTrailing());
                 line = new StringBuilder(indent).append(piece.text());
             } else {
-                line.append(begun ? piece.glue() : "").append(piece.text());
+                line.append(hasContent ? piece.joiner() : "").append(piece.text());
             }
-            begun = true;
+            hasContent = true;
         }
         lines.add(line.toString().stripTrailing());
         return lines;
     }
 
-    private static List<Piece> pieces(String separator, List<String> parts, int room) {
+    private static List<Piece> pieces(String separator, List<String> parts, int maxWidth) {
         var pieces = new ArrayList<Piece>();
         for (var part : parts) {
-            if (visible(part) <= room) {
+            if (visible(part) <= maxWidth) {
                 pieces.add(new Piece(separator, part));
             } else {
-                var glue = separator;
+                var joiner = separator;
                 for (var word : part.split(" ", -1)) {
-                    pieces.add(new Piece(glue, word));
-                    glue = " ";
+                    pieces.add(new Piece(joiner, word));
+                    joiner = " ";
                 }
             }
         }

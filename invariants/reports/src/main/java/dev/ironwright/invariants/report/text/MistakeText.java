@@ -26,7 +26,7 @@ public final class MistakeText {
     public List<String> lines(Mistake mistake) {
         var site = mistake.site();
         var lines = new ArrayList<String>();
-        lines.addAll(fold(style.strong(place(site)) + ": " + mistake.what(), "    "));
+        lines.addAll(fold(style.strong(location(site)) + ": " + mistake.what(), "    "));
         span(site).ifPresent(span -> lines.add(style.faint(sourceLine(span))));
         site.action().ifPresent(action -> lines.addAll(labelled("action", action)));
         site.state().ifPresent(state -> lines.addAll(labelled("state", state)));
@@ -42,11 +42,11 @@ public final class MistakeText {
 
     private static String sourceLine(Span span) {
         var lines = span.file().lines();
-        var at = span.firstLine();
-        return at >= 1 && at <= lines.size() ? lines.get(at - 1) : "";
+        var lineNumber = span.firstLine();
+        return lineNumber >= 1 && lineNumber <= lines.size() ? lines.get(lineNumber - 1) : "";
     }
 
-    private String place(Mistake.Site site) {
+    private String location(Mistake.Site site) {
         return span(site)
                 .map(span -> span.file().name() + ":" + span.firstLine())
                 .orElseGet(() -> unlocated(site));

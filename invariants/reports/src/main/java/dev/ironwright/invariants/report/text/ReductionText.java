@@ -14,7 +14,7 @@ import java.util.List;
 
 /// Formats a Lipton reduction: a log of interleaved sends and receives, the swaps of commuting
 /// events, and the resulting atomic steps.
-public record ReductionText(AnsiStyle ink) {
+public record ReductionText(AnsiStyle style) {
 
     public List<String> lines(EventLog log, Reduced reduced) {
         var lines = new ArrayList<String>();
@@ -49,12 +49,12 @@ public record ReductionText(AnsiStyle ink) {
 
     private List<String> step(int number, AtomicStep step) {
         var events = step.events().stream().map(IoEvent::words).toList();
-        var head = "%4d  %s ".formatted(number, ink.strong(step.host() + " #" + step.step()));
+        var head = "%4d  %s ".formatted(number, style.strong(step.host() + " #" + step.step()));
         return fold(head, ", ", events);
     }
 
     private String words(IoEvent event) {
-        return ink.strong(event.host() + " #" + event.step()) + " " + event.words();
+        return style.strong(event.host() + " #" + event.step()) + " " + event.words();
     }
 
     private static int number(IoEvent event, EventLog log) {
@@ -62,23 +62,28 @@ public record ReductionText(AnsiStyle ink) {
     }
 
     /// Describes the events that violate a precondition of the reduction.
-    public List<String> lines(ReductionViolation breach) {
-        var lines = new ArrayList<>(fold(ink.bad("Refused: ") + breach.rule().words() + ".", "  "));
+    public List<String> lines(ReductionViolation violation) {
+        var lines =
+                new ArrayList<>(
+                        fold(style.bad("Refused: ") + violation.rule().words() + ".", "  "));
         lines.addAll(
-                fold("%4d  ".formatted(breach.place() + 1), "", List.of(words(breach.first()))));
-        if (breach.otherPlace() != breach.place()) {
+                fold(
+                        "%4d  ".formatted(violation.place() + 1),
+                        "",
+                        List.of(words(violation.first()))));
+        if (violation.otherPlace() != violation.place()) {
             lines.addAll(
                     fold(
-                            "%4d  ".formatted(breach.otherPlace() + 1),
+                            "%4d  ".formatted(violation.otherPlace() + 1),
                             "",
-                            List.of(words(breach.second()))));
+                            List.of(words(violation.second()))));
         }
         return lines;
     }
 
     /// Summarises a successful reduction.
     public String sentence(EventLog log, Reduced reduced) {
-        return ink.good("Reduced: ")
+        return style.good("Reduced: ")
                 + count(log.events().size(), "event")
                 + ", "
                 + count(reduced.moves().size(), "move")

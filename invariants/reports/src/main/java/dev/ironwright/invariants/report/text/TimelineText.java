@@ -23,11 +23,12 @@ final class TimelineText {
     /// @param end the last column; beyond all events if the operation is still pending
     private record Bar(int begin, int end, String label, boolean returned) {}
 
-    static List<String> lines(NoOrder why) {
+    static List<String> lines(NoOrder history) {
         var lines = new ArrayList<String>();
-        var columns = columns(why.events());
-        for (int client = 0; client < why.clients(); client++) {
-            lines.add("    " + padded("client" + client, 10) + lane(bars(why, client, columns)));
+        var columns = columns(history.events());
+        for (int client = 0; client < history.clients(); client++) {
+            lines.add(
+                    "    " + padded("client" + client, 10) + lane(bars(history, client, columns)));
         }
         return lines;
     }
@@ -46,17 +47,17 @@ final class TimelineText {
         return columns;
     }
 
-    private static int invocation(List<Event> events, int place) {
-        int begin = place - 1;
-        while (events.get(begin).client() != events.get(place).client()) {
+    private static int invocation(List<Event> events, int index) {
+        int begin = index - 1;
+        while (events.get(begin).client() != events.get(index).client()) {
             begin--;
         }
         return begin;
     }
 
-    private static List<Bar> bars(NoOrder why, int client, List<Integer> columns) {
+    private static List<Bar> bars(NoOrder history, int client, List<Integer> columns) {
         var bars = new ArrayList<Bar>();
-        var events = why.events();
+        var events = history.events();
         for (int i = 0; i < events.size(); i++) {
             if (events.get(i).client() == client) {
                 switch (events.get(i)) {
@@ -66,8 +67,8 @@ final class TimelineText {
                         bars.add(new Bar(columns.get(i), end, label, false));
                     }
                     case Event.Returned returned -> {
-                        var begun = bars.removeLast();
-                        bars.add(new Bar(begun.begin, columns.get(i), label(returned), true));
+                        var pending = bars.removeLast();
+                        bars.add(new Bar(pending.begin, columns.get(i), label(returned), true));
                     }
                 }
             }

@@ -6,10 +6,10 @@ import static dev.ironwright.invariants.report.text.LineWrapper.padded;
 import com.google.common.collect.LinkedHashMultimap;
 
 import dev.ironwright.invariants.report.Envelope;
-import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.HostNames;
 import dev.ironwright.invariants.report.Snapshot;
 import dev.ironwright.invariants.report.StateDifference;
+import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.Tree;
 import dev.ironwright.invariants.report.ValueText;
@@ -32,21 +32,21 @@ public final class TraceText {
         this.style = style;
     }
 
-    public List<String> lines(TraceTree story) {
-        return lines(story, _ -> List.of());
+    public List<String> lines(TraceTree trace) {
+        return lines(trace, _ -> List.of());
     }
 
     /// Returns the lines of a trace, and marks the loop if it is a lasso.
-    public List<String> lines(TraceTree story, OptionalInt loop) {
+    public List<String> lines(TraceTree trace, OptionalInt loop) {
         if (loop.isEmpty()) {
-            return lines(story);
+            return lines(trace);
         }
         int start = loop.getAsInt();
-        int last = story.length() - 1;
+        int last = trace.length() - 1;
         var begin = start == last ? "the behaviour stays here forever" : "the loop begins here";
         var end = "back to state %d: the loop repeats forever".formatted(TraceTree.number(start));
         return lines(
-                story,
+                trace,
                 i ->
                         i == start || i == last
                                 ? List.of(INDENT + style.strong(i == start ? begin : end))
@@ -55,17 +55,17 @@ public final class TraceText {
 
     /// Returns the lines of a trace with annotations.
     ///
-    /// @param behind supplies the lines to print after the state with a given index
-    public List<String> lines(TraceTree story, IntFunction<List<String>> behind) {
+    /// @param annotations supplies the lines to print after the state with a given index
+    public List<String> lines(TraceTree trace, IntFunction<List<String>> annotations) {
         var lines = new ArrayList<String>();
         lines.add(number(TraceTree.number(0)) + style.strong("start"));
-        lines.addAll(whole(story.initial()));
-        lines.addAll(behind.apply(0));
-        for (var i = 0; i < story.later().size(); i++) {
-            var moment = story.later().get(i);
-            lines.addAll(step(TraceTree.number(i + 1), moment.event()));
-            lines.addAll(changes(StateDifference.between(story.before(i), moment.after())));
-            lines.addAll(behind.apply(i + 1));
+        lines.addAll(fullState(trace.initial()));
+        lines.addAll(annotations.apply(0));
+        for (var i = 0; i < trace.later().size(); i++) {
+            var step = trace.later().get(i);
+            lines.addAll(step(TraceTree.number(i + 1), step.event()));
+            lines.addAll(changes(StateDifference.between(trace.before(i), step.after())));
+            lines.addAll(annotations.apply(i + 1));
         }
         return lines;
     }
@@ -100,7 +100,7 @@ public final class TraceText {
     }
 
     /// Lists a complete state. Hosts with equal states share a line.
-    private List<String> whole(Snapshot snapshot) {
+    private List<String> fullState(Snapshot snapshot) {
         var parts = new LinkedHashMap<String, String>();
         var hosts = LinkedHashMultimap.<Tree, String>create();
         snapshot.hosts().forEach((name, state) -> hosts.put(state, name));
@@ -136,7 +136,9 @@ public final class TraceText {
                         added.add(packet);
                 case StateDifference.Removed(var _, var packet) when isOfNetwork(change) ->
                         removed.add(packet);
-                case StateDifference.Added _, StateDifference.Removed _, StateDifference.Replaced _ -> {}
+                case StateDifference.Added _,
+                        StateDifference.Removed _,
+                        StateDifference.Replaced _ -> {}
             }
         }
         Envelope.letters(removed).forEach(l -> lines.addAll(network(style.gone("- " + l))));
