@@ -32,7 +32,7 @@ class CensusTest {
                     3000, 1500, 2000
                        7,    0, 7000
                     """)
-    void theRateIsPerSecond(long generated, long millis, double rate) {
+    void rateIsGeneratedStatesPerSecond(long generated, long millis, double rate) {
         var census = new Census(1, generated, 1, 0, 0, Duration.ofMillis(millis));
         assertEquals(rate, census.rate(), 1e-6);
     }

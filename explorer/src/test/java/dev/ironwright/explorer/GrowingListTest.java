@@ -10,7 +10,7 @@ import java.util.List;
 class GrowingListTest {
 
     @Test
-    void twoThatGrowFromOneDoNotDisturbEachOther() {
+    void listsExtendedFromSamePrefixAreIndependent() {
         var one = GrowingList.copyOf(List.of(1)).with(2);
         var left = one.with(3).with(4);
         var right = one.with(5);
@@ -22,7 +22,7 @@ class GrowingListTest {
     }
 
     @Test
-    void growingIsNoCopying() {
+    void longListCanBeBuiltByAppending() {
         var list = GrowingList.<Integer>copyOf(List.of());
         for (int i = 0; i < 300_000; i++) {
             list = list.with(i);

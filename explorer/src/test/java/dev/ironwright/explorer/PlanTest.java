@@ -10,33 +10,33 @@ import java.time.Duration;
 class PlanTest {
 
     @Test
-    void nonsenseIsRefusedWithTheNumber() {
-        assertRefused("workers must be at least 1, but is 0", () -> Plan.DEFAULT.withWorkers(0));
-        assertRefused(
+    void nonPositiveLimitIsRejectedWithItsValue() {
+        assertRejected("workers must be at least 1, but is 0", () -> Plan.DEFAULT.withWorkers(0));
+        assertRejected(
                 "max-depth must be at least 1, but is -1", () -> Plan.DEFAULT.withMaxDepth(-1));
-        assertRefused(
+        assertRejected(
                 "max-states must be at least 1, but is 0", () -> Plan.DEFAULT.withMaxStates(0));
-        assertRefused(
+        assertRejected(
                 "max-time in milliseconds must be at least 1, but is 0",
                 () -> Plan.DEFAULT.withMaxTime(Duration.ofNanos(1)));
-        assertRefused(
+        assertRejected(
                 "step-time in milliseconds must be at least 1, but is 0",
                 () -> Plan.DEFAULT.withStepTime(Duration.ZERO));
     }
 
     @Test
-    void onlyABreadthFirstSearchIsExact() {
+    void exactStateIdentityRejectsDepthFirstOrder() {
         var exact = Plan.DEFAULT.withStorage(Storage.DEFAULT.withIdentity(Storage.Identity.EXACT));
         assertThrows(IllegalArgumentException.class, () -> exact.withOrder(Order.DEPTH_FIRST));
     }
 
-    private static void assertRefused(String says, Runnable plan) {
+    private static void assertRejected(String expectedMessage, Runnable plan) {
         var thrown = assertThrows(IllegalArgumentException.class, plan::run);
-        assertEquals(says, thrown.getMessage());
+        assertEquals(expectedMessage, thrown.getMessage());
     }
 
     @Test
-    void aWitherChangesOneThing() {
+    void eachWithMethodChangesOnlyItsOwnSetting() {
         var storage = Storage.DEFAULT.withRoom(8);
         var plan =
                 Plan.DEFAULT

@@ -26,10 +26,11 @@ class BoundTextTest {
                     C:\\dir,b    | C:\\dir;b | C:\\\\dir,b
                     ' a , ,b,'   | a;b     | a,b
                     """)
-    void aCommaWithinAnElementIsEscaped(String text, String elements, String again) {
+    void commaInListElementIsEscapedWhenParsedAndFormatted(
+            String text, String elements, String formatted) {
         var expected = Arrays.stream(elements.split(";", -1)).toList();
         assertEquals(expected, NAMES.parse(text));
-        assertEquals(again, BoundsType.setting(expected));
-        assertEquals(expected, NAMES.parse(again));
+        assertEquals(formatted, BoundsType.setting(expected));
+        assertEquals(expected, NAMES.parse(formatted));
     }
 }

@@ -16,6 +16,8 @@ import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.invariants.fixtures.Painters;
+import dev.ironwright.invariants.fixtures.QuickSeeds;
+import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.PairAction;
@@ -23,6 +25,7 @@ import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -39,7 +42,7 @@ import java.util.stream.LongStream;
 /// Compares reported action coverage with an independent state-by-state count.
 class CoverageTest {
 
-    /// Everything that coverage counts, and the states.
+    /// The expected coverage counts and the number of states.
     private record Counts(Map<String, Long> enabled, Map<String, Long> skipped, int states) {
 
         Counts() {
@@ -47,19 +50,28 @@ class CoverageTest {
         }
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void enabledAndSkippedActionsAreCountedInEveryState(Network network) {
-        long explored =
-                LongStream.range(0, 20)
-                        .mapToObj(seed -> RandomProtocols.instance(seed, network))
-                        .filter(CoverageTest::isCounted)
-                        .count();
+    void actionCoverageMatchesDirectCount(Network network) {
+        long explored = countCompared(Sweeps.anchoredRange(0, 20), network);
         assertTrue(explored >= 4, () -> "too few were explored whole: " + explored);
     }
 
-    /// False when something is found before every state was expanded.
-    private static boolean isCounted(Instance instance) {
+    @ParameterizedTest
+    @EnumSource
+    void actionCoverageMatchesDirectCountOnQuickSeeds(Network network) {
+        assertEquals(2, countCompared(QuickSeeds.finiteProtocols(network), network));
+    }
+
+    private static long countCompared(LongStream seeds, Network network) {
+        return Sweeps.count(
+                seeds, seed -> compareIfFullyExplored(RandomProtocols.instance(seed, network)));
+    }
+
+    /// Compares the reported coverage with a direct count. Returns false without comparing if
+    /// the search ends before it has expanded every state.
+    private static boolean compareIfFullyExplored(Instance instance) {
         var plan = Plan.DEFAULT.withDeadlock(false).withMaxDepth(60).withMaxStates(3000);
         var report = Agreement.check(instance, plan.withWorkers(1));
         if (!Set.of("holds", "unreached").contains(report.verdict().label())) {
@@ -95,19 +107,19 @@ class CoverageTest {
         var stepper = new Stepper(instance);
         var claims = new StateClaims(instance);
         var seen = new HashSet<GlobalState>();
-        var open = new ArrayDeque<GlobalState>();
-        stepper.initial().stream().filter(claims::admits).filter(seen::add).forEach(open::add);
-        while (!open.isEmpty()) {
-            var state = open.remove();
+        var queue = new ArrayDeque<GlobalState>();
+        stepper.initial().stream().filter(claims::admits).filter(seen::add).forEach(queue::add);
+        while (!queue.isEmpty()) {
+            var state = queue.remove();
             for (var next : stepper.successors(state)) {
                 count(next.step(), counts);
                 if (claims.admits(next.after()) && seen.add(next.after())) {
-                    open.add(next.after());
+                    queue.add(next.after());
                 }
             }
             for (var each : stepper.disabled(state)) {
-                if (wasTried(each)) {
-                    // Coverage does not tell with whom two hosts did not act.
+                if (wasEvaluated(each)) {
+                    // Coverage omits the name of the other host from a pair action's reason.
                     var reason = each.reason().replaceFirst("^with \\w+: ", "");
                     var why = name(each.action()) + ": " + reason;
                     counts.skipped.merge(why, 1L, Long::sum);
@@ -117,8 +129,9 @@ class CoverageTest {
         return new Counts(counts.enabled, counts.skipped, seen.size());
     }
 
-    /// False where there was no packet to receive, or nobody to act with.
-    private static boolean wasTried(Disabled it) {
+    /// Returns whether the action was evaluated, which requires a packet for a receive action
+    /// and a second host for a pair action.
+    private static boolean wasEvaluated(Disabled it) {
         return switch (it.action()) {
             case Receive<?, ?> _ -> it.packet().isPresent();
             case PairAction<?, ?> _ -> it.reason().startsWith("with ");
@@ -139,7 +152,7 @@ class CoverageTest {
     }
 
     @Test
-    void stepsToNewStatesAreCountedByTheirAction() {
+    void coverageCountsNewStatesPerAction() {
         var instance =
                 Model.of(LimitsTest.Counters.class).within(Map.of("most", "9"), Optional.empty());
         for (int workers : List.of(1, 2, 4)) {
@@ -153,7 +166,7 @@ class CoverageTest {
     }
 
     @Test
-    void aClaimThatWasNeverAskedIsToldFromTheOthers() {
+    void claimThatIsNeverEvaluatedHasZeroCoverage() {
         var instance = Model.of(Painters.class).within(Map.of(), Optional.empty());
         var coverage = Agreement.check(instance, Plan.DEFAULT).coverage();
         var tuples =

@@ -13,6 +13,7 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Instance.BoundAction;
@@ -28,25 +29,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Tests that, in every state, each action is either enabled or has a reason for being
 /// disabled.
 class DisabledReasonTest {
 
-    /// An action of a host, with a packet when it receives one that lies there for it.
-    private record Chance(Optional<HostId> host, Action<?> action, Optional<Packet<?>> packet) {}
+    /// An action that a host could take, with the packet if the action receives one.
+    private record Candidate(Optional<HostId> host, Action<?> action, Optional<Packet<?>> packet) {}
 
     @ParameterizedTest
     @EnumSource
-    void everyActionCanHappenOrSaysWhyNot(Network network) {
-        LongStream.range(0, 40)
-                .forEach(seed -> walk(RandomProtocols.instance(seed, network), seed));
+    void everyActionIsEnabledOrHasDisabledReason(Network network) {
+        Sweeps.forEach(
+                Sweeps.range(0, 40), seed -> walk(RandomProtocols.instance(seed, network), seed));
     }
 
     private static void walk(Instance instance, long seed) {
-        var dice = new SplittableRandom(seed);
+        var random = new SplittableRandom(seed);
         var stepper = new Stepper(instance);
         var state = stepper.initial().getFirst();
         for (int i = 0; i < 20; i++) {
@@ -55,7 +55,7 @@ class DisabledReasonTest {
             if (successors.isEmpty()) {
                 return;
             }
-            state = successors.get(dice.nextInt(successors.size())).after();
+            state = successors.get(random.nextInt(successors.size())).after();
         }
     }
 
@@ -64,65 +64,69 @@ class DisabledReasonTest {
             GlobalState state,
             List<Trace.Transition> successors,
             List<Disabled> disabled) {
-        var can = successors.stream().flatMap(it -> chance(it.step())).collect(toSet());
-        var cannot = new HashSet<Chance>();
+        var enabled = successors.stream().flatMap(it -> candidate(it.step())).collect(toSet());
+        var disabledCandidates = new HashSet<Candidate>();
         for (var each : disabled) {
             assertFalse(each.reason().isBlank());
-            var chance = new Chance(each.host(), each.action(), each.packet());
-            assertEquals(true, cannot.add(chance), () -> "said twice: " + each);
+            var candidate = new Candidate(each.host(), each.action(), each.packet());
+            assertEquals(true, disabledCandidates.add(candidate), () -> "said twice: " + each);
         }
-        assertEquals(Set.of(), Sets.intersection(can, cannot));
-        assertEquals(chances(instance, state), Sets.union(can, cannot));
+        assertEquals(Set.of(), Sets.intersection(enabled, disabledCandidates));
+        assertEquals(candidates(instance, state), Sets.union(enabled, disabledCandidates));
     }
 
-    private static Stream<Chance> chance(Step step) {
+    private static Stream<Candidate> candidate(Step step) {
         return switch (step) {
             case Step.Taken(var host, var action, var received, var _) ->
-                    Stream.of(new Chance(Optional.of(host), action, received));
+                    Stream.of(new Candidate(Optional.of(host), action, received));
             case Step.Shared(var action) ->
-                    Stream.of(new Chance(Optional.empty(), action, Optional.empty()));
+                    Stream.of(new Candidate(Optional.empty(), action, Optional.empty()));
             case Step.Environmental _ -> Stream.empty();
         };
     }
 
-    private static Set<Chance> chances(Instance instance, GlobalState state) {
+    private static Set<Candidate> candidates(Instance instance, GlobalState state) {
         return instance.actions().stream()
-                .flatMap(action -> chances(instance, action, state))
+                .flatMap(action -> candidates(instance, action, state))
                 .collect(toSet());
     }
 
-    private static Stream<Chance> chances(Instance instance, BoundAction bound, GlobalState state) {
+    private static Stream<Candidate> candidates(
+            Instance instance, BoundAction bound, GlobalState state) {
         var action = bound.action();
         if (action instanceof SharedAction<?>) {
-            return Stream.of(new Chance(Optional.empty(), action, Optional.empty()));
+            return Stream.of(new Candidate(Optional.empty(), action, Optional.empty()));
         }
         return state.hosts().stream()
                 .filter(at -> bound.type().state().isInstance(at.state()))
                 .map(At::id)
                 .flatMap(host ->
                         action instanceof Receive<?, ?>
-                                ? receiving(instance, bound, state, host)
+                                ? receiveCandidates(instance, bound, state, host)
                                 : Stream.of(
-                                        new Chance(Optional.of(host), action, Optional.empty())));
+                                        new Candidate(
+                                                Optional.of(host), action, Optional.empty())));
     }
 
-    /// One chance for each packet that could be received now, or one without a packet.
-    private static Stream<Chance> receiving(
+    /// Returns one candidate for each packet that the host could receive now, or a single
+    /// candidate without a packet if there is none.
+    private static Stream<Candidate> receiveCandidates(
             Instance instance, BoundAction bound, GlobalState state, HostId host) {
-        var first = new HashSet<HostId>();
+        var seenSources = new HashSet<HostId>();
         var packets = new HashSet<Packet<?>>();
         for (var packet : state.network()) {
             boolean next = !instance.setup().network().ordered();
             if (packet.destination().equals(host)
-                    && (first.add(packet.source()) || next)
+                    && (seenSources.add(packet.source()) || next)
                     && bound.type().message().orElseThrow().isInstance(packet.message())) {
                 packets.add(packet);
             }
         }
         return packets.isEmpty()
-                ? Stream.of(new Chance(Optional.of(host), bound.action(), Optional.empty()))
+                ? Stream.of(new Candidate(Optional.of(host), bound.action(), Optional.empty()))
                 : packets.stream()
-                        .map(it -> new Chance(Optional.of(host), bound.action(), Optional.of(it)));
+                        .map(it ->
+                                new Candidate(Optional.of(host), bound.action(), Optional.of(it)));
     }
 
     record None() {}
@@ -166,7 +170,7 @@ class DisabledReasonTest {
     }
 
     @Test
-    void theReasonsAreGivenInWords() {
+    void disabledReceivesHaveReadableReasons() {
         var instance = Model.of(Door.class).within(Map.of(), Optional.empty());
         var stepper = new Stepper(instance);
         var reasons =

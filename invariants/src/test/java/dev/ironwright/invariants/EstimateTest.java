@@ -11,10 +11,13 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.invariants.fixtures.QuickSeeds;
+import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -39,7 +42,7 @@ class EstimateTest {
 
     record Song(int verse) implements Message {}
 
-    /// Cups are filled; they are also shaken, of which no claim knows, and sung to.
+    /// Hosts fill and shake cups. No claim reads the number of shakes or the `Song` packets.
     static final class Cups implements Protocol<Bounds> {
         @Override
         public Setup setup(Bounds bounds) {
@@ -88,9 +91,9 @@ class EstimateTest {
     }
 
     @Test
-    void aFieldThatVariesByItselfMultipliesByItsValues() {
+    void estimateReportsStateCountFactorOfEachField() {
         var factors = factors(cups());
-        // 3 cups with 5 fillings and 3 shakings; the packets still tell whether there was any.
+        // 3 cups with 5 fill levels and 3 shake counts; packets reveal whether a count is 0.
         assertEquals(3375, cups().census().distinct());
         assertEquals(15.6, factors.get("Cup.drops"), 0.5);
         assertEquals(3.4, factors.get("Cup.shakes"), 0.1);
@@ -98,22 +101,22 @@ class EstimateTest {
     }
 
     @Test
-    void whatNoClaimMentionsIsNamed() {
+    void estimateListsFieldsThatNoClaimReads() {
         assertEquals(
                 List.of("Cup.shakes", "Song packets", "Bounds.cups", "Bounds.unused"),
                 cups().unmentioned().orElseThrow());
     }
 
     @Test
-    void aBoundIsFollowedFromWhereAllStatesAreFound() {
+    void growthPerBoundIsExtrapolatedFromCompleteSearches() {
         var instance = Model.of(Cups.class).within(Map.of("cups", "5"), Optional.empty());
-        var whole = estimate(instance);
-        assertTrue(!whole.complete());
+        var estimate = estimate(instance);
+        assertTrue(!estimate.complete());
         var plan = Plan.DEFAULT.withMaxStates(20_000).withWorkers(1);
-        var growths = Growth.all(instance, whole, plan, new Control(), Progress.Listener.SILENT);
+        var growths = Growth.all(instance, estimate, plan, new Control(), Progress.Listener.SILENT);
         assertEquals(
                 List.of("cups", "most", "unused"), growths.stream().map(Growth::bound).toList());
-        // 15 to the power of the cups.
+        // The number of states is 15 to the power of the number of cups.
         assertEquals(
                 new Growth("cups", 5, 3, OptionalDouble.of(15), OptionalDouble.of(759375)),
                 growths.getFirst());
@@ -124,27 +127,34 @@ class EstimateTest {
                 .collect(toMap(Estimate.Contribution::part, Estimate.Contribution::factor));
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void typesOfPacketsAreThoughtAwayAsTheReferenceDoes(Network network) {
-        long compared =
-                LongStream.range(0, 20)
-                        .mapToObj(seed -> RandomProtocols.instance(seed, network))
-                        .filter(EstimateTest::isLikeThinking)
-                        .count();
+    void packetFactorsMatchExactCount(Network network) {
+        long compared = countCompared(Sweeps.anchoredRange(0, 20), network);
         assertTrue(compared > 3, () -> "too few were explored whole: " + compared);
     }
 
-    private static boolean isLikeThinking(Instance instance) {
+    @ParameterizedTest
+    @EnumSource
+    void packetFactorsMatchExactCountOnQuickSeeds(Network network) {
+        assertEquals(2, countCompared(QuickSeeds.finiteProtocols(network), network));
+    }
+
+    private static long countCompared(LongStream seeds, Network network) {
+        return Sweeps.count(seeds, seed -> compareIfSmall(RandomProtocols.instance(seed, network)));
+    }
+
+    private static boolean compareIfSmall(Instance instance) {
         var stepper = new Stepper(instance);
         var claims = new StateClaims(instance);
         Set<GlobalState> seen = new HashSet<>();
-        var open = new ArrayDeque<GlobalState>();
-        stepper.initial().stream().filter(claims::admits).filter(seen::add).forEach(open::add);
-        while (!open.isEmpty() && seen.size() < 1_000) {
-            for (var next : stepper.successors(open.remove())) {
+        var queue = new ArrayDeque<GlobalState>();
+        stepper.initial().stream().filter(claims::admits).filter(seen::add).forEach(queue::add);
+        while (!queue.isEmpty() && seen.size() < 1_000) {
+            for (var next : stepper.successors(queue.remove())) {
                 if (claims.admits(next.after()) && seen.add(next.after())) {
-                    open.add(next.after());
+                    queue.add(next.after());
                 }
             }
         }
@@ -157,9 +167,10 @@ class EstimateTest {
                 .map(packet -> packet.message().getClass())
                 .distinct()
                 .forEach(type -> {
-                    double left = seen.stream().map(it -> without(it, type)).distinct().count();
+                    double statesWithoutType =
+                            seen.stream().map(it -> without(it, type)).distinct().count();
                     double found = factors.get(type.getSimpleName() + " packets");
-                    assertEquals(1, found / (seen.size() / left), 0.1, type::getName);
+                    assertEquals(1, found / (seen.size() / statesWithoutType), 0.1, type::getName);
                 });
         return true;
     }
@@ -175,7 +186,7 @@ class EstimateTest {
                 state.environment());
     }
 
-    /// Two workers count without a guard; the keeper stops at a number that is in no bounds.
+    /// Workers count without a guard, and the keeper stops at a constant that is not a bound.
     static final class Tally implements Protocol<Tally.Shift> {
         record Shift(@Default("2") int workers, @Default("true") boolean free) {}
 
@@ -216,7 +227,7 @@ class EstimateTest {
     }
 
     @Test
-    void aFieldThatNothingBoundsIsNamed() {
+    void forecastListsUnboundedFieldAsGrowing() {
         var free = Model.of(Tally.class).within(Map.of(), Optional.empty());
         var plan = Plan.DEFAULT.withMaxStates(2_000);
         var report = Checker.check(free, plan, new Control(), Progress.Listener.SILENT);
@@ -225,7 +236,7 @@ class EstimateTest {
     }
 
     @Test
-    void aFieldThatAConstraintBoundsIsNot() {
+    void forecastOmitsFieldThatAConstraintBounds() {
         var settings = Map.of("workers", "4", "free", "false");
         var bounded = Model.of(Tally.class).within(settings, Optional.empty());
         var plan = Plan.DEFAULT.withMaxStates(1_000);

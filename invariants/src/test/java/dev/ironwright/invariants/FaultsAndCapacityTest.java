@@ -15,7 +15,7 @@ import dev.ironwright.explorer.internal.simulation.RandomWalks;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.fixtures.Agreement;
-import dev.ironwright.invariants.fixtures.Executions;
+import dev.ironwright.invariants.fixtures.TraceValidator;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.invariants.scenario.StepPatternWriter;
@@ -218,11 +218,11 @@ class FaultsAndCapacityTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyOrderFindsTheDeadlocks(Order order) {
+    void everySearchOrderFindsDeadlocksDespiteFaults(Order order) {
         for (var instance : deadlocking()) {
             var report = Agreement.check(instance, Plan.DEFAULT.withOrder(order));
             assertInstanceOf(Verdict.Deadlock.class, report.verdict());
-            new Executions(instance).assertAllOf(report);
+            new TraceValidator(instance).assertValidTraces(report);
         }
     }
 
@@ -248,7 +248,7 @@ class FaultsAndCapacityTest {
     }
 
     @Test
-    void aFullChannelIsGivenAsTheReason() {
+    void sendToFullChannelIsDisabledWithReason() {
         var instance = of(WriteFirst.class, 2);
         var trace =
                 Agreement.check(instance, Plan.DEFAULT).verdict().counterexample().orElseThrow();
@@ -258,14 +258,14 @@ class FaultsAndCapacityTest {
     }
 
     @Test
-    void aCapacityBoundsTheNetwork() {
-        var whole = Agreement.on(of(Flood.class, 2), Plan.DEFAULT);
+    void channelCapacityMakesStateSpaceFinite() {
+        var unreduced = Agreement.on(of(Flood.class, 2), Plan.DEFAULT);
         var reduced =
                 Agreement.check(of(Flood.class, 2), Plan.DEFAULT.withSymmetry(Plan.Symmetry.ON));
-        assertEquals("holds", whole.verdict());
+        assertEquals("holds", unreduced.verdict());
         assertEquals("holds", reduced.verdict().label());
         // The two senders are independent: k states each, and k(k+1)/2 unordered pairs.
-        long each = Math.round(Math.sqrt((double) whole.distinct()));
+        long each = Math.round(Math.sqrt((double) unreduced.distinct()));
         assertEquals(each * (each + 1) / 2, reduced.census().distinct());
     }
 

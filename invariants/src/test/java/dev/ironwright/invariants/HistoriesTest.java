@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.claims.Linearizability;
+import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.history.Counter;
 import dev.ironwright.protocols.history.History;
 import dev.ironwright.protocols.history.History.Event;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /// Compares the linearizability checker with a direct implementation of the definition.
 class HistoriesTest {
@@ -46,72 +48,112 @@ class HistoriesTest {
         }
     }
 
-    record Claimed(History history, Sequential<?, ?> specification, int executions)
+    record HistoryClaim(History history, Sequential<?, ?> specification, int executions)
             implements Linearizable {}
 
     /// An operation with the times at which it begins and ends, and what it returned.
     private record Interval(int begin, int end, Object call, Optional<Object> result) {}
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"register, 1", "counter, 1", "map, 1", "register, 2", "counter, 2", "map, 2"})
-    void agreesWithTheDefinitionOnRandomHistories(String service, int executions) {
-        agrees(service, executions, 150);
+    void checkerMatchesDefinitionOnRandomHistories(String service, int executions) {
+        assertAgreement(service, executions, 150);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"register, 1", "counter, 1", "map, 1", "register, 2", "counter, 2", "map, 2"})
+    void checkerMatchesDefinitionOnShortRandomHistories(String service, int executions) {
+        var checker = new Linearizability();
+
+        Sweeps.forEach(
+                Sweeps.range(0, 30),
+                seed ->
+                        assertSameVerdict(
+                                checker,
+                                events(service, new Random(seed), 5 - executions),
+                                specification(service),
+                                executions));
     }
 
     @Tag("long")
     @ParameterizedTest
     @CsvSource({"register, 1", "counter, 1", "map, 1", "register, 2", "counter, 2", "map, 2"})
-    void agreesWithTheDefinitionOnManyRandomHistories(String service, int executions) {
-        agrees(service, executions, 20_000);
+    void checkerMatchesDefinitionOnManyRandomHistories(String service, int executions) {
+        assertAgreement(service, executions, 20_000);
     }
 
-    private static void agrees(String service, int executions, int times) {
-        agrees(service, executions, times, false);
-        agrees(service, executions, times, true);
+    private static void assertAgreement(String service, int executions, int historyCount) {
+        assertAgreement(service, executions, historyCount, false);
+        assertAgreement(service, executions, historyCount, true);
     }
 
-    private static void agrees(String service, int executions, int times, boolean abandons) {
-        var histories = new Linearizability();
-        int yes = 0;
-        for (int seed = 0; seed < times; seed++) {
-            var random = new Random(seed);
-            var events = events(service, random, executions == 1 ? 5 : 4);
-            events.replaceAll(it ->
-                    abandons && it instanceof Event.Returned && random.nextInt(3) == 0
-                            ? new Event.Returned(
-                                    it.client(), it.call(), History.Abandoned.ABANDONED)
-                            : it);
-            var history = History.of(3);
-            for (var event : events) {
-                history = then(history, event);
-            }
-            var claim = new Claimed(history, specification(service), executions);
-            var expected = new Definition(claim.specification, executions).allows(events);
-            yes += expected ? 1 : 0;
-            assertEquals(expected, histories.isLinearizable(claim), () -> events.toString());
-            assertEquals(expected, claim.holds(), () -> events.toString());
-            assertEquals(history, rebuilt(history), () -> events.toString());
-            if (!expected) {
-                saysWhereItFails(claim, executions);
-            }
+    private static void assertAgreement(
+            String service, int executions, int historyCount, boolean abandons) {
+        var checker = new Linearizability();
+        var seeds = Sweeps.anchoredRange(0, historyCount).toArray();
+
+        long linearizable =
+                Sweeps.count(
+                        LongStream.of(seeds),
+                        seed -> {
+                            var random = new Random(seed);
+                            var events = events(service, random, executions == 1 ? 5 : 4);
+                            events.replaceAll(it ->
+                                    abandons
+                                                    && it instanceof Event.Returned
+                                                    && random.nextInt(3) == 0
+                                            ? new Event.Returned(
+                                                    it.client(),
+                                                    it.call(),
+                                                    History.Abandoned.ABANDONED)
+                                            : it);
+                            return assertSameVerdict(
+                                    checker, events, specification(service), executions);
+                        });
+
+        assertTrue(
+                linearizable > 5 && linearizable < seeds.length - 5,
+                "linearizable=" + linearizable);
+    }
+
+    /// Compares the checker with the definition, and returns whether the events are linearizable.
+    private static boolean assertSameVerdict(
+            Linearizability checker,
+            List<Event> events,
+            Sequential<?, ?> specification,
+            int executions) {
+        var history = History.of(3);
+        for (var event : events) {
+            history = append(history, event);
         }
-        assertTrue(yes > 5 && yes < times - 5, "yes=" + yes);
+        var claim = new HistoryClaim(history, specification, executions);
+        boolean expected = new Definition(specification, executions).allows(events);
+
+        assertEquals(expected, checker.isLinearizable(claim), events::toString);
+        assertEquals(expected, claim.holds(), events::toString);
+        assertEquals(history, rebuilt(history), events::toString);
+        if (!expected) {
+            assertExplanationIsCorrect(claim, executions);
+        }
+        return expected;
     }
 
-    /// What is said to be explained is, one event more is not, and what would have been right is.
-    private static void saysWhereItFails(Claimed claim, int executions) {
+    /// Asserts that the prefix reported as explained is linearizable, that it is not with one
+    /// more event, and that each suggested result would make it linearizable again.
+    private static void assertExplanationIsCorrect(HistoryClaim claim, int executions) {
         var why = (Why.NoOrder) Explanation.of(claim, List.of());
         var definition = new Definition(claim.specification, executions);
         assertTrue(definition.allows(why.events().subList(0, why.explained())));
         assertFalse(definition.allows(why.events().subList(0, why.explained() + 1)));
         for (var result : why.possible()) {
-            var instead = new ArrayList<>(why.events().subList(0, why.explained()));
-            instead.add(new Event.Returned(why.stuck().client(), why.stuck().call(), result));
-            assertTrue(definition.allows(instead), () -> instead.toString());
+            var corrected = new ArrayList<>(why.events().subList(0, why.explained()));
+            corrected.add(new Event.Returned(why.stuck().client(), why.stuck().call(), result));
+            assertTrue(definition.allows(corrected), () -> corrected.toString());
         }
     }
 
-    private static History then(History history, Event event) {
+    private static History append(History history, Event event) {
         return switch (event) {
             case Event.Invoked(int client, var call) -> history.invoked(client, call);
             case Event.Returned(int client, var _, var result) -> history.returned(client, result);
@@ -119,11 +161,11 @@ class HistoriesTest {
     }
 
     private static History rebuilt(History history) {
-        var again = History.of(history.clients().size());
+        var copy = History.of(history.clients().size());
         for (var event : history.events()) {
-            again = then(again, event);
+            copy = append(copy, event);
         }
-        return again;
+        return copy;
     }
 
     private static Sequential<?, ?> specification(String service) {
@@ -138,8 +180,8 @@ class HistoriesTest {
         var events = new ArrayList<Event>();
         var waiting = new Object[3];
         int begun = 0;
-        int left = 2 * operations;
-        while (left-- > 0) {
+        int remainingEvents = 2 * operations;
+        while (remainingEvents-- > 0) {
             int client = random.nextInt(3);
             if (waiting[client] != null) {
                 var call = waiting[client];
@@ -178,15 +220,15 @@ class HistoriesTest {
         };
     }
 
-    /// Whether results have a place in a sequence of executions, may have one in a longer one, or in
-    /// none that goes on from it.
-    private enum Place {
+    /// Whether a sequence of executions produces the recorded results (`FOUND`), an extension
+    /// of it still could (`LATER`), or no extension can (`NOWHERE`).
+    private enum Match {
         FOUND,
         LATER,
         NOWHERE
     }
 
-    /// The definition, by trying every sequence of executions.
+    /// Decides linearizability by trying every sequence of executions.
     private record Definition(Sequential<?, ?> specification, int executions) {
 
         boolean allows(List<Event> events) {
@@ -196,7 +238,7 @@ class HistoriesTest {
                     operations.add(interval(events, i, client, call));
                 }
             }
-            return anyFrom(operations, new ArrayList<>());
+            return hasValidExtension(operations, new ArrayList<>());
         }
 
         private static Interval interval(List<Event> events, int begin, int client, Object call) {
@@ -212,16 +254,16 @@ class HistoriesTest {
             return new Interval(begin, Integer.MAX_VALUE, call, Optional.empty());
         }
 
-        private boolean anyFrom(List<Interval> operations, List<Integer> sequence) {
-            var place = place(operations, sequence);
-            if (place != Place.LATER) {
-                return place == Place.FOUND;
+        private boolean hasValidExtension(List<Interval> operations, List<Integer> sequence) {
+            var position = match(operations, sequence);
+            if (position != Match.LATER) {
+                return position == Match.FOUND;
             }
             for (int next = 0; next < operations.size(); next++) {
                 int operation = next;
                 if (sequence.stream().filter(it -> it == operation).count() < executions) {
                     sequence.add(next);
-                    boolean found = anyFrom(operations, sequence);
+                    boolean found = hasValidExtension(operations, sequence);
                     sequence.removeLast();
                     if (found) {
                         return true;
@@ -232,7 +274,7 @@ class HistoriesTest {
         }
 
         @SuppressWarnings({"unchecked", "rawtypes"})
-        private Place place(List<Interval> operations, List<Integer> sequence) {
+        private Match match(List<Interval> operations, List<Integer> sequence) {
             var results = new ArrayList<Object>();
             Object state = specification.initial();
             for (int operation : sequence) {
@@ -242,25 +284,34 @@ class HistoriesTest {
                 state = answer.state();
             }
             return IntStream.range(0, operations.size())
-                    .filter(o -> operations.get(o).result.isPresent())
-                    .mapToObj(o -> place(o, operations, sequence, results))
-                    .reduce(Place.FOUND, (one, two) -> one.compareTo(two) > 0 ? one : two);
+                    .filter(operationIndex -> operations.get(operationIndex).result.isPresent())
+                    .mapToObj(
+                            operationIndex -> match(operationIndex, operations, sequence, results))
+                    .reduce(Match.FOUND, (one, two) -> one.compareTo(two) > 0 ? one : two);
         }
 
-        /// Its result comes before everything that began after it returned.
-        private static Place place(
-                int o, List<Interval> operations, List<Integer> sequence, List<Object> results) {
-            for (int place = 0; place < sequence.size(); place++) {
-                var at = operations.get(sequence.get(place));
-                if (at.begin > operations.get(o).end) {
-                    return Place.NOWHERE;
+        /// Returns whether the sequence executes the given operation with its recorded
+        /// result, and does so before every operation that began after it returned.
+        private static Match match(
+                int operationIndex,
+                List<Interval> operations,
+                List<Integer> sequence,
+                List<Object> results) {
+            for (int position = 0; position < sequence.size(); position++) {
+                var at = operations.get(sequence.get(position));
+                if (at.begin > operations.get(operationIndex).end) {
+                    return Match.NOWHERE;
                 }
-                boolean answers = operations.get(o).result.equals(Optional.of(results.get(place)));
-                if (sequence.get(place) == o && answers) {
-                    return Place.FOUND;
+                boolean resultMatches =
+                        operations
+                                .get(operationIndex)
+                                .result
+                                .equals(Optional.of(results.get(position)));
+                if (sequence.get(position) == operationIndex && resultMatches) {
+                    return Match.FOUND;
                 }
             }
-            return Place.LATER;
+            return Match.LATER;
         }
     }
 
@@ -274,24 +325,25 @@ class HistoriesTest {
                         .returned(0, 0)
                         .invoked(0, read)
                         .returned(0, 1);
-        assertTrue(new Claimed(late, new Register(0), 1).holds());
-        assertFalse(new Claimed(late.invoked(0, read).returned(0, 0), new Register(0), 1).holds());
+        assertTrue(new HistoryClaim(late, new Register(0), 1).holds());
+        assertFalse(
+                new HistoryClaim(late.invoked(0, read).returned(0, 0), new Register(0), 1).holds());
     }
 
     @Test
-    void aRequestMayBeExecutedAgainWhereThatIsAllowed() {
+    void repeatedExecutionIsLinearizableOnlyIfAllowed() {
         var history =
                 History.of(2)
                         .invoked(0, new Counter.Increment())
                         .returned(0, 1)
                         .invoked(1, new Counter.Increment())
                         .returned(1, 3);
-        assertFalse(new Claimed(history, new Counter(), 1).holds());
-        assertTrue(new Claimed(history, new Counter(), 2).holds());
+        assertFalse(new HistoryClaim(history, new Counter(), 1).holds());
+        assertTrue(new HistoryClaim(history, new Counter(), 2).holds());
     }
 
     @Test
-    void aClientThatAsksAgainOrHearsAgainDoesNothingNew() {
+    void duplicateInvocationOrResponseLeavesHistoryUnchanged() {
         var waiting = History.of(1).invoked(0, new Counter.Get());
         assertEquals(waiting, waiting.invoked(0, new Counter.Get()));
         var done = waiting.returned(0, 0);

@@ -35,7 +35,8 @@ class HostsOfARoleTest {
         NOT_AT_ALL
     }
 
-    /// Players draw numbers; whoever has the lowest asks the judge.
+    /// Each player starts with a number from 1 to 3, and has an action that looks up the only
+    /// judge.
     static final class Draw implements Protocol<Draw.Bounds> {
         record Bounds(
                 @Default("3") int players,
@@ -81,32 +82,33 @@ class HostsOfARoleTest {
         }
     }
 
-    private static Found check(Map<String, String> settings) {
+    private static Result check(Map<String, String> settings) {
         var instance = Model.of(Draw.class).within(settings, Optional.empty());
         var report = Agreement.on(instance, Plan.DEFAULT);
-        return new Found(report.verdict(), report.distinct());
+        return new Result(report.verdict(), report.distinct());
     }
 
-    private record Found(String verdict, long states) {}
+    private record Result(String verdict, long states) {}
 
     @ParameterizedTest
     @CsvSource({"DIFFERENT, 3, 6", "ASCENDING, 3, 1", "ASCENDING, 2, 3", "NOT_AT_ALL, 2, 9"})
-    void aHostIsNotPairedWithItself(String agree, String players, long states) {
+    void pairwiseStartConditionExcludesSelfPairs(String agree, String players, long states) {
         var found = check(Map.of("agree", agree, "players", players));
-        assertEquals(new Found("holds", states), found);
+        assertEquals(new Result("holds", states), found);
     }
 
     @ParameterizedTest
     @CsvSource({"0, hosts [], no hosts", "2, 'hosts [judge0, judge1]', Choose one host"})
-    void theOnlyHostIsTheOnlyOne(String judges, String what, String cause) {
+    void singleHostLookupFailsUnlessRoleHasExactlyOneHost(
+            String judges, String expectedMessage, String cause) {
         var instance = Model.of(Draw.class).within(Map.of("judges", judges), Optional.empty());
         var mistake = Failures.of(() -> instance, Plan.DEFAULT).mistake();
-        assertTrue(mistake.what().contains(what), mistake::what);
+        assertTrue(mistake.what().contains(expectedMessage), mistake::what);
         assertTrue(mistake.usualCause().contains(cause), mistake::usualCause);
     }
 
     @Test
-    void clocksThatMayNeverDifferAreNamed() {
+    void clockSkewOfZeroIsRejected() {
         var model = Model.of(Draw.class);
         var settings = Map.of("last", "2", "skew", "0");
         var thrown =

@@ -37,7 +37,7 @@ import java.util.concurrent.CountDownLatch;
 @Timeout(120)
 class LimitsTest {
 
-    /// Three counters that count to `most`, and may not all get there unless it is wanted.
+    /// Independent counters that count to `most`. `AllThere` is violated when two reach it.
     static final class Counters implements Protocol<Counters.Bounds> {
         record Bounds(@Default("3") int hosts, @Default("1000000") int most) {}
 
@@ -98,7 +98,7 @@ class LimitsTest {
                     CANCELLED, 1
                     CANCELLED, 4
                     """)
-    void stoppingEarlyIsNotHolding(Limit limit, int workers) {
+    void searchStoppedAtLimitIsReportedAsIncomplete(Limit limit, int workers) {
         var all = Plan.DEFAULT.withWorkers(workers);
         var plan =
                 switch (limit) {
@@ -121,28 +121,30 @@ class LimitsTest {
                                 control.stop();
                             }
                         });
-        var cut = assertInstanceOf(Verdict.HoldsWithin.class, report.verdict());
-        assertEquals("holds-within", cut.label());
-        assertEquals(limit, cut.limit());
-        assertEquals(List.of("Half"), cut.unreached());
-        assertEquals(report.census().depth(), cut.depth());
-        assertCounts(report, cut.depth());
+        var incomplete = assertInstanceOf(Verdict.HoldsWithin.class, report.verdict());
+        assertEquals("holds-within", incomplete.label());
+        assertEquals(limit, incomplete.limit());
+        assertEquals(List.of("Half"), incomplete.unreached());
+        assertEquals(report.census().depth(), incomplete.depth());
+        assertCounts(report, incomplete.depth());
     }
 
-    /// Three counters have (d+1)(d+2)/2 states in level d+1, so C(d+3, 3) up to it.
+    /// Asserts that the number of states is consistent with the depth. Three counters have
+    /// d(d+1)/2 states in level d, and so d(d+1)(d+2)/6 states up to that level.
     private static void assertCounts(Report report, int depth) {
         long distinct = report.census().distinct();
-        assertTrue(distinct >= tetrahedron(depth), () -> distinct + " at depth " + depth);
-        assertTrue(distinct <= tetrahedron(depth + 1), () -> distinct + " at depth " + depth);
+        assertTrue(distinct >= tetrahedralNumber(depth), () -> distinct + " at depth " + depth);
+        assertTrue(distinct <= tetrahedralNumber(depth + 1), () -> distinct + " at depth " + depth);
     }
 
-    private static long tetrahedron(long n) {
+    private static long tetrahedralNumber(long n) {
         return n * (n + 1) * (n + 2) / 6;
     }
 
-    /// Two coins that lie somehow; its constraint is slower than the search looks at its limits.
+    /// Has four initial states. Its constraint blocks until the search has checked its
+    /// limits.
     static final class SlowCoins implements Protocol<SlowCoins.Nothing> {
-        static final CountDownLatch LOOKS = new CountDownLatch(3);
+        static final CountDownLatch LIMIT_CHECKS = new CountDownLatch(3);
         static volatile boolean waiting;
 
         record Nothing() {}
@@ -167,16 +169,16 @@ class LimitsTest {
             public boolean holds() {
                 if (!one.state().heads) {
                     waiting = true;
-                    Uninterruptibles.awaitUninterruptibly(LOOKS);
+                    Uninterruptibles.awaitUninterruptibly(LIMIT_CHECKS);
                 }
                 return true;
             }
         }
     }
 
-    /// That the limit is looked at before all initial states are entered is no reason to leave some out.
+    /// The search checks the state limit while it is still adding initial states.
     @Test
-    void allInitialStatesAreEnteredHoweverFewStatesThereMayBe() {
+    void stateLimitDoesNotDropInitialStates() {
         var report =
                 Checker.check(
                         Model.of(SlowCoins.class).within(Map.of(), Optional.empty()),
@@ -184,14 +186,14 @@ class LimitsTest {
                         new Control(),
                         progress -> {
                             if (SlowCoins.waiting && progress instanceof Progress.Snapshot) {
-                                SlowCoins.LOOKS.countDown();
+                                SlowCoins.LIMIT_CHECKS.countDown();
                             }
                         });
         assertEquals(4, report.census().distinct());
     }
 
     @Test
-    void whatWasStoppedBeforeItBeganKnowsTheInitialStatesOnly() {
+    void searchCancelledBeforeStartVisitsOnlyInitialStates() {
         var control = new Control();
         control.stop();
         var report =
@@ -206,7 +208,7 @@ class LimitsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 8, 12, 13, 14})
-    void aRunStoppedAtADepthAgreesWithTheReferenceThere(int depth) {
+    void depthLimitedSearchMatchesReferenceExplorer(int depth) {
         var instance = counters(3, 4, "Half");
         var plan = Plan.DEFAULT.withMaxDepth(depth);
         assertEquals(depth < 14 ? "holds-within" : "holds", Agreement.on(instance, plan).verdict());
@@ -219,15 +221,15 @@ class LimitsTest {
         }
     }
 
-    /// However many states are let in: what is cut is never said to hold as far as the violation.
+    /// For any state limit, an incomplete verdict never covers the depth of the violation.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4})
-    void aCutSearchSaysNothingOfLevelsThatItDidNotFinish(int workers) {
+    void stateLimitedSearchReportsOnlyCompletedLevels(int workers) {
         var instance = counters(3, 16, "AllThere");
-        var whole = Agreement.check(instance, Plan.DEFAULT.withWorkers(workers));
-        int length = whole.verdict().counterexample().orElseThrow().length();
+        var complete = Agreement.check(instance, Plan.DEFAULT.withWorkers(workers));
+        int length = complete.verdict().counterexample().orElseThrow().length();
         assertEquals(33, length);
-        long total = whole.census().distinct();
+        long total = complete.census().distinct();
         for (long states = 1; states < total + 400; states += 97) {
             var plan = Plan.DEFAULT.withWorkers(workers).withMaxStates(states);
             var verdict = Agreement.check(instance, plan).verdict();
@@ -251,12 +253,12 @@ class LimitsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4})
-    void aLimitOnStatesLeavesTheLastOnesUnexpanded(int workers) {
+    void stateLimitEqualToStateCountGivesIncompleteVerdict(int workers) {
         var instance = counters(3, 9);
         var plan = Plan.DEFAULT.withWorkers(workers);
-        var whole = Agreement.check(instance, plan.withMaxStates(1001));
-        assertEquals(new Verdict.Holds(), whole.verdict());
-        assertEquals(1000, whole.census().distinct());
+        var complete = Agreement.check(instance, plan.withMaxStates(1001));
+        assertEquals(new Verdict.Holds(), complete.verdict());
+        assertEquals(1000, complete.census().distinct());
         assertEquals(
                 new Verdict.HoldsWithin(Limit.STATES, 28, List.of()),
                 Agreement.check(instance, plan.withMaxStates(1000)).verdict());
@@ -291,7 +293,7 @@ class LimitsTest {
     }
 
     @Test
-    void aStopThatCutNothingIsHolding() {
+    void cancellationAfterLastStateStillGivesHolds() {
         var instance = Model.of(StopsAtTheEnd.class).within(Map.of("most", "9"), Optional.empty());
         var report =
                 Checker.check(
@@ -300,7 +302,7 @@ class LimitsTest {
         assertEquals(new Verdict.Holds(), report.verdict());
     }
 
-    static final class Hungry implements Protocol<Hungry.None> {
+    static final class ExhaustsMemory implements Protocol<ExhaustsMemory.None> {
         record None() {}
 
         record Eater(int n) {}
@@ -320,8 +322,8 @@ class LimitsTest {
     }
 
     @Test
-    void runningOutOfMemoryIsNotHolding() {
-        var instance = Model.of(Hungry.class).within(Map.of(), Optional.empty());
+    void outOfMemoryGivesIncompleteVerdict() {
+        var instance = Model.of(ExhaustsMemory.class).within(Map.of(), Optional.empty());
         assertEquals(
                 new Verdict.HoldsWithin(Limit.MEMORY, 4, List.of()),
                 Agreement.check(instance, Plan.DEFAULT.withWorkers(2)).verdict());
@@ -354,17 +356,17 @@ class LimitsTest {
 
     @ParameterizedTest
     @EnumSource
-    void cutsTheListOfInitialStates(Order order) {
+    void cancellationInterruptsEnumerationOfInitialStates(Order order) {
         var control = new Control();
         var stop = (Progress.Listener) _ -> control.stop();
         var report = Checker.check(lamps(30), Plan.DEFAULT.withOrder(order), control, stop);
-        var cut = assertInstanceOf(Verdict.HoldsWithin.class, report.verdict());
-        assertEquals(Limit.CANCELLED, cut.limit());
-        assertEquals(0, cut.depth());
+        var incomplete = assertInstanceOf(Verdict.HoldsWithin.class, report.verdict());
+        assertEquals(Limit.CANCELLED, incomplete.limit());
+        assertEquals(0, incomplete.depth());
     }
 
     @Test
-    void refusesMoreInitialStatesThanCanBeListed() {
+    void tooManyInitialStatesAreAnError() {
         var failed =
                 assertInstanceOf(
                         Verdict.Failed.class, Agreement.check(lamps(31), Plan.DEFAULT).verdict());
@@ -376,11 +378,11 @@ class LimitsTest {
     }
 
     @Test
-    void namesTheBoundThatWantsTooManyHosts() {
-        var refused = assertThrows(IllegalArgumentException.class, () -> lamps(2_000_000_000));
+    void errorForTooManyHostsNamesTheBound() {
+        var thrown = assertThrows(IllegalArgumentException.class, () -> lamps(2_000_000_000));
         assertEquals(
                 "a role can have at most 10000 hosts, but Lamp has 2000000000; use fewer hosts"
                         + " (bounds: hosts=2000000000)",
-                refused.getMessage());
+                thrown.getMessage());
     }
 }

@@ -58,7 +58,7 @@ class ManyHostsTest {
 
     @Test
     @Timeout(120)
-    void aRingOfHundredsOfHostsIsExploredWhole() {
+    void ringOf150HostsIsExploredCompletely() {
         var ring = Model.of(Ring.class).within(Map.of("hosts", "150"), Optional.empty());
         var report = Checker.check(ring, Plan.DEFAULT, new Control(), Progress.Listener.SILENT);
         assertEquals(new Verdict.Holds(), report.verdict());

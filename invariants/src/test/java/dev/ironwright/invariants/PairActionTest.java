@@ -87,7 +87,7 @@ class PairActionTest {
     }
 
     @Test
-    void bothHostsMove() {
+    void pairActionUpdatesBothHosts() {
         var found = Agreement.on(counters(Map.of("replicas", "2", "most", "1")), Plan.DEFAULT);
         assertEquals(4, found.distinct());
         // 0 0: two may count. 0 1 and 1 0: one may count, and each may begin to merge. 1 1: none.
@@ -95,7 +95,7 @@ class PairActionTest {
     }
 
     @Test
-    void aHostThatHasCrashedTakesNoPart() {
+    void pairActionWithCrashedHostMatchesReferenceExplorer() {
         var found =
                 Agreement.on(
                         counters(Map.of("replicas", "2", "most", "1", "crashes", "1")),
@@ -104,7 +104,7 @@ class PairActionTest {
     }
 
     @Test
-    void interchangeableReplicasAreCountedOnce() {
+    void symmetryReductionAppliesToPairActions() {
         var all = Agreement.check(counters(Map.of()), Plan.DEFAULT.withSymmetry(Plan.Symmetry.OFF));
         var reduced =
                 Agreement.check(counters(Map.of()), Plan.DEFAULT.withSymmetry(Plan.Symmetry.ON));
@@ -114,7 +114,7 @@ class PairActionTest {
     }
 
     @Test
-    void whyTwoHostsDoNotActNamesTheOther() {
+    void disabledPairActionNamesTheOtherHost() {
         var stepper = new Stepper(counters(Map.of("replicas", "2")));
         var reasons =
                 stepper.disabled(stepper.initial().getFirst()).stream()
@@ -126,7 +126,7 @@ class PairActionTest {
     }
 
     @Test
-    void whatIsWrittenIsAStateOfTheOther() {
+    void writingWrongStateTypeToOtherHostIsAnError() {
         var failed =
                 Failures.of(() -> counters(Map.of("careless", "true")), Plan.DEFAULT).mistake();
         assertEquals(Mistake.Kind.MALFORMED, failed.kind());
@@ -134,13 +134,13 @@ class PairActionTest {
     }
 
     @Test
-    void ordersOfStepsAreNotLeftOutAndTheReasonIsSaid() {
+    void pairActionDisablesPartialOrderReductionWithReason() {
         assertEquals(
                 Optional.of("two hosts act together: Merge"),
                 PartialOrderSupport.obstacle(counters(Map.of())));
     }
 
-    /// Takes part with nobody that there is.
+    /// Has a pair action whose second role is not declared.
     static class Alone implements Protocol<Counters.Bounds> {
         record One(int n) {}
 
@@ -160,11 +160,11 @@ class PairActionTest {
     }
 
     @Test
-    void theOtherIsAHostOfARole() {
-        var refused =
+    void pairActionWithUndeclaredRoleIsRejected() {
+        var thrown =
                 assertThrows(
                         MistakeException.class,
                         () -> Model.of(Alone.class).within(Map.of(), Optional.empty()));
-        assertTrue(refused.mistake().what().contains("state Nobody"), refused.mistake().what());
+        assertTrue(thrown.mistake().what().contains("state Nobody"), thrown.mistake().what());
     }
 }

@@ -24,15 +24,16 @@ import java.util.Optional;
 @Timeout(120)
 class PausingTest {
 
-    /// Pauses once there are this many states, and then does something when nothing moves any more.
+    /// Pauses the search after 20,000 states, and runs an action once the count stops
+    /// changing.
     private static final class Pauser implements Progress.Listener {
         private final Control control = new Control();
-        private final Runnable whenStill;
-        private final List<Long> sincePaused = new ArrayList<>();
-        private final List<Progress> all = new ArrayList<>();
+        private final Runnable onIdle;
+        private final List<Long> countsSincePause = new ArrayList<>();
+        private final List<Progress> events = new ArrayList<>();
 
         Pauser(Resume resume) {
-            whenStill = () -> resume.on(control);
+            onIdle = () -> resume.on(control);
         }
 
         interface Resume {
@@ -41,18 +42,18 @@ class PausingTest {
 
         @Override
         public void on(Progress progress) {
-            all.add(progress);
+            events.add(progress);
             if (!(progress instanceof Progress.Snapshot(var _, var census, var _))) {
                 return;
             }
-            if (census.distinct() > 20_000 && sincePaused.isEmpty()) {
+            if (census.distinct() > 20_000 && countsSincePause.isEmpty()) {
                 control.pause();
-                sincePaused.add(census.distinct());
+                countsSincePause.add(census.distinct());
             } else if (control.paused()) {
-                sincePaused.add(census.distinct());
-                var last = sincePaused.reversed().stream().limit(4).distinct().toList();
-                if (sincePaused.size() > 4 && last.size() == 1) {
-                    whenStill.run();
+                countsSincePause.add(census.distinct());
+                var last = countsSincePause.reversed().stream().limit(4).distinct().toList();
+                if (countsSincePause.size() > 4 && last.size() == 1) {
+                    onIdle.run();
                 }
             }
         }
@@ -65,20 +66,20 @@ class PausingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4})
-    void aPausedSearchStandsStillAndGoesOn(int workers) {
+    void pausedSearchMakesNoProgressAndCompletesAfterResume(int workers) {
         var pauser = new Pauser(Control::resume);
         var report = check(pauser, workers);
-        assertTrue(pauser.sincePaused.size() > 4);
+        assertTrue(pauser.countsSincePause.size() > 4);
         assertEquals(new Verdict.Holds(), report.verdict());
         assertEquals(61L * 61 * 61, report.census().distinct());
         assertEquals(3L * 60 * 61 * 61 + 1, report.census().generated());
         assertEquals(181, report.census().depth());
-        assertEquals(new Progress.Ended(report), pauser.all.getLast());
+        assertEquals(new Progress.Ended(report), pauser.events.getLast());
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 4})
-    void aPausedSearchCanBeStopped(int workers) {
+    void pausedSearchCanBeCancelled(int workers) {
         var report = check(new Pauser(Control::stop), workers);
         var verdict = (Verdict.HoldsWithin) report.verdict();
         assertEquals(Verdict.Limit.CANCELLED, verdict.limit());

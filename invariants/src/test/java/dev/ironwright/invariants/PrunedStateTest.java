@@ -85,7 +85,8 @@ class PrunedStateTest {
         }
     }
 
-    /// Beats once in each tick, or once in all; or waits for a tick that comes late.
+    /// A host that beats at most once per tick, `most` times, and waits `pause` ticks in
+    /// between.
     static final class Beating implements Protocol<Beating.Beats> {
         record Beats(@Default("2") int last, @Default("99") int most, @Default("0") int pause) {}
 
@@ -147,7 +148,7 @@ class PrunedStateTest {
     }
 
     @Test
-    void aRepeatedInitialStateThatIsPrunedCanViolateAnInvariant() {
+    void invariantIsCheckedInDuplicatePrunedInitialState() {
         var report = check(instance(RepeatedStart.class, Map.of()), Plan.DEFAULT);
         assertEquals(
                 1, assertInstanceOf(Verdict.Violated.class, report.verdict()).trace().length());
@@ -169,7 +170,7 @@ class PrunedStateTest {
 
     @ParameterizedTest
     @EnumSource
-    void aClaimIsAskedOfTheStateThatAConstraintLeavesOut(Order order) {
+    void invariantIsCheckedInPrunedState(Order order) {
         var report = check(counting(0, 9, 3), Plan.DEFAULT.withOrder(order));
         var violated = assertInstanceOf(Verdict.Violated.class, report.verdict());
         assertEquals("BelowFour", violated.property());
@@ -180,7 +181,7 @@ class PrunedStateTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatHoldsSaysWhatWasLeftOut(Order order) {
+    void holdsVerdictReportsPrunedStates(Order order) {
         var report = check(counting(0, 9, 2), Plan.DEFAULT.withOrder(order));
         assertInstanceOf(Verdict.Holds.class, report.verdict());
         var leftOut = List.of(new Edge.LeftOut("Horizon", 1, false));
@@ -190,13 +191,13 @@ class PrunedStateTest {
 
     @ParameterizedTest
     @CsvSource({"5, 3, Horizon", "20, 30, Counting"})
-    void aSearchThatBeginsNowhereIsTheModelsMistake(int first, int horizon, String where) {
+    void modelWithoutInitialStateIsAnErrorInEverySearch(int first, int horizon, String where) {
         var instance = counting(first, 30, horizon);
-        var walks = new Tables(instance);
-        var walked =
+        var tables = new Tables(instance);
+        var simulationReport =
                 new RandomWalks(
-                                walks,
-                                Monitors.of(walks),
+                                tables,
+                                Monitors.of(tables),
                                 new WalkPlan(1, 1, 9, true, WalkPlan.Choice.UNIFORM))
                         .run(new Control(), _ -> {});
         var verdicts =
@@ -204,7 +205,7 @@ class PrunedStateTest {
                         Stream.of(Order.values())
                                 .map(order -> check(instance, Plan.DEFAULT.withOrder(order)))
                                 .map(Report::verdict),
-                        Stream.of(walked.verdict()));
+                        Stream.of(simulationReport.verdict()));
         verdicts.forEach(verdict -> {
             var mistake = assertInstanceOf(Verdict.Failed.class, verdict).mistake();
             assertEquals(Mistake.Kind.NO_INITIAL_STATE, mistake.kind());
@@ -212,10 +213,12 @@ class PrunedStateTest {
         });
     }
 
-    /// It has beaten at its last tick; it was to beat once; it is to beat after as long again.
+    /// The cases: the next beat is just after the last tick; no beat is left; the next beat
+    /// is within twice the clock bound; the next beat is later than that.
     @ParameterizedTest
     @CsvSource({"99, 0, holds, 3", "1, 0, deadlock, 0", "99, 2, holds, 3", "99, 9, deadlock, 0"})
-    void theLastTickIsNoDeadlock(int most, int pause, String verdict, long stopped) {
+    void waitingOnlyForTheClockBoundIsNotADeadlock(
+            int most, int pause, String verdict, long stopped) {
         var settings = Map.of("most", "" + most, "pause", "" + pause);
         var report = Agreement.check(instance(Beating.class, settings), Plan.DEFAULT);
         assertEquals(verdict, report.verdict().label());
@@ -223,7 +226,7 @@ class PrunedStateTest {
     }
 
     @Test
-    void aSearchThatKeepsGoingFindsEveryClaimThatBreaks() {
+    void keepGoingReportsEveryViolatedClaim() {
         for (int workers = 1; workers <= 2; workers++) {
             var plan = Plan.DEFAULT.withKeepGoing(true).withWorkers(workers);
             var report = Agreement.check(counting(0, 9, 9), plan);

@@ -38,6 +38,8 @@ public final class RandomGossip implements Protocol<RandomGossip.Bounds> {
     public static final Plan PLAN =
             Plan.DEFAULT.withDeadlock(false).withMaxDepth(6).withSymmetry(Plan.Symmetry.OFF);
 
+    /// The parameters of one random protocol.
+    ///
     /// @param notes the number of different messages
     /// @param rarity one in this many tuples violates a claim
     public record Bounds(
@@ -56,16 +58,16 @@ public final class RandomGossip implements Protocol<RandomGossip.Bounds> {
 
     record Note(int value) implements Message {}
 
-    public static Instance withMaskClaims(int seed) {
+    public static Instance withMaskClaims(long seed) {
         return Model.of(RandomGossip.class)
-                .within(new Bounds(seed, 2 + seed % 3, 400))
+                .within(new Bounds((int) seed, 2 + Math.floorMod(seed, 3), 400))
                 .claiming(List.of("HostAndPacket", "TwoPackets", "OnePacket", "Changes"));
     }
 
     /// Returns an instance with the named claim, which searches a `Packets` component.
-    public static Instance withSetClaim(int seed, String claim) {
+    public static Instance withSetClaim(long seed, String claim) {
         return Model.of(RandomGossip.class)
-                .within(new Bounds(seed, 3, 12 + 12 * (seed % 8)))
+                .within(new Bounds((int) seed, 3, 12 + 12 * Math.floorMod(seed, 8)))
                 .claiming(List.of(claim));
     }
 

@@ -71,8 +71,8 @@ class ReadHostsTest {
                         .filter(each -> !bounds.byName || each.id().index() > 0)
                         .forEach(each -> resting.add(each.id()));
                 if (resting.equals(shared.resting)) return skip("nothing is new");
-                int wanted = bounds.hasty ? 1 : hosts.size();
-                return to(new Board(resting.size() >= wanted, Set.copyOf(resting)));
+                int required = bounds.hasty ? 1 : hosts.size();
+                return to(new Board(resting.size() >= required, Set.copyOf(resting)));
             }
         }
 
@@ -103,14 +103,14 @@ class ReadHostsTest {
     }
 
     @Test
-    void theObserverSeesAllHostsAtOnce() {
+    void actionReadsAllHostStatesAtomically() {
         assertEquals("holds", Agreement.on(workshop(Map.of()), Plan.DEFAULT).verdict());
         var hasty = Agreement.on(workshop(Map.of("hasty", "true")), Plan.DEFAULT);
         assertEquals(Optional.of("DoneIsDone"), hasty.property());
     }
 
     @Test
-    void itSeesWhatACrashLeaves() {
+    void actionReadsHostStateAfterCrash() {
         var bounds = Map.of("workers", "2", "crashes", "1");
         assertEquals("holds", Agreement.on(workshop(bounds), Plan.DEFAULT).verdict());
     }
@@ -119,14 +119,14 @@ class ReadHostsTest {
     @EnumSource(
             value = Plan.Symmetry.class,
             names = {"ON", "OFF"})
-    void interchangeableHostsAreSeenAlike(Plan.Symmetry symmetry) {
+    void symmetryReductionAppliesToActionsThatReadAllHosts(Plan.Symmetry symmetry) {
         var report = Agreement.check(workshop(Map.of()), Plan.DEFAULT.withSymmetry(symmetry));
         assertEquals(new Verdict.Holds(), report.verdict());
         assertEquals(symmetry == Plan.Symmetry.ON ? 20 : 64, report.census().distinct());
     }
 
     @Test
-    void anObserverThatLooksAtNamesIsNotSymmetric() {
+    void actionThatReadsHostIndexIsRejectedAsAsymmetric() {
         var report =
                 Agreement.check(
                         workshop(Map.of("byName", "true")),
@@ -137,7 +137,7 @@ class ReadHostsTest {
     }
 
     @Test
-    void whyItDoesNothingIsSaid() {
+    void disabledActionHasReasonButNoHost() {
         var stepper = new Stepper(workshop(Map.of()));
         var disabled = stepper.disabled(stepper.initial().getFirst());
         assertEquals("nothing is new", disabled.getFirst().reason());
@@ -145,7 +145,7 @@ class ReadHostsTest {
     }
 
     @Test
-    void ordersOfStepsAreNotLeftOut() {
+    void readingAllHostsDisablesPartialOrderReduction() {
         assertEquals(
                 Optional.of("hosts share variables"),
                 PartialOrderSupport.obstacle(workshop(Map.of())));

@@ -45,13 +45,13 @@ class RefinementTest {
     record None() {}
 
     /// One number that counts up by one.
-    public static final class CountSpec implements Specification<CountSpec.Beginning> {
-        record Beginning(@Default("0") int from) {}
+    public static final class CountSpec implements Specification<CountSpec.InitialCount> {
+        record InitialCount(@Default("0") int from) {}
 
         record Count(int n) {}
 
         @Override
-        public Setup setup(Beginning bounds) {
+        public Setup setup(InitialCount bounds) {
             return new Setup().shared(new Count(bounds.from()));
         }
 
@@ -95,7 +95,7 @@ class RefinementTest {
                 implements Refinement<CountSpec.Count> {
             @Override
             public Specified specification() {
-                return new CountSpec().within(new CountSpec.Beginning(bounds.from()));
+                return new CountSpec().within(new CountSpec.InitialCount(bounds.from()));
             }
 
             @Override
@@ -109,20 +109,20 @@ class RefinementTest {
             }
         }
 
-        /// What is told is less than what was counted together.
-        record ToldWasCounted(Packet<Counted> told, CountSpec.Count together) implements Invariant {
+        /// No packet carries a count above the total.
+        record SentAtMostTotal(Packet<Counted> sent, CountSpec.Count total) implements Invariant {
             @Override
             public boolean holds() {
-                return told.message().n() <= together.n();
+                return sent.message().n() <= total.n();
             }
         }
 
-        /// As many were told as were counted.
-        record AllIsTold(Packets<Counted> told, CountSpec.Count together, Bounds bounds)
+        /// There is one packet for each increment.
+        record OnePacketPerCount(Packets<Counted> sent, CountSpec.Count total, Bounds bounds)
                 implements Invariant {
             @Override
             public boolean holds() {
-                return bounds.stride() > 1 || told.size() == together.n();
+                return bounds.stride() > 1 || sent.size() == total.n();
             }
         }
 
@@ -159,14 +159,14 @@ class RefinementTest {
     }
 
     @Test
-    void stepsOfTheSpecificationAreAllowed() {
+    void refinementHoldsWhenEveryStepMatchesSpecification() {
         var found = Agreement.on(counters(), Plan.DEFAULT);
         assertEquals("holds", found.verdict());
         assertEquals(16, found.distinct());
     }
 
     @Test
-    void aStepThatTheSpecificationCannotDoIsShownBesideIt() {
+    void refinementViolationShowsAbstractTraceAndClosestSteps() {
         var violated = violated("stride=2", "hosts=1");
         assertEquals("CountsTogether", violated.property());
         var beside = violated.beside().orElseThrow();
@@ -184,13 +184,13 @@ class RefinementTest {
     }
 
     @Test
-    void severalStepsAtOnceAreAllowedWhereDeclared() {
+    void stepMayMapToSeveralSpecificationStepsIfDeclared() {
         var found = Agreement.on(counters("stride=2", "allowed=2"), Plan.DEFAULT);
         assertEquals("holds", found.verdict());
     }
 
     @Test
-    void aWrongBeginningIsShown() {
+    void initialStateOutsideSpecificationViolatesRefinement() {
         var violated = violated("from=1");
         assertEquals(1, violated.trace().length());
         var beside = violated.beside().orElseThrow();
@@ -200,12 +200,12 @@ class RefinementTest {
 
     @ParameterizedTest
     @CsvSource({"false, 0", "true, 1"})
-    void aGoalIsAskedWithinBoundsThatWantIt(String leaps, int goals) {
+    void conditionalGoalIsIncludedOnlyIfItsBoundIsSet(String leaps, int goals) {
         var model = counters("leaps=" + leaps).model();
         assertEquals(goals, model.claims().stream().filter(c -> c.is(Reachable.class)).count());
     }
 
-    static final class Hosted implements Specification<None> {
+    static final class SpecificationWithHosts implements Specification<None> {
         record Part(int n) {}
 
         @Override
@@ -215,11 +215,13 @@ class RefinementTest {
     }
 
     @Test
-    void aSpecificationHasNoHosts() {
+    void specificationWithHostsIsRejected() {
         var thrown =
                 assertThrows(
                         MistakeException.class,
-                        () -> Model.of(Hosted.class).within(Map.of(), Optional.empty()));
+                        () ->
+                                Model.of(SpecificationWithHosts.class)
+                                        .within(Map.of(), Optional.empty()));
         assertTrue(thrown.mistake().what().contains("must consist of shared variables only"));
     }
 }

@@ -27,7 +27,7 @@ class RestartedSearchTest {
 
     record Counter(int n) {}
 
-    /// Hosts that have nothing to do with each other.
+    /// Independent counters, with 1,296 states.
     static class Counting implements Protocol<Bounds> {
         @Override
         public Setup setup(Bounds bounds) {
@@ -53,15 +53,16 @@ class RestartedSearchTest {
         }
     }
 
-    /// Stops the search when it begins for this time, of 1296 states, of which 200 are many.
-    private static Report stoppedAt(int beginning, boolean alike) {
+    /// Runs a search that tries a reduction after 200 states, and cancels it when it
+    /// enumerates the initial states for the `startNumber`-th time.
+    private static Report cancelledAtStart(int startNumber, boolean alike) {
         var control = new Control();
-        var begun = new int[1];
+        var starts = new int[1];
         Progress.Listener listener =
                 progress -> {
                     if (progress instanceof Progress.Began(var phase)
                             && phase == Progress.Phase.INITIAL_STATES
-                            && ++begun[0] == beginning) {
+                            && ++starts[0] == startNumber) {
                         control.stop();
                     }
                 };
@@ -69,28 +70,28 @@ class RestartedSearchTest {
                 Model.of(Counting.class)
                         .within(Map.of("alike", String.valueOf(alike)), Optional.empty());
         var report = Checker.check(instance, Plan.DEFAULT.withMany(200), control, listener);
-        assertEquals(beginning, begun[0]);
+        assertEquals(startNumber, starts[0]);
         return report;
     }
 
-    private static int wholeLevels(Report report) {
+    private static int completedLevels(Report report) {
         var within = assertInstanceOf(Verdict.HoldsWithin.class, report.verdict());
         assertEquals(Verdict.Limit.CANCELLED, within.limit());
         return within.depth();
     }
 
     @Test
-    void withSymmetry() {
-        var report = stoppedAt(2, true);
-        assertTrue(wholeLevels(report) > 3, () -> report.verdict().toString());
+    void cancelledRestartWithSymmetryReportsUnreducedSearch() {
+        var report = cancelledAtStart(2, true);
+        assertTrue(completedLevels(report) > 3, () -> report.verdict().toString());
         assertTrue(report.census().distinct() >= 200);
         assertFalse(report.symmetry().reduced());
     }
 
     @Test
-    void withFewerOrdersOfSteps() {
-        // The second beginning is the trial that shows whether it is worth it.
-        var report = stoppedAt(3, false);
-        assertTrue(wholeLevels(report) > 3, () -> report.verdict().toString());
+    void cancelledRestartWithPartialOrderReductionReportsUnreducedSearch() {
+        // The second start is the trial run that measures the gain of the reduction.
+        var report = cancelledAtStart(3, false);
+        assertTrue(completedLevels(report) > 3, () -> report.verdict().toString());
     }
 }

@@ -63,8 +63,8 @@ class StepConstraintTest {
         }
     }
 
-    /// Looks at more than a step.
-    static class Looking implements Protocol<Bounds> {
+    /// Has a step constraint with a state component, which is not allowed.
+    static class ConstraintReadsState implements Protocol<Bounds> {
         @Override
         public Setup setup(Bounds bounds) {
             return new Counting().setup(bounds);
@@ -83,14 +83,14 @@ class StepConstraintTest {
     }
 
     @Test
-    void someOfTheMovesOfAStepAreTaken() {
+    void stepConstraintPrunesOnlyViolatingOutcomes() {
         var found = Agreement.on(counting(Map.of()), Plan.DEFAULT);
         assertEquals(4, found.distinct());
         assertEquals(1 + 2 + 2 + 1, found.generated());
     }
 
     @Test
-    void aStepThatIsLeftOutSaysWhy() {
+    void prunedStepIsDisabledWithConstraintReason() {
         var stepper = new Stepper(counting(Map.of("most", "0")));
         var start = stepper.initial().getFirst();
         assertTrue(stepper.successors(start).isEmpty());
@@ -99,7 +99,7 @@ class StepConstraintTest {
     }
 
     @Test
-    void whatTheActionAnswersIsKeptForGeneratedCode() {
+    void prunedOutcomesAreKeptForCodeGeneration() {
         var report = Agreement.check(counting(Map.of()), Plan.DEFAULT);
         var moves = 0;
         for (var cell : report.cells()) {
@@ -109,7 +109,7 @@ class StepConstraintTest {
     }
 
     @Test
-    void aConstraintThatThrowsIsTheModellersMistake() {
+    void stepConstraintThatThrowsIsAModelError() {
         var failed =
                 Failures.of(() -> counting(Map.of("throwing", "true")), Plan.DEFAULT).mistake();
         assertEquals(Mistake.Kind.CLAIM_THREW, failed.kind());
@@ -117,8 +117,9 @@ class StepConstraintTest {
     }
 
     @Test
-    void aConstraintAboutStatesIsRefused() {
-        var refused = assertThrows(MistakeException.class, () -> Model.of(Looking.class));
-        assertTrue(refused.mistake().what().contains("component: counter"));
+    void stepConstraintWithStateComponentIsRejected() {
+        var thrown =
+                assertThrows(MistakeException.class, () -> Model.of(ConstraintReadsState.class));
+        assertTrue(thrown.mistake().what().contains("component: counter"));
     }
 }

@@ -72,7 +72,7 @@ class SymbolicSearchTest {
     }
 
     @Test
-    void countsAreExactBeyondTheRangeOfLong() {
+    void stateCountIsExactBeyondTheRangeOfLong() {
         var report = Agreement.check(counters(25, 9, ""), PLAN);
 
         assertEquals(new Verdict.Holds(), report.verdict());
@@ -98,7 +98,7 @@ class SymbolicSearchTest {
 
     /// The abstraction function does not read the flags, but they become part of its result.
     @Test
-    void recordsInAnAbstractStateCountAsRead() {
+    void refinementDependsOnRecordsCopiedIntoAbstractState() {
         var refinement =
                 """
                 record Flags(List<Flag> all) {}
@@ -136,7 +136,7 @@ class SymbolicSearchTest {
 
     /// The first round already has 2^40 combinations of the fields that the claim reads.
     @Test
-    void aShallowViolationIsFoundWithinAnExpensiveRound() {
+    void shallowViolationIsFoundBeforeHugeSaturationRoundEnds() {
         var claim =
                 """
                 record BelowTwo(Hosts<Counter> all) implements Invariant {
@@ -240,7 +240,7 @@ class SymbolicSearchTest {
     }
 
     @Test
-    void aSearchContinuesFromATrace() {
+    void searchCanStartFromLastStateOfTrace() {
         var claim =
                 """
                 record Three(At<Counter> c) implements Reachable {
@@ -264,7 +264,7 @@ class SymbolicSearchTest {
     }
 
     @Test
-    void aTrialRecommendsSymbolicSearchOnlyIfItHelps() {
+    void trialRunRecommendsSymbolicSearchOnlyIfItBeatsExplicitSearch() {
         var instance = counters(12, 9, "");
         var explicit =
                 Agreement.check(instance, Plan.DEFAULT.withDeadlock(false).withMaxStates(1_000))

@@ -12,6 +12,7 @@ import dev.ironwright.explorer.reference.Claims;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.State;
 import dev.ironwright.invariants.fixtures.Agreement;
+import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
@@ -24,7 +25,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import java.util.stream.StreamSupport;
 
 /// Tests that a violation reports its failing values, false conjuncts and witness diagnosis.
@@ -36,7 +36,7 @@ class ViolationDiagnosisTest {
 
     record Drop(int number) implements Message {}
 
-    /// Two cups are filled, and say so to each other.
+    /// Two hosts count drops, and send each new count to the other host.
     static final class Cups implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
@@ -86,7 +86,8 @@ class ViolationDiagnosisTest {
             }
         }
 
-        /// The next packet is the witness, but this looks at the first alone.
+        /// Always proposes the first packet as the witness, even if only a later one is
+        /// valid.
         record FirstIsSecond(At<Cup> cup) implements Witnessed<Packet<Drop>> {
             @Override
             public Optional<Packet<Drop>> witness(Iterable<Packet<Drop>> drops) {
@@ -133,7 +134,7 @@ class ViolationDiagnosisTest {
     }
 
     @Test
-    void everyPartSaysWhetherItIsTrue() {
+    void violatedConjunctionReportsResultOfEachConjunct() {
         var broken = broken("Parts");
         var why = assertInstanceOf(Why.ByParts.class, broken.tuples().getFirst().why());
         assertEquals(
@@ -142,7 +143,7 @@ class ViolationDiagnosisTest {
     }
 
     @Test
-    void stepsHavePartsToo() {
+    void violatedStepConjunctionReportsResultOfEachConjunct() {
         var why = assertInstanceOf(Why.ByParts.class, broken("Steps").tuples().getFirst().why());
         assertEquals(
                 "[TRUE, FALSE]",
@@ -150,7 +151,7 @@ class ViolationDiagnosisTest {
     }
 
     @Test
-    void aWrongWitnessIsShownBesideOneThatIsThere() {
+    void wrongWitnessIsReportedTogetherWithAValidOne() {
         var tuples = broken("FirstIsSecond").tuples();
         var none = tuples.stream().filter(it -> it.why() instanceof Why.NoWitness).findFirst();
         assertEquals(new Why.NoWitness(Optional.empty(), 0), none.orElseThrow().why());
@@ -170,14 +171,14 @@ class ViolationDiagnosisTest {
     }
 
     @Test
-    void noWitnessIsToldWithHowManyThereWereToChooseFrom() {
+    void missingWitnessIsReportedWithCandidateCount() {
         assertEquals(
                 new Why.NoWitness(Optional.empty(), 1),
                 broken("SomebodySaidSo").tuples().getFirst().why());
     }
 
     @Test
-    void aPremiseThatIsNeverTrueIsCounted() {
+    void coverageCountsZeroForPremiseThatIsNeverTrue() {
         var premises =
                 check("NeverFour").coverage().claims().stream()
                         .filter(it -> it.claim().equals("NeverFour"))
@@ -191,19 +192,24 @@ class ViolationDiagnosisTest {
 
     @ParameterizedTest
     @EnumSource
-    void asManyTuplesFailAsTheReferenceFinds(Network network) {
-        assertTrue(LongStream.range(0, 60).map(seed -> compared(seed, network)).sum() > 0);
+    void failingTupleCountMatchesReference(Network network) {
+        assertTrue(
+                Sweeps.count(
+                                Sweeps.anchoredRange(0, 60),
+                                seed -> compareFailingTuples(seed, network) > 0)
+                        > 0);
     }
 
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void asManyTuplesFailInThousandsOfProtocols(Network network) {
-        LongStream.range(60, 4_000).forEach(seed -> compared(seed, network));
+    void failingTupleCountMatchesReferenceOnManySeeds(Network network) {
+        Sweeps.forEach(Sweeps.range(60, 4_000), seed -> compareFailingTuples(seed, network));
     }
 
-    /// How many broken claims were compared.
-    private static long compared(long seed, Network network) {
+    /// Compares the number of failing tuples of each violated claim with the reference, and
+    /// returns the number of claims compared.
+    private static long compareFailingTuples(long seed, Network network) {
         var instance = RandomProtocols.instance(seed, network);
         var report = Agreement.check(instance, RandomProtocols.plan(seed).withWorkers(1));
         if (!(report.verdict() instanceof Verdict.Violated violated)) {
@@ -211,10 +217,13 @@ class ViolationDiagnosisTest {
         }
         var all = new StateClaims(instance).broken(violated.trace());
         assertTrue(all.stream().anyMatch(it -> it.property().equals(violated.property())));
-        return all.stream().filter(it -> compared(it, instance, violated.trace())).count();
+        return all.stream()
+                .filter(it -> compareFailingTuples(it, instance, violated.trace()))
+                .count();
     }
 
-    private static boolean compared(BrokenClaim broken, Instance instance, Trace trace) {
+    private static boolean compareFailingTuples(
+            BrokenClaim broken, Instance instance, Trace trace) {
         if (instance.model().claim(broken.property()).orElseThrow().is(Refinement.class)) {
             return false;
         }
@@ -223,7 +232,7 @@ class ViolationDiagnosisTest {
         var last = State.of(states.getLast(), network);
         var before = states.size() == 1 ? last : State.of(states.get(states.size() - 2), network);
         assertEquals(
-                new Claims(instance).failing(broken.property(), before, last),
+                new Claims(instance).countFailingTuples(broken.property(), before, last),
                 broken.count(),
                 broken::property);
         return true;

@@ -38,7 +38,7 @@ class ValueCodingTest {
 
     record Ballot(int round, HostId by) {}
 
-    record Everything(
+    record NestedValue(
             Optional<Ballot> ballot,
             List<Optional<Colour>> colours,
             Map<Ballot, Set<Long>> votes,
@@ -69,20 +69,20 @@ class ValueCodingTest {
     }
 
     @Test
-    void whatIsReadIsEqual() {
+    void nestedValueSurvivesSerialization() {
         var host = new HostId("acceptor", 1);
         var ballot = new Ballot(3, host);
         var value =
-                new Everything(
+                new NestedValue(
                         Optional.of(ballot),
                         List.of(Optional.of(Colour.RED), Optional.empty()),
                         Map.of(ballot, Set.of(1L, 2L, 3L)),
                         ImmutableSortedMap.of(host, "one"));
-        assertEquals(value, coding.read(coding.write(value), Everything.class));
+        assertEquals(value, coding.read(coding.write(value), NestedValue.class));
     }
 
     @Test
-    void namesTheClassThatCannotBeWritten() {
+    void errorForUnserializableValueNamesItsClass() {
         var thrown = assertThrows(MistakeException.class, () -> coding.write(List.of(new Plain())));
         assertTrue(thrown.mistake().what().contains("Plain"), thrown::getMessage);
     }

@@ -47,33 +47,33 @@ public final class Claims {
 
     private final Instance instance;
     private final Map<Class<?>, List<ClaimType>> kinds = new HashMap<>();
-    private final Map<Question, Boolean> answers = new HashMap<>();
-    private final Map<Question, Boolean> refinements = new HashMap<>();
+    private final Map<Query, Boolean> results = new HashMap<>();
+    private final Map<Query, Boolean> refinements = new HashMap<>();
 
     public Claims(Instance instance) {
         this.instance = instance;
     }
 
-    /// A claim and the values for it in some state or step.
+    /// A claim with the values that its components take in one state or step.
     ///
-    /// @param ranges for each component what it ranges over
-    /// @param candidates what a witness is chosen from
-    private record Question(ClaimType type, List<List<?>> ranges, List<?> candidates) {
+    /// @param ranges the values of each component
+    /// @param candidates the values from which a witness is chosen
+    private record Query(ClaimType type, List<List<?>> ranges, List<?> candidates) {
 
-        /// A name is hashed sooner than a type, and says as much.
+        /// Hashes the claim's name, which is unique and cheaper to hash than its type.
         @Override
         public int hashCode() {
             return 31 * type.name().hashCode() + ranges.hashCode();
         }
 
-        /// The claim with every tuple of values for its components.
+        /// Returns an instance of the claim for every tuple of component values.
         Stream<? extends Claim> tuples() {
             return Lists.cartesianProduct(ranges).stream()
                     .map(tuple -> Records.construct(type.record(), tuple.toArray()));
         }
     }
 
-    /// True when the search goes on from this state: no constraint is false of any tuple.
+    /// Returns whether the state satisfies every constraint.
     public boolean withinBounds(State state) {
         return constraintsBrokenBy(state).isEmpty();
     }
@@ -108,13 +108,10 @@ public final class Claims {
                 .toList();
     }
 
-    /// How many tuples of this state, or of the step to it, a claim about states or steps is false of.
-    public long failing(String name, State before, State after) {
-        var question = question(instance.model().claim(name).orElseThrow(), before, after);
-        return question.tuples()
-                .filter(claim -> !isTrue(claim, question.candidates))
-                .distinct()
-                .count();
+    /// Returns the number of tuples for which the claim is false in the state or step.
+    public long countFailingTuples(String name, State before, State after) {
+        var query = query(instance.model().claim(name).orElseThrow(), before, after);
+        return query.tuples().filter(claim -> !isTrue(claim, query.candidates)).distinct().count();
     }
 
     /// The names of all goals.
@@ -123,7 +120,7 @@ public final class Claims {
     }
 
     /// The names of the goals that this state meets, by some tuple.
-    public List<String> metBy(State state) {
+    public List<String> goalsReachedBy(State state) {
         return of(Reachable.class)
                 .filter(claim -> holds(claim, state, state))
                 .map(ClaimType::name)
@@ -138,8 +135,8 @@ public final class Claims {
                 .stream();
     }
 
-    private Question question(ClaimType type, State before, State after) {
-        return new Question(
+    private Query query(ClaimType type, State before, State after) {
+        return new Query(
                 type,
                 type.components().stream()
                         .<List<?>>map(each -> values(type, each, before, after))
@@ -149,14 +146,15 @@ public final class Claims {
                         .orElse(List.of()));
     }
 
-    /// A goal is met by some tuple; all else has to be true of every tuple.
+    /// Returns whether the claim holds: for some tuple if it is a goal, and otherwise for
+    /// all.
     private boolean holds(ClaimType type, State before, State after) {
-        return answers.computeIfAbsent(
-                question(type, before, after),
-                asked ->
+        return results.computeIfAbsent(
+                query(type, before, after),
+                key ->
                         type.is(Reachable.class)
-                                ? asked.tuples().anyMatch(it -> isTrue(it, asked.candidates))
-                                : asked.tuples().allMatch(it -> isTrue(it, asked.candidates)));
+                                ? key.tuples().anyMatch(it -> isTrue(it, key.candidates))
+                                : key.tuples().allMatch(it -> isTrue(it, key.candidates)));
     }
 
     private static boolean isTrue(Claim claim, List<?> candidates) {
@@ -185,42 +183,42 @@ public final class Claims {
     }
 
     private Refinement<?> refinement(ClaimType type, State state) {
-        return (Refinement<?>) question(type, state, state).tuples().findFirst().orElseThrow();
+        return (Refinement<?>) query(type, state, state).tuples().findFirst().orElseThrow();
     }
 
-    /// The names of the refinements in which this initial state begins wrong.
-    public List<String> begunWrongBy(State initial) {
+    /// Returns the refinements that do not map this state to an initial specification state.
+    public List<String> refinementsViolatedInitially(State initial) {
         return of(Refinement.class)
                 .filter(type -> {
                     var refinement = refinement(type, initial);
                     return specification(refinement).initial().stream()
-                            .noneMatch(s -> stands(s, refinement.abstraction()));
+                            .noneMatch(s -> hasSharedValue(s, refinement.abstraction()));
                 })
                 .map(ClaimType::name)
                 .toList();
     }
 
     private boolean refines(ClaimType type, State before, State after) {
-        var ranges = new ArrayList<>(question(type, before, before).ranges);
-        ranges.addAll(question(type, after, after).ranges);
+        var ranges = new ArrayList<>(query(type, before, before).ranges);
+        ranges.addAll(query(type, after, after).ranges);
         return refinements.computeIfAbsent(
-                new Question(type, ranges, List.of()),
+                new Query(type, ranges, List.of()),
                 _ -> refines(refinement(type, before), refinement(type, after).abstraction()));
     }
 
-    private static boolean refines(Refinement<?> refinement, Object wanted) {
+    private static boolean refines(Refinement<?> refinement, Object target) {
         var specification = specification(refinement);
-        var at = Set.of(abstractState(refinement.abstraction()));
-        var reached = new HashSet<>(at);
+        var frontier = Set.of(abstractState(refinement.abstraction()));
+        var reached = new HashSet<>(frontier);
         for (int step = 0; step < refinement.steps(); step++) {
-            at =
-                    at.stream()
+            frontier =
+                    frontier.stream()
                             .flatMap(s -> specification.after(s).stream())
                             .map(Steps.Next::state)
                             .collect(Collectors.toSet());
-            reached.addAll(at);
+            reached.addAll(frontier);
         }
-        return reached.stream().anyMatch(s -> stands(s, wanted));
+        return reached.stream().anyMatch(s -> hasSharedValue(s, target));
     }
 
     private static Steps specification(Refinement<?> refinement) {
@@ -228,7 +226,7 @@ public final class Claims {
         return new Steps(Model.of(specified.specification().getClass()).within(specified.bounds()));
     }
 
-    private static boolean stands(State state, Object value) {
+    private static boolean hasSharedValue(State state, Object value) {
         return state.shared().equals(Optional.of(value));
     }
 
@@ -238,7 +236,7 @@ public final class Claims {
                 Network.UNORDERED_DUPLICATING);
     }
 
-    /// What this component ranges over.
+    /// Returns the values over which the component is quantified.
     @SuppressWarnings({"unchecked", "rawtypes"})
     private List<?> values(ClaimType type, Component component, State before, State after) {
         return switch (component) {
@@ -273,7 +271,9 @@ public final class Claims {
     }
 
     private static List<At<?>> hosts(Class<?> role, State state) {
-        return state.hosts().stream().filter(at -> role.isInstance(at.state())).toList();
+        return state.hosts().stream()
+                .filter(frontier -> role.isInstance(frontier.state()))
+                .toList();
     }
 
     private static List<Packet<?>> packets(Class<?> message, State state) {

@@ -8,12 +8,14 @@ import java.util.SplittableRandom;
 /// Deterministic pseudo-random choices: the same seed and key always give the same result.
 record Dice(long seed) {
 
-    /// Dice for this question, which is what its parts print.
-    SplittableRandom about(Object... question) {
-        return new SplittableRandom(31 * seed + Arrays.toString(question).hashCode());
+    /// Returns a generator seeded with the string form of the key. The names of records and
+    /// their components are thus part of a key: renaming them changes the random models.
+    SplittableRandom randomFor(Object... key) {
+        return new SplittableRandom(31 * seed + Arrays.toString(key).hashCode());
     }
 
-    /// What an inbox holds; the order in which it came counts when it means something.
+    /// Returns a key for the contents of an inbox, which includes their order only if
+    /// `ordered`.
     static Object contents(Inbox<?> inbox, boolean ordered) {
         return ordered
                 ? inbox

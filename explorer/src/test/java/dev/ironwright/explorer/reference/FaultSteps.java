@@ -27,27 +27,29 @@ record FaultSteps(Instance instance) {
         var faults = instance.setup().faults();
         faults.crashes().forEach(each -> all.addAll(crashes(each, state)));
         state.environment().down().forEach(host -> all.add(restart(host, state)));
-        packets(state, all);
-        broken(state, all);
+        addPacketFaults(state, all);
+        addPartitionLosses(state, all);
         partitions(state, all);
         faults.clocks().ifPresent(clocks -> ticks(clocks, state, all));
         return all;
     }
 
     private <H> List<Next> crashes(Faults.Crashes<H> crashes, State state) {
-        var now = state.environment();
+        var environment = state.environment();
         var all = new ArrayList<Next>();
         for (int i = 0; i < state.hosts().size(); i++) {
             var host = state.hosts().get(i).id();
-            int left = now.left().crashes().getOrDefault(host.role(), 0);
-            if (crashes.state().isInstance(state.host(i)) && now.isUp(host) && left > 0) {
-                var budget = new HashMap<>(now.left().crashes());
+            int left = environment.left().crashes().getOrDefault(host.role(), 0);
+            if (crashes.state().isInstance(state.host(i)) && environment.isUp(host) && left > 0) {
+                var budget = new HashMap<>(environment.left().crashes());
                 budget.put(host.role(), left - 1);
-                var down = new HashSet<>(now.down());
+                var down = new HashSet<>(environment.down());
                 down.add(host);
                 var before = crashes.state().cast(state.host(i));
-                var spent = with(now.left(), budget, 0, 0, 0);
-                var next = new Environment(spent, down, now.groups(), now.clocks());
+                var remaining = with(environment.left(), budget, 0, 0, 0);
+                var next =
+                        new Environment(
+                                remaining, down, environment.groups(), environment.clocks());
                 for (var survivor : crashes.outcomes(before)) {
                     all.add(new Next(new Step.Crash(host), state.with(i, survivor).with(next)));
                 }
@@ -65,36 +67,38 @@ record FaultSteps(Instance instance) {
                 left.partitions() - partitions);
     }
 
-    private static Budget less(Budget left, int drops, int duplicates, int partitions) {
+    private static Budget reduced(Budget left, int drops, int duplicates, int partitions) {
         return with(left, left.crashes(), drops, duplicates, partitions);
     }
 
     private static Next restart(HostId host, State state) {
-        var now = state.environment();
-        var down = new HashSet<>(now.down());
+        var environment = state.environment();
+        var down = new HashSet<>(environment.down());
         down.remove(host);
-        var next = new Environment(now.left(), down, now.groups(), now.clocks());
+        var next =
+                new Environment(
+                        environment.left(), down, environment.groups(), environment.clocks());
         return new Next(new Step.Restart(host), state.with(next));
     }
 
-    private void packets(State state, List<Next> all) {
-        var now = state.environment();
-        if (now.left().drops() > 0 && !instance.setup().network().loses()) {
-            var next = left(now, less(now.left(), 1, 0, 0));
+    private void addPacketFaults(State state, List<Next> all) {
+        var environment = state.environment();
+        if (environment.left().drops() > 0 && !instance.setup().network().loses()) {
+            var next = left(environment, reduced(environment.left(), 1, 0, 0));
             state.wire().losses().stream()
-                    .filter(loss -> connected(loss, now))
+                    .filter(loss -> connected(loss, environment))
                     .forEach(l -> all.add(new Next(l.drop(), state.with(l.rest()).with(next))));
         }
-        if (now.left().duplicates() > 0) {
-            var next = left(now, less(now.left(), 0, 1, 0));
+        if (environment.left().duplicates() > 0) {
+            var next = left(environment, reduced(environment.left(), 0, 1, 0));
             state.wire()
-                    .gains()
+                    .duplications()
                     .forEach(g -> all.add(new Next(g.duplicate(), state.with(g.all()).with(next))));
         }
     }
 
-    /// What is under way across a partition may be lost for nothing.
-    private void broken(State state, List<Next> all) {
+    /// Adds the losses of packets that cross a partition, which do not use the drop budget.
+    private void addPartitionLosses(State state, List<Next> all) {
         if (!instance.setup().network().loses()) {
             state.wire().losses().stream()
                     .filter(loss -> !connected(loss, state.environment()))
@@ -102,37 +106,43 @@ record FaultSteps(Instance instance) {
         }
     }
 
-    private static boolean connected(Wire.Loss loss, Environment now) {
+    private static boolean connected(Wire.Loss loss, Environment environment) {
         var packet = loss.drop().packet();
-        return now.connects(packet.source(), packet.destination());
+        return environment.connects(packet.source(), packet.destination());
     }
 
-    private static Environment left(Environment now, Budget left) {
-        return new Environment(left, now.down(), now.groups(), now.clocks());
+    private static Environment left(Environment environment, Budget left) {
+        return new Environment(
+                left, environment.down(), environment.groups(), environment.clocks());
     }
 
     private void partitions(State state, List<Next> all) {
-        var now = state.environment();
-        if (!now.groups().isEmpty()) {
-            var healed = new Environment(now.left(), now.down(), Set.of(), now.clocks());
+        var environment = state.environment();
+        if (!environment.groups().isEmpty()) {
+            var healed =
+                    new Environment(
+                            environment.left(), environment.down(), Set.of(), environment.clocks());
             all.add(new Next(new Step.Heal(), state.with(healed)));
-        } else if (now.left().partitions() > 0) {
+        } else if (environment.left().partitions() > 0) {
             var kinds = instance.setup().faults().kinds();
             for (var groups : splits(instance.hosts(), kinds)) {
-                var spent = less(now.left(), 0, 0, 1);
-                var next = new Environment(spent, now.down(), groups, now.clocks());
+                var remaining = reduced(environment.left(), 0, 0, 1);
+                var next =
+                        new Environment(
+                                remaining, environment.down(), groups, environment.clocks());
                 all.add(new Next(new Step.Partition(groups), state.with(next)));
             }
         }
     }
 
-    /// Puts each host into one group, the other, or both, in every way.
+    /// Returns all partitions of the given kinds, by assigning each host to the first group,
+    /// the second group or both.
     private static Set<Set<Set<HostId>>> splits(List<HostId> hosts, Set<Faults.Partition> kinds) {
         var all = new LinkedHashSet<Set<Set<HostId>>>();
-        for (int way = 0; way < Math.pow(3, hosts.size()); way++) {
+        for (int assignment = 0; assignment < Math.pow(3, hosts.size()); assignment++) {
             var one = new HashSet<HostId>();
             var other = new HashSet<HostId>();
-            int rest = way;
+            int rest = assignment;
             for (var host : hosts) {
                 if (rest % 3 != 0) {
                     one.add(host);
@@ -143,11 +153,11 @@ record FaultSteps(Instance instance) {
                 rest /= 3;
             }
             boolean shared = one.stream().anyMatch(other::contains);
-            boolean apart = one.size() < hosts.size() && other.size() < hosts.size();
-            if (apart && kinds.contains(shared ? Partition.PARTIAL : Partition.COMPLETE)) {
+            boolean separated = one.size() < hosts.size() && other.size() < hosts.size();
+            if (separated && kinds.contains(shared ? Partition.PARTIAL : Partition.COMPLETE)) {
                 all.add(Set.of(Set.copyOf(one), Set.copyOf(other)));
             }
-            if (apart && !shared && kinds.contains(Partition.ONE_WAY)) {
+            if (separated && !shared && kinds.contains(Partition.ONE_WAY)) {
                 all.add(Set.of(Set.copyOf(one)));
                 all.add(Set.of(Set.copyOf(other)));
             }
@@ -156,15 +166,20 @@ record FaultSteps(Instance instance) {
     }
 
     private void ticks(Faults.Clocks clocks, State state, List<Next> all) {
-        var now = state.environment();
+        var environment = state.environment();
         for (var host : instance.hosts()) {
-            var later = new HashMap<>(now.clocks());
+            var later = new HashMap<>(environment.clocks());
             later.merge(host, new Clock(1), (old, one) -> new Clock(old.tick() + one.tick()));
             int tick = later.get(host).tick();
-            boolean together =
+            boolean withinSkew =
                     later.values().stream().allMatch(other -> tick - other.tick() <= clocks.skew());
-            if (tick <= clocks.last() && together) {
-                var next = new Environment(now.left(), now.down(), now.groups(), later);
+            if (tick <= clocks.last() && withinSkew) {
+                var next =
+                        new Environment(
+                                environment.left(),
+                                environment.down(),
+                                environment.groups(),
+                                later);
                 all.add(new Next(new Step.Tick(host), state.with(next)));
             }
         }

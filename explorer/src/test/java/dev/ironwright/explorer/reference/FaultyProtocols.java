@@ -15,25 +15,25 @@ import java.util.SplittableRandom;
 /// Small protocols with crashes, drops, duplicates, partitions and clocks, one for each seed and network.
 public final class FaultyProtocols {
 
-    private static final Model EVERYTHING = Model.of(FaultyProtocol.class);
+    private static final Model FULL_MODEL = Model.of(FaultyProtocol.class);
 
     private FaultyProtocols() {}
 
-    /// The protocol of this seed, over this network.
+    /// Returns the protocol for the given seed and network.
     public static Instance instance(long seed, Network network) {
-        var dice = new SplittableRandom(seed);
-        boolean shared = dice.nextInt(3) == 0;
-        boolean ghost = dice.nextInt(3) == 0;
-        boolean parts = dice.nextBoolean();
+        var random = new SplittableRandom(seed);
+        boolean shared = random.nextInt(3) == 0;
+        boolean ghost = random.nextInt(3) == 0;
+        boolean partitioned = random.nextBoolean();
         var rarities = new int[] {20, 300, 1_000_000};
         var bounds =
                 Map.of(
                         "seed",
                         String.valueOf(seed),
                         "walkers",
-                        String.valueOf(1 + dice.nextInt(2)),
+                        String.valueOf(1 + random.nextInt(2)),
                         "partitions",
-                        String.valueOf(parts ? 1 : 0),
+                        String.valueOf(partitioned ? 1 : 0),
                         "shared",
                         String.valueOf(shared),
                         "ghost",
@@ -41,17 +41,17 @@ public final class FaultyProtocols {
                         "capacity",
                         String.valueOf(network.consumes() ? Math.floorMod(seed, 3) : 0),
                         "rarity",
-                        String.valueOf(rarities[dice.nextInt(rarities.length)]));
+                        String.valueOf(rarities[random.nextInt(rarities.length)]));
         var actions =
-                EVERYTHING.actions().stream()
+                FULL_MODEL.actions().stream()
                         .filter(action -> shared || action.shared().isEmpty())
                         .filter(action ->
                                 !ReadInbox.class.isAssignableFrom(action.record())
-                                        || !network.consumes() && !parts)
-                        .filter(_ -> dice.nextInt(4) > 0)
+                                        || !network.consumes() && !partitioned)
+                        .filter(_ -> random.nextInt(4) > 0)
                         .toList();
         var claims =
-                EVERYTHING.claims().stream()
+                FULL_MODEL.claims().stream()
                         .filter(claim ->
                                 shared
                                         || !claim.components()
@@ -59,16 +59,17 @@ public final class FaultyProtocols {
                                                         new Component.SharedVariables(
                                                                 FaultyProtocol.Board.class)))
                         .filter(claim ->
-                                dice.nextBoolean()
+                                random.nextBoolean()
                                         || Constraint.class.isAssignableFrom(claim.record()))
                         .toList();
-        return new Model(EVERYTHING.type(), EVERYTHING.bounds(), actions, claims)
+        return new Model(FULL_MODEL.type(), FULL_MODEL.bounds(), actions, claims)
                 .within(bounds, Optional.of(network));
     }
 
-    /// How to explore the protocol of this seed.
+    /// Returns the plan for the given seed: a random depth limit, with or without a deadlock
+    /// check.
     public static Plan plan(long seed) {
-        var dice = new SplittableRandom(~seed);
-        return Plan.DEFAULT.withDeadlock(dice.nextBoolean()).withMaxDepth(2 + dice.nextInt(5));
+        var random = new SplittableRandom(~seed);
+        return Plan.DEFAULT.withDeadlock(random.nextBoolean()).withMaxDepth(2 + random.nextInt(5));
     }
 }

@@ -6,54 +6,54 @@ import dev.ironwright.protocols.*;
 /// in a violation.
 public final class Fork implements Protocol<Fork.Bounds> {
 
-    /// How many states a trace has that ends there.
+    /// Positions on the two branches, each equal to the length of the trace that ends there.
     ///
-    /// @param forbidden the place on the right road that an invariant forbids
-    /// @param step the place on the right road to which a step invariant forbids to go
+    /// @param forbidden the position on the right branch that violates the invariant
+    /// @param step the position on the right branch that a step invariant forbids entering
     public record Bounds(
             @Default("9") int deadEnd,
             @Default("9") int forbidden,
             @Default("9") int step,
             @Default("9") int horizon) {}
 
-    /// On which road, and how far, the start being at 1.
-    public record Place(boolean left, int far) {}
+    /// The branch and the distance along it, starting at 1.
+    public record Position(boolean left, int distance) {}
 
     @Override
     public Setup setup(Bounds bounds) {
-        return new Setup().shared(new Place(true, 1), new Place(false, 1));
+        return new Setup().shared(new Position(true, 1), new Position(false, 1));
     }
 
-    /// One goes on, on the left road up to its end.
-    public record Go(Bounds bounds) implements SharedAction<Place> {
+    /// Advances by one, except at the end of the left branch.
+    public record Go(Bounds bounds) implements SharedAction<Position> {
         @Override
-        public Outcome<Place> step(Place place) {
-            if (place.left && place.far == bounds.deadEnd) return skip("the road ends");
-            return to(new Place(place.left, place.far + 1));
+        public Outcome<Position> step(Position position) {
+            if (position.left && position.distance == bounds.deadEnd) return skip("the road ends");
+            return to(new Position(position.left, position.distance + 1));
         }
     }
 
-    /// The forbidden place.
-    public record KeepsOut(Place place, Bounds bounds) implements Invariant {
+    /// Excludes the forbidden position.
+    public record KeepsOut(Position position, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return place.left || place.far != bounds.forbidden;
+            return position.left || position.distance != bounds.forbidden;
         }
     }
 
-    /// The forbidden step.
-    public record Careful(Change<Place> change, Bounds bounds) implements StepInvariant {
+    /// Excludes the forbidden step.
+    public record Careful(Change<Position> change, Bounds bounds) implements StepInvariant {
         @Override
         public boolean holds() {
-            return change.after().left() || change.after().far() != bounds.step;
+            return change.after().left() || change.after().distance() != bounds.step;
         }
     }
 
-    /// One does not look beyond.
-    public record Horizon(Place place, Bounds bounds) implements Constraint {
+    /// Prunes the states beyond the horizon.
+    public record Horizon(Position position, Bounds bounds) implements Constraint {
         @Override
         public boolean holds() {
-            return place.far <= bounds.horizon;
+            return position.distance <= bounds.horizon;
         }
     }
 }

@@ -15,7 +15,7 @@ public final class Letters implements Protocol<Letters.Bounds> {
     /// Has read this letter last.
     public record Reader(int last) {}
 
-    /// Travels.
+    /// A numbered message.
     public record Letter(int number) implements Message {}
 
     @Override
@@ -43,7 +43,7 @@ public final class Letters implements Protocol<Letters.Bounds> {
         }
     }
 
-    /// It may end anywhere.
+    /// Accepts every state as final.
     public record MayStop() implements Final {
         @Override
         public boolean holds() {

@@ -23,7 +23,7 @@ import java.util.Set;
 /// @param depth the number of levels
 public record Orbits(long distinct, long generated, int depth) {
 
-    /// Counts the classes of all that an instance reaches.
+    /// Counts the symmetry classes of the reachable states.
     public static Orbits of(Instance instance) {
         var steps = new Steps(instance);
         var images =

@@ -14,11 +14,11 @@ import java.util.function.IntUnaryOperator;
 /// pruned.
 public final class RandomErrands implements Protocol<RandomErrands.Bounds> {
 
-    /// What the dice are thrown for.
+    /// The parameters of one random protocol.
     ///
-    /// @param breath how many packets a host may send
-    /// @param rarity one tuple of a claim in so many is thrown the other way
-    /// @param mishap one step in so many fails, of those that are not skipped
+    /// @param breath the number of packets that a host may send
+    /// @param rarity one in this many tuples violates a claim or satisfies a goal
+    /// @param mishap one in this many enabled steps throws an exception
     /// @param watched true when there are ghost variables
     public record Bounds(
             @Default("0") long seed,
@@ -33,41 +33,41 @@ public final class RandomErrands implements Protocol<RandomErrands.Bounds> {
             return new Dice(seed);
         }
 
-        boolean mostly(Object... claim) {
-            return dice().about(claim).nextInt(rarity) > 0;
+        boolean usuallyTrue(Object... claim) {
+            return dice().randomFor(claim).nextInt(rarity) > 0;
         }
     }
 
     static final int NUMBERS = 3;
 
-    /// A role.
+    /// The first role; `breath` is its remaining budget of packets.
     public record Runner(int n, int breath) {}
 
-    /// Another.
+    /// The second role.
     public record Porter(int n, int breath) {}
 
-    /// Messages.
+    /// The common type of all messages.
     public sealed interface Errand extends Message {}
 
-    /// One sort of them.
+    /// The first message type.
     public record Fetch(int n) implements Errand {}
 
-    /// Another.
+    /// The second message type.
     public record Carry(int n) implements Errand {}
 
-    /// The ghost variables: they look at some steps.
+    /// Ghost variables that observe a random subset of the steps.
     public record Log(Dice dice, int n) implements Ghost<Log> {
 
         @Override
         public boolean sees(HostStep step) {
             var name = step.action().getClass().getSimpleName();
-            return dice.about("sees", name, step.host(), step.sent().size()).nextInt(3) == 0;
+            return dice.randomFor("sees", name, step.host(), step.sent().size()).nextInt(3) == 0;
         }
 
         @Override
         public Log after(HostStep step) {
-            var thrown = dice.about("log", n, step.host(), step.received(), step.sent());
-            return new Log(dice, thrown.nextInt(3));
+            var random = dice.randomFor("log", n, step.host(), step.received(), step.sent());
+            return new Log(dice, random.nextInt(3));
         }
     }
 
@@ -79,146 +79,154 @@ public final class RandomErrands implements Protocol<RandomErrands.Bounds> {
                         .hosts(
                                 Runner.class,
                                 bounds.runners,
-                                at -> sending(bounds, at, Outcome.to(new Runner(0, breath))))
+                                at ->
+                                        withInitialSends(
+                                                bounds, at, Outcome.to(new Runner(0, breath))))
                         .hosts(
                                 Porter.class,
                                 bounds.porters,
-                                at -> sending(bounds, at, Outcome.to(new Porter(0, breath))));
+                                at ->
+                                        withInitialSends(
+                                                bounds, at, Outcome.to(new Porter(0, breath))));
         return bounds.watched ? setup.ghost(new Log(bounds.dice(), 0)) : setup;
     }
 
-    private static <S> Outcome<S> sending(Bounds bounds, Local at, Outcome.Move<S> move) {
-        return thrownPackets(bounds.dice().about("start", at.self()), at, move, 2);
+    private static <S> Outcome<S> withInitialSends(Bounds bounds, Local at, Outcome.Move<S> move) {
+        return withRandomSends(bounds.dice().randomFor("start", at.self()), at, move, 2);
     }
 
-    private static <S> Outcome.Move<S> thrownPackets(
-            SplittableRandom dice, Local at, Outcome.Move<S> move, int most) {
+    private static <S> Outcome.Move<S> withRandomSends(
+            SplittableRandom random, Local at, Outcome.Move<S> move, int count) {
         var sent = move;
-        for (int i = 0; i < most; i++) {
-            var to = at.hosts().get(dice.nextInt(at.hosts().size()));
-            int n = dice.nextInt(2);
-            sent = sent.send(to, dice.nextBoolean() ? new Fetch(n) : new Carry(n));
+        for (int i = 0; i < count; i++) {
+            var to = at.hosts().get(random.nextInt(at.hosts().size()));
+            int n = random.nextInt(2);
+            sent = sent.send(to, random.nextBoolean() ? new Fetch(n) : new Carry(n));
         }
         return sent;
     }
 
-    /// Makes a state of a number and the breath that is left.
+    /// Creates a host state from a number and the remaining budget of packets.
     @FunctionalInterface
-    private interface Maker<S> {
+    private interface StateFactory<S> {
         S of(int n, int breath);
     }
 
-    private static <S> Outcome<S> thrown(
-            Throw thrown, Action<S> action, Maker<S> maker, IntUnaryOperator next) {
-        var dice = thrown.dice;
-        int kind = dice.nextInt(10);
+    private static <S> Outcome<S> randomOutcome(
+            StepContext context, Action<S> action, StateFactory<S> factory, IntUnaryOperator next) {
+        var random = context.random;
+        int kind = random.nextInt(10);
         if (kind < 5) return action.skip("thrown " + kind);
-        if (dice.nextInt(thrown.bounds.mishap) == 0) throw new IllegalStateException("mishap");
+        if (random.nextInt(context.bounds.mishap) == 0) throw new IllegalStateException("mishap");
         if (kind == 5) return action.stay();
-        var one = move(thrown, maker, next);
-        return kind == 6 ? action.oneOf(List.of(one, move(thrown, maker, next))) : one;
+        var one = move(context, factory, next);
+        return kind == 6 ? action.oneOf(List.of(one, move(context, factory, next))) : one;
     }
 
-    private record Throw(Bounds bounds, SplittableRandom dice, int breath, Local at) {}
+    private record StepContext(Bounds bounds, SplittableRandom random, int breath, Local at) {}
 
-    private static <S> Outcome.Move<S> move(Throw thrown, Maker<S> maker, IntUnaryOperator next) {
-        int n = next.applyAsInt(thrown.dice.nextInt(NUMBERS));
-        int sends = Math.min(thrown.breath, Math.max(0, thrown.dice.nextInt(4) - 1));
-        var move = Outcome.to(maker.of(n, thrown.breath - sends));
-        return thrownPackets(thrown.dice, thrown.at, move, sends);
+    private static <S> Outcome.Move<S> move(
+            StepContext context, StateFactory<S> factory, IntUnaryOperator next) {
+        int n = next.applyAsInt(context.random.nextInt(NUMBERS));
+        int sends = Math.min(context.breath, Math.max(0, context.random.nextInt(4) - 1));
+        var move = Outcome.to(factory.of(n, context.breath - sends));
+        return withRandomSends(context.random, context.at, move, sends);
     }
 
-    private static IntUnaryOperator upwards(boolean only, int n) {
-        return only ? thrown -> Math.max(thrown, n) : thrown -> thrown;
+    private static IntUnaryOperator monotonicIf(boolean monotonic, int n) {
+        return monotonic ? value -> Math.max(value, n) : value -> value;
     }
 
-    /// By itself.
+    /// A local action that receives no packet.
     public record Run(boolean fast, Bounds bounds) implements HostAction<Runner> {
         @Override
         public Outcome<Runner> step(Runner self, Local at) {
-            var dice = bounds.dice().about(this, self.n, at.self());
-            var thrown = new Throw(bounds, dice, self.breath, at);
-            return thrown(thrown, this, Runner::new, upwards(bounds.seed % 2 == 0, self.n));
+            var random = bounds.dice().randomFor(this, self.n, at.self());
+            var context = new StepContext(bounds, random, self.breath, at);
+            return randomOutcome(
+                    context, this, Runner::new, monotonicIf(bounds.seed % 2 == 0, self.n));
         }
     }
 
-    /// Receives messages of one sort.
+    /// Receives messages of one type.
     public record Obey(Bounds bounds) implements Receive<Runner, Fetch> {
         @Override
         public Outcome<Runner> step(Runner self, Packet<Fetch> in, Local at) {
-            var dice = bounds.dice().about("obey", self.n, in.message(), at.self());
-            var thrown = new Throw(bounds, dice, self.breath, at);
-            return thrown(thrown, this, Runner::new, upwards(bounds.seed % 2 == 0, self.n));
+            var random = bounds.dice().randomFor("obey", self.n, in.message(), at.self());
+            var context = new StepContext(bounds, random, self.breath, at);
+            return randomOutcome(
+                    context, this, Runner::new, monotonicIf(bounds.seed % 2 == 0, self.n));
         }
     }
 
-    /// Receives messages of every sort.
+    /// Receives messages of every type.
     public record Take(Bounds bounds) implements Receive<Porter, Errand> {
         @Override
         public Outcome<Porter> step(Porter self, Packet<Errand> in, Local at) {
-            var dice = bounds.dice().about("take", self.n, in.message());
-            var thrown = new Throw(bounds, dice, self.breath, at);
-            return thrown(thrown, this, Porter::new, upwards(bounds.seed % 3 > 0, self.n));
+            var random = bounds.dice().randomFor("take", self.n, in.message());
+            var context = new StepContext(bounds, random, self.breath, at);
+            return randomOutcome(
+                    context, this, Porter::new, monotonicIf(bounds.seed % 3 > 0, self.n));
         }
     }
 
-    /// Receives messages without changing, but for its breath.
+    /// Replies to a message, changing only its budget of packets.
     public record Count(Bounds bounds) implements Receive<Porter, Carry> {
         @Override
         public Outcome<Porter> step(Porter self, Packet<Carry> in, Local at) {
-            if (bounds.dice().about("count", self.n).nextBoolean()) return skip("thrown");
+            if (bounds.dice().randomFor("count", self.n).nextBoolean()) return skip("thrown");
             return self.breath == 0
                     ? stay()
                     : to(new Porter(self.n, self.breath - 1)).send(in.source(), new Fetch(1));
         }
     }
 
-    /// About two hosts of one role.
+    /// A claim about two hosts of one role.
     public record Pair(At<Runner> one, At<Runner> other, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly("pair", one, other);
+            return bounds.usuallyTrue("pair", one, other);
         }
     }
 
-    /// About one host, and a value.
+    /// A claim about one host, and a value.
     public record Alone(At<Porter> porter, boolean flag, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly("alone", porter.state(), flag);
+            return bounds.usuallyTrue("alone", porter.state(), flag);
         }
     }
 
-    /// About hosts of two roles.
+    /// A claim about hosts of two roles.
     public record Mixed(At<Runner> runner, At<Porter> porter, Bounds b) implements Invariant {
         @Override
         public boolean holds() {
-            return b.mostly("mixed", runner.state(), porter.state());
+            return b.usuallyTrue("mixed", runner.state(), porter.state());
         }
     }
 
-    /// About a packet and a host.
+    /// A claim about a packet and a host.
     public record Sent(Packet<Fetch> packet, At<Porter> porter, Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly("sent", packet, porter.state().n);
+            return bounds.usuallyTrue("sent", packet, porter.state().n);
         }
     }
 
-    /// About all packets of a sort.
+    /// A claim about all packets of one type.
     public record Lies(Packets<Carry> all, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly("lies", all.stream().count());
+            return bounds.usuallyTrue("lies", all.stream().count());
         }
     }
 
-    /// About the ghost variables and a host.
+    /// A claim about the ghost variables and a host.
     public record Logged(Log log, At<Runner> runner, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly("logged", log, runner);
+            return bounds.usuallyTrue("logged", log, runner);
         }
     }
 
@@ -231,13 +239,13 @@ public final class RandomErrands implements Protocol<RandomErrands.Bounds> {
         }
     }
 
-    /// What a specification's state is.
+    /// The state of the specification.
     public record Mark(int n) {}
 
-    /// A specification without sense.
+    /// A specification with random steps.
     public static final class Marks implements Specification<Marks.Of> {
 
-        /// What its dice are thrown for.
+        /// The seed of the specification.
         public record Of(long seed) {}
 
         @Override
@@ -245,16 +253,17 @@ public final class RandomErrands implements Protocol<RandomErrands.Bounds> {
             return new Setup().shared(new Mark(0), new Mark(1), new Mark(2));
         }
 
-        /// Goes on.
+        /// Moves to a random state.
         public record Next(boolean flag, Of of) implements SharedAction<Mark> {
             @Override
             public Outcome<Mark> step(Mark mark) {
-                return to(new Mark(new Dice(of.seed).about("mark", flag, mark).nextInt(NUMBERS)));
+                return to(
+                        new Mark(new Dice(of.seed).randomFor("mark", flag, mark).nextInt(NUMBERS)));
             }
         }
     }
 
-    /// What runners are to the specification.
+    /// Maps the runners to a state of the specification.
     public record Refines(Hosts<Runner> runners, Bounds bounds) implements Refinement<Mark> {
         @Override
         public Specified specification() {
@@ -272,7 +281,7 @@ public final class RandomErrands implements Protocol<RandomErrands.Bounds> {
             implements Reachable {
         @Override
         public boolean holds() {
-            return !bounds.mostly("arrives", runner, porter);
+            return !bounds.usuallyTrue("arrives", runner, porter);
         }
     }
 
@@ -281,23 +290,23 @@ public final class RandomErrands implements Protocol<RandomErrands.Bounds> {
             implements Reachable {
         @Override
         public boolean holds() {
-            return !bounds.mostly("meets", fetch, carry);
+            return !bounds.usuallyTrue("meets", fetch, carry);
         }
     }
 
-    /// Leaves out steps.
+    /// Prunes a random subset of the steps.
     public record Tired(Change<Runner> runner, Bounds bounds) implements StepConstraint {
         @Override
         public boolean holds() {
-            return bounds.dice().about(this).nextInt(5) > 0;
+            return bounds.dice().randomFor(this).nextInt(5) > 0;
         }
     }
 
-    /// Where it may end.
+    /// Accepts a random subset of the states as final.
     public record Rests(At<Runner> runner, Bounds bounds) implements Final {
         @Override
         public boolean holds() {
-            return bounds.dice().about("rests", runner).nextInt(4) > 0;
+            return bounds.dice().randomFor("rests", runner).nextInt(4) > 0;
         }
     }
 }

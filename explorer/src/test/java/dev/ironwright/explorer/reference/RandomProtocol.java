@@ -14,11 +14,11 @@ import java.util.stream.IntStream;
 /// inputs.
 public final class RandomProtocol implements Protocol<RandomProtocol.Bounds> {
 
-    /// What the dice are thrown for.
+    /// The parameters of one random protocol.
     ///
-    /// @param crowd how many packets may lie in the network for one host
-    /// @param rarity one tuple of a claim in so many is thrown the other way
-    /// @param ordered true when the order of packets means something
+    /// @param crowd the maximum number of packets in flight to one host
+    /// @param rarity one in this many tuples violates a claim
+    /// @param ordered whether the network preserves the order of packets
     public record Bounds(
             @Default("0") long seed,
             @Default("2") int walkers,
@@ -29,7 +29,7 @@ public final class RandomProtocol implements Protocol<RandomProtocol.Bounds> {
             @Default("true") boolean shared,
             @Default("true") boolean ghost) {
 
-        /// What states, messages and parameters are made of.
+        /// Returns the domain of the numbers in states, messages and parameters.
         public List<Integer> numbers() {
             return IntStream.range(0, NUMBERS).boxed().toList();
         }
@@ -38,47 +38,47 @@ public final class RandomProtocol implements Protocol<RandomProtocol.Bounds> {
             return new Dice(seed);
         }
 
-        /// True of most claims.
-        boolean mostly(Object... claim) {
-            return dice().about(claim).nextInt(rarity) > 0;
+        /// Returns true for all but about one in `rarity` keys.
+        boolean usuallyTrue(Object... claim) {
+            return dice().randomFor(claim).nextInt(rarity) > 0;
         }
     }
 
     static final int NUMBERS = 3;
 
-    /// Hosts of one role.
+    /// The first role.
     public record Walker(int n) {}
 
-    /// Hosts of another.
+    /// The second role.
     public record Keeper(int n) {}
 
     /// The shared variables.
     public record Board(int n) {}
 
-    /// Messages.
+    /// The common type of all messages.
     public sealed interface Note extends Message {
         int n();
     }
 
-    /// One sort of them.
+    /// The first message type.
     public record Ping(int n) implements Note {}
 
-    /// Another.
+    /// The second message type.
     public record Pong(int n) implements Note {}
 
-    /// The ghost variables: what they come to depends on every step.
+    /// Ghost variables whose next value depends on every part of an observed step.
     public record Watch(Dice dice, int n) implements Ghost<Watch> {
         @Override
         public boolean sees(HostStep step) {
             var name = step.action().getClass().getSimpleName();
-            return dice.about("sees", name, step.host()).nextInt(4) > 0;
+            return dice.randomFor("sees", name, step.host()).nextInt(4) > 0;
         }
 
         @Override
         public Watch after(HostStep step) {
             var name = step.action().getClass().getSimpleName();
-            var thrown = dice.about(n, name, step.host(), step.received(), step.sent());
-            return new Watch(dice, thrown.nextInt(2));
+            var random = dice.randomFor(n, name, step.host(), step.received(), step.sent());
+            return new Watch(dice, random.nextInt(2));
         }
     }
 
@@ -88,60 +88,63 @@ public final class RandomProtocol implements Protocol<RandomProtocol.Bounds> {
                 new Setup()
                         .hosts(Walker.class, bounds.walkers, at -> start(bounds, Walker::new, at))
                         .hosts(Keeper.class, bounds.keepers, at -> start(bounds, Keeper::new, at));
-        var dice = bounds.dice().about("setup");
-        var met =
-                dice.nextBoolean()
+        var random = bounds.dice().randomFor("setup");
+        var constrained =
+                random.nextBoolean()
                         ? hosts.where(Walker.class, Keeper.class, (w, k) -> w.n != 1 || k.n != 1)
                         : hosts;
-        var watched = bounds.ghost ? met.ghost(new Watch(bounds.dice(), 0)) : met;
-        if (!bounds.shared) return watched;
-        return watched.shared(new Board(0), new Board(dice.nextBoolean() ? 1 : 0))
+        var withGhost = bounds.ghost ? constrained.ghost(new Watch(bounds.dice(), 0)) : constrained;
+        if (!bounds.shared) return withGhost;
+        return withGhost
+                .shared(new Board(0), new Board(random.nextBoolean() ? 1 : 0))
                 .where(Walker.class, Board.class, (w, b) -> w.n != 1 || b.n != 1);
     }
 
-    /// One start, or two, of which every combination is an initial state.
+    /// Returns one or two random initial states for a host, possibly with initial packets.
     private static <S> Outcome<S> start(Bounds bounds, IntFunction<S> state, Local at) {
-        var dice = bounds.dice().about("start", at.self());
+        var random = bounds.dice().randomFor("start", at.self());
         var start = Outcome.to(state.apply(0));
-        var first = dice.nextInt(3) == 0 ? sending(dice, start, at) : start;
-        return dice.nextInt(3) > 0
+        var first = random.nextInt(3) == 0 ? withRandomSends(random, start, at) : start;
+        return random.nextInt(3) > 0
                 ? first
-                : Outcome.oneOf(List.of(first, Outcome.to(state.apply(dice.nextInt(2)))));
+                : Outcome.oneOf(List.of(first, Outcome.to(state.apply(random.nextInt(2)))));
     }
 
-    private static <S> Outcome.Move<S> sending(
-            SplittableRandom dice, Outcome.Move<S> move, Local at) {
+    private static <S> Outcome.Move<S> withRandomSends(
+            SplittableRandom random, Outcome.Move<S> move, Local at) {
         var sent = move;
-        for (int left = Math.max(0, dice.nextInt(5) - 2); left > 0; left--) {
-            var to = at.hosts().get(dice.nextInt(at.hosts().size()));
-            int n = dice.nextInt(2);
-            sent = sent.send(to, dice.nextBoolean() ? new Ping(n) : new Pong(n));
+        for (int left = Math.max(0, random.nextInt(5) - 2); left > 0; left--) {
+            var to = at.hosts().get(random.nextInt(at.hosts().size()));
+            int n = random.nextInt(2);
+            sent = sent.send(to, random.nextBoolean() ? new Ping(n) : new Pong(n));
         }
         return sent;
     }
 
-    /// Skips, stays, moves, or leaves a choice, with or without packets.
-    private static <S> Outcome<S> thrown(
-            SplittableRandom dice, Action<S> action, IntFunction<S> state, Optional<Local> at) {
-        int kind = dice.nextInt(10);
+    /// Returns a random outcome: disabled, stuttering, one move or a choice of moves. Moves
+    /// may send packets.
+    private static <S> Outcome<S> randomOutcome(
+            SplittableRandom random, Action<S> action, IntFunction<S> state, Optional<Local> at) {
+        int kind = random.nextInt(10);
         if (kind < 3) return action.skip("thrown " + kind);
         if (kind == 3) return action.stay();
-        if (kind > 5) return move(dice, state, at);
-        var moves = IntStream.range(0, dice.nextInt(4)).mapToObj(_ -> move(dice, state, at));
+        if (kind > 5) return move(random, state, at);
+        var moves = IntStream.range(0, random.nextInt(4)).mapToObj(_ -> move(random, state, at));
         return action.oneOf(moves.toList());
     }
 
     private static <S> Outcome.Move<S> move(
-            SplittableRandom dice, IntFunction<S> state, Optional<Local> at) {
-        var move = Outcome.to(state.apply(dice.nextInt(NUMBERS)));
-        return at.map(local -> sending(dice, move, local)).orElse(move);
+            SplittableRandom random, IntFunction<S> state, Optional<Local> at) {
+        var move = Outcome.to(state.apply(random.nextInt(NUMBERS)));
+        return at.map(local -> withRandomSends(random, move, local)).orElse(move);
     }
 
     /// Reads its host, with a parameter that is a boolean.
     public record Walk(boolean fast, Bounds bounds) implements HostAction<Walker> {
         @Override
         public Outcome<Walker> step(Walker self, Local at) {
-            return thrown(bounds.dice().about(this, self), this, Walker::new, Optional.of(at));
+            return randomOutcome(
+                    bounds.dice().randomFor(this, self), this, Walker::new, Optional.of(at));
         }
     }
 
@@ -149,28 +152,30 @@ public final class RandomProtocol implements Protocol<RandomProtocol.Bounds> {
     public record Keep(@In("numbers") int n, Bounds bounds) implements HostAction<Keeper> {
         @Override
         public Outcome<Keeper> step(Keeper self, Local at) {
-            var dice = bounds.dice().about(this, self, at.self());
-            return thrown(dice, this, Keeper::new, Optional.of(at));
+            var random = bounds.dice().randomFor(this, self, at.self());
+            return randomOutcome(random, this, Keeper::new, Optional.of(at));
         }
     }
 
-    /// Receives messages of one sort.
+    /// Receives messages of one type.
     public record Hear(Bounds bounds) implements Receive<Walker, Ping> {
         @Override
         public Outcome<Walker> step(Walker self, Packet<Ping> in, Local at) {
-            return thrown(bounds.dice().about(this, self, in), this, Walker::new, Optional.of(at));
+            return randomOutcome(
+                    bounds.dice().randomFor(this, self, in), this, Walker::new, Optional.of(at));
         }
     }
 
-    /// Receives messages of every sort.
+    /// Receives messages of every type.
     public record Listen(Bounds bounds) implements Receive<Keeper, Note> {
         @Override
         public Outcome<Keeper> step(Keeper self, Packet<Note> in, Local at) {
-            return thrown(bounds.dice().about(this, self, in), this, Keeper::new, Optional.of(at));
+            return randomOutcome(
+                    bounds.dice().randomFor(this, self, in), this, Keeper::new, Optional.of(at));
         }
     }
 
-    /// Reads what was sent to its host, some of it.
+    /// Reads a filtered inbox.
     public record Survey(@In("numbers") int n, Bounds bounds) implements ReadInbox<Walker, Note> {
         @Override
         public boolean reads(Note message) {
@@ -179,28 +184,28 @@ public final class RandomProtocol implements Protocol<RandomProtocol.Bounds> {
 
         @Override
         public Outcome<Walker> step(Walker self, Inbox<Note> in, Local at) {
-            var dice = bounds.dice().about(this, self, Dice.contents(in, false));
-            return thrown(dice, this, Walker::new, Optional.of(at));
+            var random = bounds.dice().randomFor(this, self, Dice.contents(in, false));
+            return randomOutcome(random, this, Walker::new, Optional.of(at));
         }
     }
 
-    /// Of two hosts of different roles, which may change both.
+    /// A pair action across two roles, which may change both hosts.
     public record Merge(Bounds bounds) implements PairAction<Walker, Keeper> {
         @Override
         public Outcome<Walker> step(Walker self, At<Keeper> other, Local at) {
-            var dice = bounds.dice().about(this, self, other);
-            if (dice.nextInt(3) > 0) return skip("thrown");
-            var move = move(dice, Walker::new, Optional.of(at));
-            return dice.nextBoolean() ? move : move.write(new Keeper(dice.nextInt(NUMBERS)));
+            var random = bounds.dice().randomFor(this, self, other);
+            if (random.nextInt(3) > 0) return skip("thrown");
+            var move = move(random, Walker::new, Optional.of(at));
+            return random.nextBoolean() ? move : move.write(new Keeper(random.nextInt(NUMBERS)));
         }
     }
 
-    /// Of two hosts of one role, with a parameter.
+    /// A pair action within one role, with a parameter.
     public record Swap(boolean both, Bounds bounds) implements PairAction<Walker, Walker> {
         @Override
         public Outcome<Walker> step(Walker self, At<Walker> other, Local at) {
-            var dice = bounds.dice().about(this, self, other.state());
-            if (dice.nextInt(3) > 0) return skip("thrown");
+            var random = bounds.dice().randomFor(this, self, other.state());
+            if (random.nextInt(3) > 0) return skip("thrown");
             return both ? to(other.state()).write(self) : to(other.state());
         }
     }
@@ -209,10 +214,10 @@ public final class RandomProtocol implements Protocol<RandomProtocol.Bounds> {
     public record Touch(Bounds bounds) implements HostSharedAction<Walker, Board> {
         @Override
         public Outcome<Walker> step(Walker self, Board board, Local at) {
-            var dice = bounds.dice().about(this, self, board);
-            if (dice.nextInt(3) == 0) return skip("thrown");
-            var move = move(dice, Walker::new, Optional.of(at));
-            return dice.nextBoolean() ? move : move.write(new Board(dice.nextInt(2)));
+            var random = bounds.dice().randomFor(this, self, board);
+            if (random.nextInt(3) == 0) return skip("thrown");
+            var move = move(random, Walker::new, Optional.of(at));
+            return random.nextBoolean() ? move : move.write(new Board(random.nextInt(2)));
         }
     }
 
@@ -220,11 +225,12 @@ public final class RandomProtocol implements Protocol<RandomProtocol.Bounds> {
     public record Turn(HostId walker, Bounds bounds) implements SharedAction<Board> {
         @Override
         public Outcome<Board> step(Board board) {
-            return thrown(bounds.dice().about(this, board), this, Board::new, Optional.empty());
+            return randomOutcome(
+                    bounds.dice().randomFor(this, board), this, Board::new, Optional.empty());
         }
     }
 
-    /// Keeps the packets few, so that there is an end to it.
+    /// Bounds the packets in flight, so that the state space is finite.
     public record NotCrowded(Inbox<Note> inbox, Bounds bounds) implements Constraint {
         @Override
         public boolean holds() {
@@ -232,87 +238,87 @@ public final class RandomProtocol implements Protocol<RandomProtocol.Bounds> {
         }
     }
 
-    /// Leaves states out.
+    /// Prunes a random subset of the states.
     public record Walled(At<Walker> walker, At<Keeper> keeper, Bounds bounds)
             implements Constraint {
         @Override
         public boolean holds() {
-            return bounds.mostly("walled", walker, keeper);
+            return bounds.usuallyTrue("walled", walker, keeper);
         }
     }
 
-    /// Leaves out steps of the hosts of a role.
+    /// Prunes a random subset of the steps of walkers.
     public record Slow(Change<Walker> walker, Bounds bounds) implements StepConstraint {
         @Override
         public boolean holds() {
-            return bounds.dice().about(this).nextInt(5) > 0;
+            return bounds.dice().randomFor(this).nextInt(5) > 0;
         }
     }
 
-    /// Leaves out packets that one action receives.
+    /// Prunes a random subset of the packets that `Listen` receives.
     public record Deaf(Listen action, Packet<Pong> packet, Change<Keeper> keeper, Bounds bounds)
             implements StepConstraint {
         @Override
         public boolean holds() {
-            return bounds.dice().about("deaf", packet, keeper).nextInt(5) > 0;
+            return bounds.dice().randomFor("deaf", packet, keeper).nextInt(5) > 0;
         }
     }
 
-    /// Leaves out what is written to the shared variables, by hosts or by nobody.
+    /// Prunes a random subset of the writes to the shared variables.
     public record Wiped(Change<Board> board, Bounds bounds) implements StepConstraint {
         @Override
         public boolean holds() {
-            return bounds.dice().about(this).nextInt(5) > 0;
+            return bounds.dice().randomFor(this).nextInt(5) > 0;
         }
     }
 
-    /// About two hosts of one role.
+    /// A claim about two hosts of one role.
     public record Pair(At<Walker> one, At<Walker> other, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly(this);
+            return bounds.usuallyTrue(this);
         }
     }
 
-    /// About hosts of two roles, the shared variables and a parameter.
+    /// A claim about hosts of two roles, the shared variables and a parameter.
     public record Mixed(At<Walker> walker, At<Keeper> keeper, Board board, boolean flag, Bounds b)
             implements Invariant {
         @Override
         public boolean holds() {
-            return b.mostly(this);
+            return b.usuallyTrue(this);
         }
     }
 
-    /// About a packet and a host.
+    /// A claim about a packet and a host.
     public record Sent(Packet<Ping> packet, At<Keeper> keeper, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly(this);
+            return bounds.usuallyTrue(this);
         }
     }
 
-    /// About two packets.
+    /// A claim about two packets.
     public record SentBoth(Packet<Note> one, Packet<Pong> other, Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly(this);
+            return bounds.usuallyTrue(this);
         }
     }
 
-    /// About what lies in the network for a host.
+    /// A claim about the inbox of a host.
     public record Lies(Inbox<Note> inbox, At<Walker> walker, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly("lies", Dice.contents(inbox, bounds.ordered), walker);
+            return bounds.usuallyTrue("lies", Dice.contents(inbox, bounds.ordered), walker);
         }
     }
 
-    /// About the ghost variables and the shared ones.
+    /// A claim about the ghost variables and the shared ones.
     public record Watched(Watch watch, Board board, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly(this);
+            return bounds.usuallyTrue(this);
         }
     }
 
@@ -320,7 +326,7 @@ public final class RandomProtocol implements Protocol<RandomProtocol.Bounds> {
     public record Answered(Packet<Note> note, Bounds bounds) implements Witnessed<Packet<Note>> {
         @Override
         public Optional<Packet<Note>> witness(Iterable<Packet<Note>> candidates) {
-            return first(candidates, bounds, this);
+            return firstWitness(candidates, bounds, this);
         }
     }
 
@@ -328,41 +334,42 @@ public final class RandomProtocol implements Protocol<RandomProtocol.Bounds> {
     public record Kept(At<Walker> walker, Bounds bounds) implements Witnessed<At<Keeper>> {
         @Override
         public Optional<At<Keeper>> witness(Iterable<At<Keeper>> candidates) {
-            return first(candidates, bounds, this);
+            return firstWitness(candidates, bounds, this);
         }
     }
 
-    private static <W> Optional<W> first(Iterable<W> candidates, Bounds bounds, Claim claim) {
+    private static <W> Optional<W> firstWitness(
+            Iterable<W> candidates, Bounds bounds, Claim claim) {
         for (var candidate : candidates) {
-            if (bounds.mostly(claim, candidate)) return Optional.of(candidate);
+            if (bounds.usuallyTrue(claim, candidate)) return Optional.of(candidate);
         }
         return Optional.empty();
     }
 
-    /// About how a host changes.
+    /// A claim about how a host changes.
     public record Steady(Change<Walker> walker, Bounds bounds) implements StepInvariant {
         @Override
         public boolean holds() {
-            return bounds.mostly(this);
+            return bounds.usuallyTrue(this);
         }
     }
 
-    /// About how two things change together.
+    /// A claim about how two things change together.
     public record Together(Change<Keeper> keeper, Change<Board> board, Bounds bounds)
             implements StepInvariant {
         @Override
         public boolean holds() {
-            return bounds.mostly(this);
+            return bounds.usuallyTrue(this);
         }
     }
 
-    /// About how something changes, and what is there afterwards.
+    /// A claim about a change of the ghost variables, and a host and a packet after the step.
     public record Afterwards(
             Change<Watch> watch, At<Walker> walker, Packet<Note> packet, Bounds bounds)
             implements StepInvariant {
         @Override
         public boolean holds() {
-            return bounds.mostly(this);
+            return bounds.usuallyTrue(this);
         }
     }
 
@@ -371,7 +378,7 @@ public final class RandomProtocol implements Protocol<RandomProtocol.Bounds> {
             implements Reachable {
         @Override
         public boolean holds() {
-            return bounds.dice().about(this).nextInt(5) == 0;
+            return bounds.dice().randomFor(this).nextInt(5) == 0;
         }
     }
 
@@ -379,23 +386,23 @@ public final class RandomProtocol implements Protocol<RandomProtocol.Bounds> {
     public record Meets(Packet<Ping> ping, Packet<Pong> pong, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
-            return bounds.dice().about(this).nextInt(5) == 0;
+            return bounds.dice().randomFor(this).nextInt(5) == 0;
         }
     }
 
-    /// Where it may end.
+    /// Accepts a random subset of the states as final.
     public record Rests(At<Walker> walker, Bounds bounds) implements Final {
         @Override
         public boolean holds() {
-            return bounds.dice().about(this).nextBoolean();
+            return bounds.dice().randomFor(this).nextBoolean();
         }
     }
 
-    /// Where else it may end.
+    /// Accepts further states as final, depending on the shared variables.
     public record Done(Board board, Bounds bounds) implements Final {
         @Override
         public boolean holds() {
-            return bounds.dice().about(this).nextBoolean();
+            return bounds.dice().randomFor(this).nextBoolean();
         }
     }
 }

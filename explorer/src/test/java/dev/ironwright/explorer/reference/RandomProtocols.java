@@ -19,65 +19,67 @@ import java.util.SplittableRandom;
 /// Small random protocols, one for each seed and network, on which every two explorers must agree.
 public final class RandomProtocols {
 
-    private static final Model EVERYTHING = Model.of(RandomProtocol.class);
+    private static final Model FULL_MODEL = Model.of(RandomProtocol.class);
 
     private RandomProtocols() {}
 
-    /// The protocol of this seed, over this network.
+    /// Returns the protocol for the given seed and network.
     public static Instance instance(long seed, Network network) {
-        var dice = new SplittableRandom(seed);
-        int crowd = 1 + dice.nextInt(2);
-        boolean shared = dice.nextInt(4) > 0;
-        boolean ghost = dice.nextInt(3) > 0;
+        var random = new SplittableRandom(seed);
+        int inboxLimit = 1 + random.nextInt(2);
+        boolean shared = random.nextInt(4) > 0;
+        boolean ghost = random.nextInt(3) > 0;
         var rarities = new int[] {100, 1000, 1_000_000};
         var bounds =
                 Map.of(
                         "seed", String.valueOf(seed),
-                        "walkers", String.valueOf(crowd == 1 ? 1 + dice.nextInt(2) : 1),
-                        "keepers", String.valueOf(Math.min(1, dice.nextInt(4))),
-                        "crowd", String.valueOf(crowd),
-                        "rarity", String.valueOf(rarities[dice.nextInt(rarities.length)]),
+                        "walkers", String.valueOf(inboxLimit == 1 ? 1 + random.nextInt(2) : 1),
+                        "keepers", String.valueOf(Math.min(1, random.nextInt(4))),
+                        "crowd", String.valueOf(inboxLimit),
+                        "rarity", String.valueOf(rarities[random.nextInt(rarities.length)]),
                         "ordered", String.valueOf(network.ordered()),
                         "shared", String.valueOf(shared),
                         "ghost", String.valueOf(ghost));
         var model =
                 new Model(
-                        EVERYTHING.type(),
-                        EVERYTHING.bounds(),
-                        EVERYTHING.actions().stream()
+                        FULL_MODEL.type(),
+                        FULL_MODEL.bounds(),
+                        FULL_MODEL.actions().stream()
                                 .filter(action -> shared || action.shared().isEmpty())
-                                .filter(action -> fits(action, network))
-                                .filter(_ -> dice.nextInt(5) > 1)
+                                .filter(action -> isSupportedBy(action, network))
+                                .filter(_ -> random.nextInt(5) > 1)
                                 .toList(),
-                        EVERYTHING.claims().stream()
+                        FULL_MODEL.claims().stream()
                                 .filter(claim ->
                                         shared || !reads(claim, RandomProtocol.Board.class))
                                 .filter(claim -> ghost || !reads(claim, RandomProtocol.Watch.class))
-                                .filter(claim -> dice.nextBoolean() || isConstraint(claim))
+                                .filter(claim -> random.nextBoolean() || isConstraint(claim))
                                 .toList(),
                         seed % 3 == 0 ? limits(shared) : List.of());
         return model.within(bounds, Optional.of(network));
     }
 
     private static List<StepLimit> limits(boolean shared) {
-        return EVERYTHING.limits().stream()
+        return FULL_MODEL.limits().stream()
                 .filter(limit -> shared || !limit.name().equals("Wiped"))
                 .toList();
     }
 
-    /// How to explore the protocol of this seed: to some depth, with or without deadlocks.
+    /// Returns the plan for the given seed: a random depth limit, with or without a deadlock
+    /// check.
     public static Plan plan(long seed) {
-        var dice = new SplittableRandom(~seed);
+        var random = new SplittableRandom(~seed);
         return Plan.DEFAULT
-                .withDeadlock(dice.nextBoolean())
-                .withMaxDepth(dice.nextBoolean() ? 15 : 1 + dice.nextInt(8));
+                .withDeadlock(random.nextBoolean())
+                .withMaxDepth(random.nextBoolean() ? 15 : 1 + random.nextInt(8));
     }
 
-    private static boolean fits(ActionType action, Network network) {
+    private static boolean isSupportedBy(ActionType action, Network network) {
         return !ReadInbox.class.isAssignableFrom(action.record()) || !network.consumes();
     }
 
-    /// Without a constraint a protocol may have no end.
+    /// Returns whether the claim is a constraint. Constraints are always kept, because the
+    /// state space may be infinite without them.
     private static boolean isConstraint(ClaimType claim) {
         return Constraint.class.isAssignableFrom(claim.record());
     }

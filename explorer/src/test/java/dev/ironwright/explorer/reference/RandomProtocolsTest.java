@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 class RandomProtocolsTest {
 
     @Test
-    void everyVerdictComesUp() {
+    void randomProtocolsProduceEveryVerdict() {
         var verdicts =
                 Arrays.stream(Network.values())
                         .flatMap(network ->
@@ -29,7 +29,7 @@ class RandomProtocolsTest {
     }
 
     @Test
-    void theSameSeedIsTheSameProtocol() {
+    void sameSeedGivesSameFindings() {
         for (var network : Network.values()) {
             assertEquals(explore(3, network), explore(3, network));
         }

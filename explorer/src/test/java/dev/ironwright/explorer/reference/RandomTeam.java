@@ -14,36 +14,37 @@ import java.util.SplittableRandom;
 /// reduction.
 ///
 /// Its behaviour depends only on which hosts and colours are equal, unless it is deliberately
-/// made asymmetric ("crooked").
+/// made asymmetric.
 public final class RandomTeam implements Protocol<RandomTeam.Bounds> {
 
-    /// How many there are, and how long each goes on.
+    /// The parameters of one random protocol.
     ///
-    /// @param crooked one throw in so many looks at a name; never when it is 0
+    /// @param asymmetryRarity one in this many steps depends on host ids or colours; 0 for
+    /// none
     public record Bounds(
             @Default("0") long seed,
             @Default("3") int members,
             @Default("2") int colours,
-            @Default("2") int breath,
-            @Default("0") int crooked,
+            @Default("2") int stepsLeft,
+            @Default("0") int asymmetryRarity,
             @Default("false") boolean ghost,
-            @Default("NONE") Trouble trouble) {
+            @Default("NONE") FaultKind faultKind) {
 
-        /// What members paint with.
+        /// Returns the colours in use.
         public List<Colour> palette() {
             return List.of(Colour.values()).subList(0, colours);
         }
     }
 
-    /// What may go wrong.
-    public enum Trouble {
+    /// The kind of fault that the model has.
+    public enum FaultKind {
         NONE,
         CRASHES,
         PARTITIONS,
         TIME
     }
 
-    /// Interchangeable, as far as there are as many.
+    /// The symmetric values, of which the first `colours` are used.
     public enum Colour {
         RED,
         GREEN,
@@ -51,15 +52,15 @@ public final class RandomTeam implements Protocol<RandomTeam.Bounds> {
     }
 
     /// Hosts of the role that is interchangeable.
-    public record Member(int breath, Optional<HostId> friend, Optional<Colour> colour) {}
+    public record Member(int stepsLeft, Optional<HostId> friend, Optional<Colour> colour) {}
 
-    /// The one host that all know.
-    public record Clerk(int breath, Set<HostId> heard, Optional<Colour> colour) {}
+    /// The single host that is not symmetric.
+    public record Clerk(int stepsLeft, Set<HostId> heard, Optional<Colour> colour) {}
 
-    /// Messages.
+    /// The only message type.
     public record Word(int n, Optional<HostId> about, Optional<Colour> colour) implements Message {}
 
-    /// Who has acted, and how often a colour was seen.
+    /// Ghost variables: the hosts that acted recently, and the last colour received.
     public record Seen(Set<HostId> acted, Optional<Colour> last) implements Ghost<Seen> {
         @Override
         public Seen after(HostStep step) {
@@ -82,39 +83,42 @@ public final class RandomTeam implements Protocol<RandomTeam.Bounds> {
                                 _ ->
                                         Outcome.to(
                                                 new Clerk(
-                                                        bounds.breath, Set.of(), Optional.empty())))
+                                                        bounds.stepsLeft,
+                                                        Set.of(),
+                                                        Optional.empty())))
                         .symmetric(Member.class)
                         .symmetric(bounds.palette());
-        var watched = bounds.ghost ? hosts.ghost(new Seen(Set.of(), Optional.empty())) : hosts;
-        return switch (bounds.trouble) {
-            case NONE -> watched;
+        var withGhost = bounds.ghost ? hosts.ghost(new Seen(Set.of(), Optional.empty())) : hosts;
+        return switch (bounds.faultKind) {
+            case NONE -> withGhost;
             case CRASHES ->
-                    watched.faults(
+                    withGhost.faults(
                             new Faults()
                                     .crashes(Member.class, 1, member -> survivor(bounds, member))
                                     .drops(1));
             case PARTITIONS ->
-                    watched.faults(
+                    withGhost.faults(
                             new Faults()
                                     .partitions(
                                             1, Faults.Partition.PARTIAL, Faults.Partition.ONE_WAY));
-            case TIME -> watched.clocks(1, 1);
+            case TIME -> withGhost.clocks(1, 1);
         };
     }
 
     private static Member survivor(Bounds bounds, Member member) {
-        var seen = List.of(member.friend, member.colour);
-        var scene = scene(bounds, "Crash", seen, member.breath, member.friend.isPresent());
-        var dice = scene.dice();
-        return new Member(member.breath, pick(dice, scene.hosts), pick(dice, scene.colours));
+        var visible = List.of(member.friend, member.colour);
+        var inputs = inputs(bounds, "Crash", visible, member.stepsLeft, member.friend.isPresent());
+        var random = inputs.random();
+        return new Member(
+                member.stepsLeft, pick(random, inputs.hosts), pick(random, inputs.colours));
     }
 
     private static Outcome<Member> start(Bounds bounds, Local at) {
-        var dice = new Dice(bounds.seed).about("start");
-        var friend = dice.nextInt(3) == 0 ? Optional.of(at.self()) : Optional.<HostId>empty();
-        var plain = Outcome.to(new Member(bounds.breath, friend, Optional.empty()));
-        var one = dice.nextBoolean() ? plain : plain.send(at.host(Clerk.class), word(0));
-        return dice.nextInt(4) > 0
+        var random = new Dice(bounds.seed).randomFor("start");
+        var friend = random.nextInt(3) == 0 ? Optional.of(at.self()) : Optional.<HostId>empty();
+        var plain = Outcome.to(new Member(bounds.stepsLeft, friend, Optional.empty()));
+        var one = random.nextBoolean() ? plain : plain.send(at.host(Clerk.class), word(0));
+        return random.nextInt(4) > 0
                 ? one
                 : Outcome.oneOf(
                         List.of(
@@ -126,30 +130,37 @@ public final class RandomTeam implements Protocol<RandomTeam.Bounds> {
         return new Word(n, Optional.empty(), Optional.empty());
     }
 
-    /// What is at hand: hosts and colours, known by which are the same.
-    private record Scene(Bounds bounds, Object kind, List<HostId> hosts, List<Colour> colours) {
+    /// The hosts and colours that a step reads. Its random choices depend only on which of
+    /// them are equal, unless the model is asymmetric.
+    private record StepInputs(
+            Bounds bounds, Object kind, List<HostId> hosts, List<Colour> colours) {
 
-        SplittableRandom dice() {
+        SplittableRandom random() {
             var pattern = new ArrayList<Integer>();
             hosts.forEach(host -> pattern.add(hosts.indexOf(host)));
             colours.forEach(colour -> pattern.add(100 + colours.indexOf(colour)));
-            var dice = new Dice(bounds.seed);
-            boolean straight =
-                    bounds.crooked == 0
-                            || dice.about("crooked", kind, hosts, colours).nextInt(bounds.crooked)
+            var random = new Dice(bounds.seed);
+            boolean symmetric =
+                    bounds.asymmetryRarity == 0
+                            || random.randomFor("crooked", kind, hosts, colours)
+                                            .nextInt(bounds.asymmetryRarity)
                                     > 0;
-            return straight ? dice.about(kind, pattern) : dice.about(kind, pattern, hosts, colours);
+            return symmetric
+                    ? random.randomFor(kind, pattern)
+                    : random.randomFor(kind, pattern, hosts, colours);
         }
     }
 
-    private static Scene scene(Bounds bounds, Action<?> action, List<?> seen, Object... numbers) {
-        return scene(bounds, action.getClass().getSimpleName(), seen, numbers);
+    private static StepInputs inputs(
+            Bounds bounds, Action<?> action, List<?> visible, Object... numbers) {
+        return inputs(bounds, action.getClass().getSimpleName(), visible, numbers);
     }
 
-    private static Scene scene(Bounds bounds, String what, List<?> seen, Object... numbers) {
+    private static StepInputs inputs(
+            Bounds bounds, String actionName, List<?> visible, Object... numbers) {
         var hosts = new ArrayList<HostId>();
         var colours = new ArrayList<Colour>();
-        for (var each : seen) {
+        for (var each : visible) {
             switch (each) {
                 case HostId host -> hosts.add(host);
                 case Colour colour -> colours.add(colour);
@@ -164,31 +175,40 @@ public final class RandomTeam implements Protocol<RandomTeam.Bounds> {
                 default -> throw new IllegalArgumentException("scene: " + each);
             }
         }
-        return new Scene(bounds, what + List.of(numbers), hosts, colours);
+        return new StepInputs(bounds, actionName + List.of(numbers), hosts, colours);
     }
 
-    private static <T> Optional<T> pick(SplittableRandom dice, List<T> all) {
-        int chosen = dice.nextInt(all.size() + 1);
+    private static <T> Optional<T> pick(SplittableRandom random, List<T> all) {
+        int chosen = random.nextInt(all.size() + 1);
         return chosen < all.size() ? Optional.of(all.get(chosen)) : Optional.empty();
     }
 
-    private static <S> Outcome.Move<S> sending(
-            SplittableRandom dice, Scene scene, Outcome.Move<S> move, Local at) {
-        var word = new Word(dice.nextInt(2), pick(dice, scene.hosts), pick(dice, scene.colours));
-        return switch (dice.nextInt(5)) {
+    private static <S> Outcome.Move<S> withRandomSend(
+            SplittableRandom random, StepInputs inputs, Outcome.Move<S> move, Local at) {
+        var word =
+                new Word(
+                        random.nextInt(2),
+                        pick(random, inputs.hosts),
+                        pick(random, inputs.colours));
+        return switch (random.nextInt(5)) {
             case 0 -> move.broadcast(at.hosts(Member.class), word);
             case 1 -> move.send(at.host(Clerk.class), word);
-            case 2 -> move.send(pick(dice, scene.hosts).orElse(at.self()), word);
+            case 2 -> move.send(pick(random, inputs.hosts).orElse(at.self()), word);
             default -> move;
         };
     }
 
-    private static Outcome<Member> act(Action<Member> action, Member self, Scene scene, Local at) {
-        var dice = scene.dice();
-        if (self.breath == 0 || dice.nextInt(4) == 0) return action.skip("no breath");
-        var next = new Member(self.breath - 1, pick(dice, scene.hosts), pick(dice, scene.colours));
-        var move = sending(dice, scene, Outcome.to(next), at);
-        return dice.nextInt(4) > 0
+    private static Outcome<Member> randomOutcome(
+            Action<Member> action, Member self, StepInputs inputs, Local at) {
+        var random = inputs.random();
+        if (self.stepsLeft == 0 || random.nextInt(4) == 0) return action.skip("no breath");
+        var next =
+                new Member(
+                        self.stepsLeft - 1,
+                        pick(random, inputs.hosts),
+                        pick(random, inputs.colours));
+        var move = withRandomSend(random, inputs, Outcome.to(next), at);
+        return random.nextInt(4) > 0
                 ? move
                 : Outcome.oneOf(List.of(move, Outcome.to(new Member(0, next.friend, self.colour))));
     }
@@ -197,9 +217,9 @@ public final class RandomTeam implements Protocol<RandomTeam.Bounds> {
     public record Paint(@In("palette") Colour colour, Bounds bounds) implements HostAction<Member> {
         @Override
         public Outcome<Member> step(Member self, Local at) {
-            var seen = List.of(at.self(), self.friend, self.colour, colour);
-            var scene = scene(bounds, this, seen, self.breath, self.friend.isPresent());
-            return act(this, self, scene, at);
+            var visible = List.of(at.self(), self.friend, self.colour, colour);
+            var inputs = inputs(bounds, this, visible, self.stepsLeft, self.friend.isPresent());
+            return randomOutcome(this, self, inputs, at);
         }
     }
 
@@ -207,19 +227,26 @@ public final class RandomTeam implements Protocol<RandomTeam.Bounds> {
     public record Befriend(HostId member, Bounds bounds) implements HostAction<Member> {
         @Override
         public Outcome<Member> step(Member self, Local at) {
-            var seen = List.of(at.self(), self.friend, member, self.colour);
-            var scene = scene(bounds, this, seen, self.breath, self.friend.isPresent());
-            return act(this, self, scene, at);
+            var visible = List.of(at.self(), self.friend, member, self.colour);
+            var inputs = inputs(bounds, this, visible, self.stepsLeft, self.friend.isPresent());
+            return randomOutcome(this, self, inputs, at);
         }
     }
 
-    /// Does something at its time.
+    /// An action that reads the host's clock.
     public record Wake(Clock now, Bounds bounds) implements HostAction<Member> {
         @Override
         public Outcome<Member> step(Member self, Local at) {
-            var seen = List.of(at.self(), self.friend, self.colour);
-            var scene = scene(bounds, this, seen, self.breath, self.friend.isPresent(), now.tick());
-            return act(this, self, scene, at);
+            var visible = List.of(at.self(), self.friend, self.colour);
+            var inputs =
+                    inputs(
+                            bounds,
+                            this,
+                            visible,
+                            self.stepsLeft,
+                            self.friend.isPresent(),
+                            now.tick());
+            return randomOutcome(this, self, inputs, at);
         }
     }
 
@@ -228,7 +255,7 @@ public final class RandomTeam implements Protocol<RandomTeam.Bounds> {
         @Override
         public Outcome<Member> step(Member self, Packet<Word> in, Local at) {
             var word = in.message();
-            var seen =
+            var visible =
                     List.of(
                             at.self(),
                             in.source(),
@@ -236,8 +263,9 @@ public final class RandomTeam implements Protocol<RandomTeam.Bounds> {
                             word.about,
                             self.colour,
                             word.colour);
-            var scene = scene(bounds, this, seen, self.breath, word.n, word.about.isPresent());
-            return act(this, self, scene, at);
+            var inputs =
+                    inputs(bounds, this, visible, self.stepsLeft, word.n, word.about.isPresent());
+            return randomOutcome(this, self, inputs, at);
         }
     }
 
@@ -246,47 +274,47 @@ public final class RandomTeam implements Protocol<RandomTeam.Bounds> {
         @Override
         public Outcome<Clerk> step(Clerk self, Packet<Word> in, Local at) {
             var word = in.message();
-            if (self.breath == 0) return skip("no breath");
-            var seen = List.of(in.source(), word.about, self.colour, word.colour);
+            if (self.stepsLeft == 0) return skip("no breath");
+            var visible = List.of(in.source(), word.about, self.colour, word.colour);
             boolean known = self.heard.contains(in.source());
-            var scene = scene(bounds, this, seen, self.heard.size(), known, word.n);
-            var dice = scene.dice();
+            var inputs = inputs(bounds, this, visible, self.heard.size(), known, word.n);
+            var random = inputs.random();
             var heard =
-                    dice.nextBoolean()
+                    random.nextBoolean()
                             ? ImmutableSet.<HostId>builder()
                                     .addAll(self.heard)
                                     .add(in.source())
                                     .build()
                             : Set.<HostId>of();
-            var next = new Clerk(self.breath - 1, heard, pick(dice, scene.colours));
-            return sending(dice, scene, to(next), at);
+            var next = new Clerk(self.stepsLeft - 1, heard, pick(random, inputs.colours));
+            return withRandomSend(random, inputs, to(next), at);
         }
     }
 
-    /// About two members.
+    /// A claim about two members.
     public record Apart(At<Member> one, At<Member> other, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
             boolean friends = one.state().friend.equals(Optional.of(other.id()));
             boolean same = one.state().colour.equals(other.state().colour);
             boolean itself = one.id().equals(other.id());
-            var dice = new Dice(bounds.seed);
-            return dice.about(friends, same, itself, one.state().breath).nextInt(30) > 0;
+            var random = new Dice(bounds.seed);
+            return random.randomFor(friends, same, itself, one.state().stepsLeft).nextInt(30) > 0;
         }
     }
 
-    /// About a packet and whom it was sent by.
+    /// A claim about a packet and whom it was sent by.
     public record Meant(Packet<Word> word, At<Member> member, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
             boolean self = word.message().about.equals(Optional.of(member.id()));
             boolean own = word.source().equals(member.id());
-            boolean seen = member.state().colour.equals(word.message().colour);
-            return new Dice(bounds.seed).about("meant", self, own, seen).nextInt(30) > 0;
+            boolean visible = member.state().colour.equals(word.message().colour);
+            return new Dice(bounds.seed).randomFor("meant", self, own, visible).nextInt(30) > 0;
         }
     }
 
-    /// About a member and what has gone wrong.
+    /// A claim about a member and the fault state.
     public record Calm(At<Member> member, Environment environment, Bounds bounds)
             implements Invariant {
         @Override
@@ -294,23 +322,24 @@ public final class RandomTeam implements Protocol<RandomTeam.Bounds> {
             boolean up = environment.isUp(member.id());
             int others = environment.down().size();
             var now = environment.clock(member.id());
-            var dice = new Dice(bounds.seed);
-            return dice.about("calm", up, others, now, member.state().breath).nextInt(30) > 0;
+            var random = new Dice(bounds.seed);
+            return random.randomFor("calm", up, others, now, member.state().stepsLeft).nextInt(30)
+                    > 0;
         }
     }
 
-    /// About how a member changes.
+    /// A claim about how a member changes.
     public record Changes(Change<Member> member, Bounds bounds) implements StepInvariant {
         @Override
         public boolean holds() {
             boolean self = member.after().friend.equals(Optional.of(member.id()));
             boolean same = member.after().colour.equals(member.before().colour);
-            var dice = new Dice(bounds.seed);
-            return dice.about("change", self, same, member.after().breath).nextInt(30) > 0;
+            var random = new Dice(bounds.seed);
+            return random.randomFor("change", self, same, member.after().stepsLeft).nextInt(30) > 0;
         }
     }
 
-    /// About a colour.
+    /// A claim about a colour.
     public record Painted(At<Clerk> clerk, @In("palette") Colour colour) implements Reachable {
         @Override
         public boolean holds() {
@@ -318,7 +347,7 @@ public final class RandomTeam implements Protocol<RandomTeam.Bounds> {
         }
     }
 
-    /// Anywhere may be the end.
+    /// Accepts every state as final.
     public record Ends() implements Final {
         @Override
         public boolean holds() {

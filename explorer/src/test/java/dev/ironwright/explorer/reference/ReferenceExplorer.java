@@ -31,9 +31,9 @@ public final class ReferenceExplorer {
     private final Claims claims;
     private final Plan plan;
     private final Set<State> seen = new HashSet<>();
-    private final List<State> beyond = new ArrayList<>();
+    private final List<State> pruned = new ArrayList<>();
     private final TreeSet<Finding> findings = new TreeSet<>(Finding.ORDER);
-    private final TreeSet<String> unmet;
+    private final TreeSet<String> unreachedGoals;
     private long generated;
     private int depth;
 
@@ -41,10 +41,10 @@ public final class ReferenceExplorer {
         this.steps = new Steps(instance);
         this.claims = new Claims(instance);
         this.plan = plan;
-        this.unmet = new TreeSet<>(claims.goals());
+        this.unreachedGoals = new TreeSet<>(claims.goals());
     }
 
-    /// What an exploration comes to, as every other explorer must report it.
+    /// The result of a search, which every optimized search must reproduce.
     ///
     /// @param verdict by its label, such as `holds-within`
     /// @param property the claim that is broken, when one is
@@ -59,7 +59,7 @@ public final class ReferenceExplorer {
             int depth,
             List<String> unreached) {
 
-        /// What another explorer reported.
+        /// Extracts the findings from a report of the checker.
         public static Findings of(Report report) {
             var verdict = report.verdict();
             return new Findings(
@@ -82,7 +82,8 @@ public final class ReferenceExplorer {
         }
     }
 
-    /// A reason to stop: a broken claim, or a deadlock when there is none, at the end of a trace.
+    /// A violation of the named claim, or a deadlock if there is no name, with its trace
+    /// length.
     private record Finding(int length, Optional<String> property) {
         static final Comparator<Finding> ORDER =
                 comparingInt(Finding::length)
@@ -90,22 +91,23 @@ public final class ReferenceExplorer {
                         .thenComparing(it -> it.property().orElse(""));
     }
 
-    /// Explores until there is something to report, or up to the plan's depth, or all there is.
+    /// Searches until it finds a counterexample, reaches the depth limit or has visited all
+    /// states.
     public static Findings explore(Instance instance, Plan plan) {
         return new ReferenceExplorer(instance, plan).explore();
     }
 
-    /// An exploration with what it did not go into.
+    /// The findings together with the numbers of pruned states.
     ///
-    /// @param leftOut how many states each constraint leaves out that the search comes to
+    /// @param leftOut the number of generated states that each constraint pruned
     public record Bounded(Findings findings, Map<String, Long> leftOut) {}
 
-    /// As [#explore], with what the constraints leave out.
+    /// As [#explore], and also counts the pruned states.
     public static Bounded exploreBounded(Instance instance, Plan plan) {
         var explorer = new ReferenceExplorer(instance, plan);
         var findings = explorer.explore();
         var leftOut =
-                explorer.beyond.stream()
+                explorer.pruned.stream()
                         .flatMap(state -> explorer.claims.constraintsBrokenBy(state).stream())
                         .collect(groupingBy(name -> name, counting()));
         return new Bounded(findings, leftOut);
@@ -115,8 +117,8 @@ public final class ReferenceExplorer {
         var level = new ArrayList<State>();
         steps.initial()
                 .forEach(state -> {
-                    meet(state, level);
-                    claims.begunWrongBy(state).forEach(this::found);
+                    visit(state, level);
+                    claims.refinementsViolatedInitially(state).forEach(this::addViolation);
                 });
         if (level.isEmpty()) {
             return new Findings(
@@ -126,7 +128,7 @@ public final class ReferenceExplorer {
                     0,
                     generated,
                     0,
-                    List.copyOf(unmet));
+                    List.copyOf(unreachedGoals));
         }
         while (!level.isEmpty()) {
             depth++;
@@ -151,28 +153,29 @@ public final class ReferenceExplorer {
             findings.add(new Finding(depth, Optional.empty()));
         }
         for (var each : after) {
-            meet(each.state(), next);
-            claims.brokenBy(state, each.state()).forEach(this::found);
+            visit(each.state(), next);
+            claims.brokenBy(state, each.state()).forEach(this::addViolation);
         }
     }
 
-    /// Counts a generated state. Of one that a constraint leaves out claims are asked all the same.
-    private void meet(State state, List<State> level) {
+    /// Counts a generated state and, if it is new, checks its invariants. Adds it to the
+    /// level unless a constraint prunes it.
+    private void visit(State state, List<State> level) {
         generated++;
         if (!seen.add(state)) {
             return;
         }
         if (!claims.withinBounds(state)) {
-            beyond.add(state);
-            claims.brokenBy(state).forEach(this::found);
+            pruned.add(state);
+            claims.brokenBy(state).forEach(this::addViolation);
         } else {
             level.add(state);
-            claims.brokenBy(state).forEach(this::found);
-            unmet.removeAll(claims.metBy(state));
+            claims.brokenBy(state).forEach(this::addViolation);
+            unreachedGoals.removeAll(claims.goalsReachedBy(state));
         }
     }
 
-    private void found(String brokenClaim) {
+    private void addViolation(String brokenClaim) {
         findings.add(new Finding(depth + 1, Optional.of(brokenClaim)));
     }
 
@@ -183,12 +186,12 @@ public final class ReferenceExplorer {
                         .orElse(
                                 !exhausted
                                         ? "holds-within"
-                                        : unmet.isEmpty() ? "holds" : "unreached"),
+                                        : unreachedGoals.isEmpty() ? "holds" : "unreached"),
                 first.flatMap(Finding::property),
                 first.stream().mapToInt(Finding::length).findFirst(),
-                seen.size() - beyond.size(),
+                seen.size() - pruned.size(),
                 generated,
                 depth,
-                List.copyOf(unmet));
+                List.copyOf(unreachedGoals));
     }
 }

@@ -16,7 +16,7 @@ import java.util.OptionalInt;
 
 class ReferenceExplorerTest {
 
-    /// By hand for the network that keeps everything, a state being what was sent and read last:
+    /// On the duplicating network, write a state as the letters last sent and last read. Then
     /// 00 → 10 → 11, 20 → 21, 22 are 6 states in 4 levels; 1 + 1 + 2·2 + 3·2 are generated.
     @ParameterizedTest(name = "{0}: {1} states, {2} generated, depth {3}")
     @CsvSource(
@@ -28,7 +28,8 @@ class ReferenceExplorerTest {
                     ordered,                6,  7, 5
                     ordered-lossy,         11, 16, 5
                     """)
-    void countsTwoLettersOverEveryNetwork(String kind, long distinct, long generated, int depth) {
+    void stateCountsOfTwoMessageProtocolMatchOnEveryNetwork(
+            String kind, long distinct, long generated, int depth) {
         var network = Network.valueOf(kind.toUpperCase(Locale.ROOT).replace('-', '_'));
         var instance = Model.of(Letters.class).within(Map.of(), Optional.of(network));
         var found = ReferenceExplorer.explore(instance, Plan.DEFAULT);
@@ -50,7 +51,7 @@ class ReferenceExplorerTest {
                     1, 1, 9, violated, KeepsOut, 1
                     1, 2, 2, deadlock,         , 1
                     """)
-    void theShortestTraceCounts(
+    void shortestCounterexampleDeterminesVerdict(
             int deadEnd, int forbidden, int step, String verdict, String property, int length) {
         var found = explore(bounds(deadEnd, forbidden, step, 9), Plan.DEFAULT);
         assertEquals(verdict, found.verdict());
@@ -68,7 +69,7 @@ class ReferenceExplorerTest {
                     3, 1, holds-within, 2, 2, 1
                     0, 1, error,        0, 2, 0
                     """)
-    void whatIsBeyondAConstraintIsOnlyGenerated(
+    void prunedStatesCountAsGeneratedButNotDistinct(
             int horizon, int maxDepth, String verdict, long distinct, long generated, int depth) {
         var found = explore(bounds(9, 9, 9, horizon), Plan.DEFAULT.withMaxDepth(maxDepth));
         assertEquals(verdict, found.verdict());

@@ -18,7 +18,7 @@ import java.util.Optional;
 /// one.
 record ReferenceStepConstraints(Instance instance) {
 
-    /// Of one step, all that a constraint may see.
+    /// The parts of a step that a step constraint can read.
     ///
     /// @param changes the host that acts, the shared variables, or both
     record Taken(Action<?> action, List<Change<?>> changes, Optional<Packet<?>> received) {}
@@ -48,12 +48,14 @@ record ReferenceStepConstraints(Instance instance) {
         if (Action.class.isAssignableFrom(type)) {
             return Optional.of(step.action).filter(type::isInstance);
         }
-        var about =
+        var typeArgument =
                 (Class<?>)
                         ((ParameterizedType) component.getGenericType())
                                 .getActualTypeArguments()[0];
         return type == Packet.class
-                ? step.received.filter(packet -> about.isInstance(packet.message()))
-                : step.changes.stream().filter(c -> about.isInstance(c.before())).findFirst();
+                ? step.received.filter(packet -> typeArgument.isInstance(packet.message()))
+                : step.changes.stream()
+                        .filter(c -> typeArgument.isInstance(c.before()))
+                        .findFirst();
     }
 }

@@ -31,38 +31,39 @@ public record State(
         Optional<Ghost<?>> ghost,
         Environment environment) {
 
-    /// The environment of a state that does not say it.
-    static final Environment CALM = Environment.initial(new Faults(), List.of());
+    /// The environment of a model without faults or clocks.
+    static final Environment NO_FAULTS = Environment.initial(new Faults(), List.of());
 
-    /// The state that an explorer reported, its packets in whatever order.
+    /// Converts a state that the checker reported.
     public static State of(GlobalState reported, Network network) {
         return new State(
                 ImmutableList.copyOf(reported.hosts()),
                 Wire.empty(network).with(reported.network()),
                 reported.shared(),
                 reported.ghost().map(Ghost.class::cast),
-                reported.environment().orElse(CALM));
+                reported.environment().orElse(NO_FAULTS));
     }
 
     Object host(int index) {
         return hosts.get(index).state();
     }
 
-    /// The packets of this type that lie in the network for this host, if they are wanted.
-    Inbox<Message> inbox(HostId host, Class<?> type, Predicate<Message> wanted) {
+    /// Returns the packets in flight to the host that have the given type and pass the
+    /// filter.
+    Inbox<Message> inbox(HostId host, Class<?> type, Predicate<Message> filter) {
         return new Inbox<>(
                 host,
                 wire.packets().stream()
                         .filter(packet -> packet.destination().equals(host))
                         .filter(packet -> type.isInstance(packet.message()))
-                        .filter(packet -> wanted.test(packet.message()))
+                        .filter(packet -> filter.test(packet.message()))
                         .sorted(comparing(Packet::source))
                         .<Packet<Message>>map(p -> new Packet<>(p.source(), host, p.message()))
                         .toList());
     }
 
     /// This state with one more host.
-    State and(At<?> host) {
+    State plusHost(At<?> host) {
         var all = ImmutableList.<At<?>>builder().addAll(hosts).add(host).build();
         return new State(all, wire, shared, ghost, environment);
     }

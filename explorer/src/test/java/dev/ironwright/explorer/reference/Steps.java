@@ -43,30 +43,30 @@ import java.util.stream.IntStream;
 public final class Steps {
 
     private final Instance instance;
-    private final Map<Asked, List<Way>> ways = new HashMap<>();
+    private final Map<Invocation, List<Alternative>> alternatives = new HashMap<>();
     private final Map<Class<?>, List<RecordComponent>> clocks = new HashMap<>();
-    private Optional<Steps> later = Optional.empty();
+    private Optional<Steps> withLongerClocks = Optional.empty();
 
     public Steps(Instance instance) {
         this.instance = instance;
     }
 
-    /// An action of a host, and what it reads.
+    /// The arguments of one call of an action.
     ///
-    /// @param besides a packet, an inbox, another host or the shared variables; else the host's state again
-    private record Asked(Action<?> action, int host, Object self, Object besides) {
+    /// @param input a packet, an inbox, another host or the shared variables; else the host's state again
+    private record Invocation(Action<?> action, int host, Object self, Object input) {
 
         Optional<Packet<?>> received() {
-            return besides instanceof Packet<?> packet ? Optional.of(packet) : Optional.empty();
+            return input instanceof Packet<?> packet ? Optional.of(packet) : Optional.empty();
         }
 
         Optional<At<?>> other() {
-            return besides instanceof At<?> other ? Optional.of(other) : Optional.empty();
+            return input instanceof At<?> other ? Optional.of(other) : Optional.empty();
         }
     }
 
-    /// One of the things that a host may do then.
-    private record Way(Outcome.Move<?> move, Step.Taken step) {}
+    /// One outcome of an action, with the step that it produces.
+    private record Alternative(Outcome.Move<?> move, Step.Taken step) {}
 
     /// A step and the state it leads to, which may be the one it came from.
     public record Next(Step step, State state) {
@@ -79,7 +79,7 @@ public final class Steps {
                     || step instanceof Step.Tick;
         }
 
-        boolean overfills(int capacity) {
+        boolean exceedsCapacity(int capacity) {
             List<Packet<?>> added =
                     switch (step) {
                         case Step.Taken taken -> taken.sent();
@@ -93,7 +93,8 @@ public final class Steps {
         }
     }
 
-    /// Every choice of a start for every host and the shared variables; equal ones come repeatedly.
+    /// Returns every combination of initial host states and shared variables, with
+    /// duplicates.
     public List<State> initial() {
         var setup = instance.setup();
         var empty =
@@ -104,7 +105,7 @@ public final class Steps {
                         setup.ghost(),
                         setup.faults().happen()
                                 ? Environment.initial(setup.faults(), instance.hosts())
-                                : State.CALM);
+                                : State.NO_FAULTS);
         var states = new ArrayList<State>();
         setup.shared().forEach(value -> states.add(empty.withShared(value)));
         if (states.isEmpty()) {
@@ -116,7 +117,7 @@ public final class Steps {
                 for (var state : states) {
                     var id = instance.hosts().get(host);
                     longer.add(
-                            state.and(new At<>(id, move.next()))
+                            state.plusHost(new At<>(id, move.next()))
                                     .with(state.wire().with(sent(host, move))));
                 }
             }
@@ -142,7 +143,7 @@ public final class Steps {
         };
     }
 
-    /// Every step that is enabled in this state.
+    /// Returns every step that is enabled in the state.
     public List<Next> after(State state) {
         var all = new ArrayList<Next>();
         for (var action : instance.actions()) {
@@ -164,30 +165,40 @@ public final class Steps {
                     .forEach(loss -> all.add(new Next(loss.drop(), state.with(loss.rest()))));
         }
         all.addAll(new FaultSteps(instance).after(state));
-        Capacity.of(instance.setup()).ifPresent(most -> all.removeIf(next -> next.overfills(most)));
+        Capacity.of(instance.setup())
+                .ifPresent(capacity -> all.removeIf(next -> next.exceedsCapacity(capacity)));
         return all;
     }
 
-    /// True when every clock shows its last tick, and a host would act if they all went on, for as long
-    /// again at most.
+    /// Returns whether every clock is at its last tick, and a host would be enabled if the
+    /// clocks ran for at most as many ticks again.
     public boolean waitForClocks(State state) {
-        var now = state.environment();
+        var environment = state.environment();
         var clocks = instance.setup().faults().clocks();
         if (clocks.isEmpty()) {
             return false;
         }
         int last = clocks.get().last();
-        var goingOn = later.orElseGet(() -> new Steps(instance.withClocksTo(2 * last + 1)));
-        later = Optional.of(goingOn);
-        return now.clocks().values().stream().allMatch(new Clock(last)::equals)
+        var extended =
+                withLongerClocks.orElseGet(() -> new Steps(instance.withClocksTo(2 * last + 1)));
+        withLongerClocks = Optional.of(extended);
+        return environment.clocks().values().stream().allMatch(new Clock(last)::equals)
                 && IntStream.rangeClosed(last + 1, 2 * last + 1)
-                        .mapToObj(tick -> Maps.transformValues(now.clocks(), _ -> new Clock(tick)))
-                        .map(shown -> new Environment(now.left(), now.down(), now.groups(), shown))
-                        .flatMap(then -> goingOn.after(state.with(then)).stream())
+                        .mapToObj(tick ->
+                                Maps.transformValues(environment.clocks(), _ -> new Clock(tick)))
+                        .map(advanced ->
+                                new Environment(
+                                        environment.left(),
+                                        environment.down(),
+                                        environment.groups(),
+                                        advanced))
+                        .flatMap(advancedEnvironment ->
+                                extended.after(state.with(advancedEnvironment)).stream())
                         .anyMatch(next -> next.step() instanceof Step.Taken);
     }
 
-    /// True when the host is up, and its clock shows what an action wants that reads it.
+    /// Returns whether the host is up and every `Clock` parameter of the action equals the
+    /// host's clock.
     private boolean mayAct(BoundAction action, State state, HostId host) {
         return state.environment().isUp(host)
                 && clocks.computeIfAbsent(action.type().record(), Steps::clocksOf).stream()
@@ -217,7 +228,7 @@ public final class Steps {
         return true;
     }
 
-    /// What another explorer reported, to be compared with what comes [#after] a state.
+    /// Converts a transition that the checker reported, for comparison with [#after].
     public Next reported(Trace.Transition transition) {
         var network = instance.setup().network();
         var step = transition.step();
@@ -230,8 +241,8 @@ public final class Steps {
 
     private List<Next> sharedSteps(BoundAction action, State state) {
         var shared = state.shared().orElseThrow();
-        var besides = action.action() instanceof ReadHosts ? seen(action, state) : shared;
-        return moves(ask(new Asked(action.action(), -1, shared, besides)), shared).stream()
+        var input = action.action() instanceof ReadHosts ? visibleHosts(action, state) : shared;
+        return moves(invoke(new Invocation(action.action(), -1, shared, input)), shared).stream()
                 .filter(move ->
                         new ReferenceStepConstraints(instance)
                                 .allow(
@@ -247,7 +258,7 @@ public final class Steps {
     }
 
     @SuppressWarnings("unchecked")
-    private static Hosts<?> seen(BoundAction action, State state) {
+    private static Hosts<?> visibleHosts(BoundAction action, State state) {
         var kind = action.type().other().orElseThrow();
         return new Hosts<>(
                 state.hosts().stream()
@@ -258,17 +269,17 @@ public final class Steps {
 
     private List<Next> hostSteps(BoundAction action, State state, int host) {
         return switch (action.action()) {
-            case PairAction<?, ?> _ -> meetings(action, state, host);
-            case Receive<?, ?> _ -> receipts(action, state, host);
+            case PairAction<?, ?> _ -> pairSteps(action, state, host);
+            case Receive<?, ?> _ -> receiveSteps(action, state, host);
             case ReadInbox<?, ?> read ->
-                    taken(action, state, host, inbox(action, read, state, host));
+                    successors(action, state, host, inbox(action, read, state, host));
             case HostSharedAction<?, ?> _ ->
-                    taken(action, state, host, state.shared().orElseThrow());
-            default -> taken(action, state, host, state.host(host));
+                    successors(action, state, host, state.shared().orElseThrow());
+            default -> successors(action, state, host, state.host(host));
         };
     }
 
-    private List<Next> meetings(BoundAction action, State state, int host) {
+    private List<Next> pairSteps(BoundAction action, State state, int host) {
         var kind = action.type().other().orElseThrow();
         var self = instance.hosts().get(host);
         return state.hosts().stream()
@@ -276,18 +287,18 @@ public final class Steps {
                 .filter(other -> state.environment().isUp(other.id()))
                 .filter(other -> state.environment().connects(other.id(), self))
                 .filter(other -> state.environment().connects(self, other.id()))
-                .flatMap(other -> taken(action, state, host, other).stream())
+                .flatMap(other -> successors(action, state, host, other).stream())
                 .toList();
     }
 
-    private List<Next> receipts(BoundAction action, State state, int host) {
+    private List<Next> receiveSteps(BoundAction action, State state, int host) {
         var message = action.type().message().orElseThrow();
         var all = new ArrayList<Next>();
         for (var packet : state.wire().deliverable()) {
             if (packet.destination().equals(instance.hosts().get(host))
                     && state.environment().connects(packet.source(), packet.destination())
                     && message.isInstance(packet.message())) {
-                all.addAll(taken(action, state, host, packet));
+                all.addAll(successors(action, state, host, packet));
             }
         }
         return all;
@@ -299,43 +310,47 @@ public final class Steps {
         return state.inbox(instance.hosts().get(host), message, read::reads);
     }
 
-    private List<Next> taken(BoundAction action, State state, int host, Object besides) {
-        var asked = new Asked(action.action(), host, state.host(host), besides);
-        return ways.computeIfAbsent(asked, this::ways).stream()
-                .map(way -> new Next(way.step, after(state, asked, way)))
+    private List<Next> successors(BoundAction action, State state, int host, Object input) {
+        var invocation = new Invocation(action.action(), host, state.host(host), input);
+        return alternatives.computeIfAbsent(invocation, this::alternatives).stream()
+                .map(alternative ->
+                        new Next(alternative.step, after(state, invocation, alternative)))
                 .toList();
     }
 
-    private State after(State state, Asked asked, Way way) {
-        var step = way.step;
-        var wire = asked.received().map(state.wire()::without).orElse(state.wire());
-        var watched = new HostStep(step.host(), step.action(), step.received(), step.sent());
+    private State after(State state, Invocation invocation, Alternative alternative) {
+        var step = alternative.step;
+        var wire = invocation.received().map(state.wire()::without).orElse(state.wire());
+        var hostStep = new HostStep(step.host(), step.action(), step.received(), step.sent());
         var next =
-                state.with(asked.host, way.move.next())
+                state.with(invocation.host, alternative.move.next())
                         .with(wire.with(step.sent()))
-                        .withGhost(state.ghost().map(ghost -> watch(ghost, watched)));
-        return way.move
+                        .withGhost(state.ghost().map(ghost -> updateGhost(ghost, hostStep)));
+        return alternative
+                .move
                 .shared()
                 .map(value ->
-                        asked.other()
+                        invocation
+                                .other()
                                 .map(it -> next.with(indexOf(it), value))
                                 .orElseGet(() -> next.withShared(value)))
                 .orElse(next);
     }
 
-    /// All that a host may do, apart from what a step constraint leaves out.
-    private List<Way> ways(Asked asked) {
-        var all = new ArrayList<Way>();
-        var id = instance.hosts().get(asked.host);
-        for (var move : moves(ask(asked), asked.self)) {
+    /// Returns the outcomes of an action that no step constraint prunes.
+    private List<Alternative> alternatives(Invocation invocation) {
+        var all = new ArrayList<Alternative>();
+        var id = instance.hosts().get(invocation.host);
+        for (var move : moves(invoke(invocation), invocation.self)) {
             var changes = new ArrayList<Change<?>>();
-            changes.add(new Change<>(id, asked.self, move.next()));
-            if (asked.action instanceof HostSharedAction<?, ?>) {
+            changes.add(new Change<>(id, invocation.self, move.next()));
+            if (invocation.action instanceof HostSharedAction<?, ?>) {
                 changes.add(
                         ReferenceStepConstraints.ofShared(
-                                asked.besides, move.shared().orElse(asked.besides)));
+                                invocation.input, move.shared().orElse(invocation.input)));
             }
-            asked.other()
+            invocation
+                    .other()
                     .ifPresent(it ->
                             changes.add(
                                     new Change<>(
@@ -345,15 +360,19 @@ public final class Steps {
             if (new ReferenceStepConstraints(instance)
                     .allow(
                             new ReferenceStepConstraints.Taken(
-                                    asked.action, changes, asked.received()))) {
-                var sent = sent(asked.host, move);
-                all.add(new Way(move, new Step.Taken(id, asked.action, asked.received(), sent)));
+                                    invocation.action, changes, invocation.received()))) {
+                var sent = sent(invocation.host, move);
+                all.add(
+                        new Alternative(
+                                move,
+                                new Step.Taken(
+                                        id, invocation.action, invocation.received(), sent)));
             }
         }
         return all;
     }
 
-    private Ghost<?> watch(Ghost<?> ghost, HostStep step) {
+    private Ghost<?> updateGhost(Ghost<?> ghost, HostStep step) {
         boolean sees = instance.setup().ghost().orElseThrow().sees(step);
         return sees ? ghost.after(step) : ghost;
     }
@@ -365,7 +384,7 @@ public final class Steps {
                 .toList();
     }
 
-    /// What this outcome means for something in state `self`: nothing when it skips.
+    /// Returns the moves of an outcome: none for a skip, and a move to `self` for a stay.
     private static List<? extends Outcome.Move<?>> moves(Outcome<?> outcome, Object self) {
         return switch (outcome) {
             case Outcome.Skip<?> _ -> List.of();
@@ -380,18 +399,18 @@ public final class Steps {
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private Outcome<?> ask(Asked asked) {
-        var self = asked.self;
-        var besides = asked.besides;
-        var local = instance.local(asked.host);
-        return switch (asked.action) {
+    private Outcome<?> invoke(Invocation invocation) {
+        var self = invocation.self;
+        var input = invocation.input;
+        var local = instance.local(invocation.host);
+        return switch (invocation.action) {
             case SharedAction shared -> shared.step(self);
-            case ReadHosts looking -> looking.step(self, (Hosts) besides);
+            case ReadHosts readHosts -> readHosts.step(self, (Hosts) input);
             case HostAction own -> own.step(self, local);
-            case Receive receive -> receive.step(self, (Packet) besides, local);
-            case ReadInbox read -> read.step(self, (Inbox) besides, local);
-            case PairAction pair -> pair.step(self, (At) besides, local);
-            case HostSharedAction both -> both.step(self, besides, local);
+            case Receive receive -> receive.step(self, (Packet) input, local);
+            case ReadInbox read -> read.step(self, (Inbox) input, local);
+            case PairAction pair -> pair.step(self, (At) input, local);
+            case HostSharedAction both -> both.step(self, input, local);
         };
     }
 }

@@ -19,41 +19,41 @@ import java.util.Map;
 /// network.
 sealed interface Wire {
 
-    /// A network without packets.
+    /// Returns a network without packets.
     static Wire empty(Network network) {
         return switch (network) {
-            case UNORDERED_DUPLICATING -> new Kept(ImmutableSet.of());
-            case UNORDERED, UNORDERED_LOSSY -> new Bag(ImmutableMultiset.of());
+            case UNORDERED_DUPLICATING -> new PacketSet(ImmutableSet.of());
+            case UNORDERED, UNORDERED_LOSSY -> new PacketMultiset(ImmutableMultiset.of());
             case ORDERED, ORDERED_LOSSY -> new Queues(Map.of());
         };
     }
 
-    /// All packets, as often as they are there, in order where the network keeps it.
+    /// Returns all packets, including duplicates, in queue order if the network is ordered.
     List<Packet<?>> packets();
 
-    /// The packets that could be received next, each once.
+    /// Returns the distinct packets that could be received next.
     List<Packet<?>> deliverable();
 
-    /// The network when these packets were sent, in this order.
+    /// Returns the network after sending these packets in this order.
     Wire with(List<Packet<?>> sent);
 
-    /// The network when one of the [#deliverable] was received.
+    /// Returns the network after receiving one of the [#deliverable] packets.
     Wire without(Packet<?> received);
 
-    /// Every way to lose one packet: one for each distinct packet, or for each place in a queue.
+    /// Returns the possible losses: one per distinct packet, or per position in a queue.
     List<Loss> losses();
 
-    /// A packet is lost, and what remains.
+    /// The loss of a packet, and the resulting network.
     record Loss(Step.Drop drop, Wire rest) {}
 
-    /// Every way to double one packet: as many as there are to lose one.
-    List<Gain> gains();
+    /// Returns the possible duplications, one for each possible loss.
+    List<Duplication> duplications();
 
-    /// A packet is doubled, and what is there then.
-    record Gain(Step.Duplicate duplicate, Wire all) {}
+    /// The duplication of a packet, and the resulting network.
+    record Duplication(Step.Duplicate duplicate, Wire all) {}
 
-    /// Everything ever sent: a set that never shrinks. What is lost was never received.
-    record Kept(ImmutableSet<Packet<?>> set) implements Wire {
+    /// The set of all packets ever sent. A lost packet is one that is never received.
+    record PacketSet(ImmutableSet<Packet<?>> set) implements Wire {
 
         @Override
         public List<Packet<?>> packets() {
@@ -69,7 +69,8 @@ sealed interface Wire {
         public Wire with(List<Packet<?>> sent) {
             return sent.isEmpty()
                     ? this
-                    : new Kept(ImmutableSet.<Packet<?>>builder().addAll(set).addAll(sent).build());
+                    : new PacketSet(
+                            ImmutableSet.<Packet<?>>builder().addAll(set).addAll(sent).build());
         }
 
         @Override
@@ -83,13 +84,13 @@ sealed interface Wire {
         }
 
         @Override
-        public List<Gain> gains() {
+        public List<Duplication> duplications() {
             return List.of();
         }
     }
 
-    /// What is in flight: a packet may be there twice, and receiving takes one.
-    record Bag(ImmutableMultiset<Packet<?>> bag) implements Wire {
+    /// The multiset of packets in flight. Receiving removes one copy.
+    record PacketMultiset(ImmutableMultiset<Packet<?>> bag) implements Wire {
 
         @Override
         public List<Packet<?>> packets() {
@@ -105,7 +106,7 @@ sealed interface Wire {
         public Wire with(List<Packet<?>> sent) {
             return sent.isEmpty()
                     ? this
-                    : new Bag(
+                    : new PacketMultiset(
                             ImmutableMultiset.<Packet<?>>builder()
                                     .addAll(bag)
                                     .addAll(sent)
@@ -114,7 +115,7 @@ sealed interface Wire {
 
         @Override
         public Wire without(Packet<?> received) {
-            return new Bag(
+            return new PacketMultiset(
                     ImmutableMultiset.copyOf(
                             Multisets.difference(bag, ImmutableMultiset.of(received))));
         }
@@ -127,9 +128,9 @@ sealed interface Wire {
         }
 
         @Override
-        public List<Gain> gains() {
+        public List<Duplication> duplications() {
             return deliverable().stream()
-                    .map(p -> new Gain(new Step.Duplicate(p, 0), with(List.of(p))))
+                    .map(p -> new Duplication(new Step.Duplicate(p, 0), with(List.of(p))))
                     .toList();
         }
     }
@@ -137,7 +138,7 @@ sealed interface Wire {
     /// A queue from each host to each other; only the oldest packet of each can be received.
     record Queues(Map<Route, List<Packet<?>>> queues) implements Wire {
 
-        /// From whom to whom.
+        /// The source and destination of a queue.
         record Route(HostId source, HostId destination) {
             static Route of(Packet<?> packet) {
                 return new Route(packet.source(), packet.destination());
@@ -178,7 +179,8 @@ sealed interface Wire {
             return without(Route.of(received), 0);
         }
 
-        /// An empty queue is no queue, so that equal networks are equal maps.
+        /// Returns the network without the packet at the given position. Empty queues are
+        /// removed, so that equal networks have equal maps.
         private Wire without(Route route, int position) {
             var shorter = new HashMap<>(queues);
             var queue = new ArrayList<>(queues.get(route));
@@ -203,15 +205,18 @@ sealed interface Wire {
         }
 
         @Override
-        public List<Gain> gains() {
-            var all = new ArrayList<Gain>();
+        public List<Duplication> duplications() {
+            var all = new ArrayList<Duplication>();
             queues.forEach((route, queue) -> {
                 for (int i = 0; i < queue.size(); i++) {
                     var longer = new ArrayList<>(queue);
                     longer.add(i, queue.get(i));
-                    var doubled = new HashMap<>(queues);
-                    doubled.put(route, List.copyOf(longer));
-                    all.add(new Gain(new Step.Duplicate(queue.get(i), i), new Queues(doubled)));
+                    var updatedQueues = new HashMap<>(queues);
+                    updatedQueues.put(route, List.copyOf(longer));
+                    all.add(
+                            new Duplication(
+                                    new Step.Duplicate(queue.get(i), i),
+                                    new Queues(updatedQueues)));
                 }
             });
             return all;

@@ -45,9 +45,9 @@ class StepperTest {
     }
 
     @Test
-    void aStateNeedNotHaveBeenReachedToBeLookedAt() {
-        var two = state(List.of(SENT, READ), letter(7), letter(7), letter(5));
-        var after = stepper.successors(two).stream().map(Trace.Transition::after).toList();
+    void successorsAreComputedForUnreachableState() {
+        var state = state(List.of(SENT, READ), letter(7), letter(7), letter(5));
+        var after = stepper.successors(state).stream().map(Trace.Transition::after).toList();
         assertEquals(
                 List.of(
                         state(List.of(SENT, new At<>(READER, new Reader(7))), letter(5), letter(7)),
@@ -56,46 +56,46 @@ class StepperTest {
                                 letter(7),
                                 letter(7))),
                 after);
-        assertEquals(1, stepper.disabled(two).size());
-        assertEquals("no more letters", stepper.disabled(two).getFirst().reason());
+        assertEquals(1, stepper.disabled(state).size());
+        assertEquals("no more letters", stepper.disabled(state).getFirst().reason());
     }
 
     @Test
-    void theOrderOfPacketsCountsWhereTheNetworkKeepsIt() {
+    void packetOrderMattersOnlyOnOrderedNetwork() {
         var ordered = new Stepper(letters(Network.ORDERED));
-        var oneWay = state(List.of(SENT, READ), letter(1), letter(2));
-        var otherWay = state(List.of(SENT, READ), letter(2), letter(1));
+        var ascending = state(List.of(SENT, READ), letter(1), letter(2));
+        var descending = state(List.of(SENT, READ), letter(2), letter(1));
         assertEquals(
                 List.of(state(List.of(SENT, new At<>(READER, new Reader(1))), letter(2))),
-                ordered.successors(oneWay).stream().map(Trace.Transition::after).toList());
+                ordered.successors(ascending).stream().map(Trace.Transition::after).toList());
         assertEquals(
                 List.of(state(List.of(SENT, new At<>(READER, new Reader(2))), letter(1))),
-                ordered.successors(otherWay).stream().map(Trace.Transition::after).toList());
-        assertEquals(stepper.successors(oneWay), stepper.successors(otherWay));
+                ordered.successors(descending).stream().map(Trace.Transition::after).toList());
+        assertEquals(stepper.successors(ascending), stepper.successors(descending));
     }
 
     @Test
-    void aStateOfAnotherSystemIsRefused() {
-        var none = new HostId("nobody", 3);
-        assertRefused(state(List.of(SENT)), "'hosts' is [sender0]");
-        assertRefused(state(List.of(READ, SENT)), "'hosts' is [reader0, sender0]");
-        assertRefused(
+    void stateThatDoesNotMatchModelIsRejected() {
+        var unknownHost = new HostId("nobody", 3);
+        assertRejected(state(List.of(SENT)), "'hosts' is [sender0]");
+        assertRejected(state(List.of(READ, SENT)), "'hosts' is [reader0, sender0]");
+        assertRejected(
                 state(List.of(SENT, new At<>(READER, new Sender(0)))),
                 "reader0 has the state Sender[sent=0], but its role requires a Reader");
-        assertRefused(
-                state(List.of(SENT, READ), new Packet<>(SENDER, none, new Letter(1))),
+        assertRejected(
+                state(List.of(SENT, READ), new Packet<>(SENDER, unknownHost, new Letter(1))),
                 "the packet sender0→nobody3 Letter[number=1]");
-        assertRefused(
+        assertRejected(
                 new GlobalState(List.of(SENT, READ), List.of(), Optional.of(1), Optional.empty()),
                 "'shared' is true, but should be false");
-        assertRefused(
+        assertRejected(
                 new GlobalState(List.of(SENT, READ), List.of(), Optional.empty(), Optional.of(1)),
                 "'ghost' is true, but should be false");
     }
 
-    private void assertRefused(GlobalState state, String says) {
+    private void assertRejected(GlobalState state, String expectedMessage) {
         var thrown = assertThrows(IllegalArgumentException.class, () -> stepper.successors(state));
-        assertTrue(thrown.getMessage().contains(says), thrown::getMessage);
+        assertTrue(thrown.getMessage().contains(expectedMessage), thrown::getMessage);
         assertThrows(IllegalArgumentException.class, () -> stepper.disabled(state));
     }
 }

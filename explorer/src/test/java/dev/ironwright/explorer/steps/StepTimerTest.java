@@ -13,45 +13,45 @@ class StepTimerTest {
     private static final long SECOND = 1_000_000_000;
 
     private final AtomicLong clock = new AtomicLong();
-    private final AtomicBoolean held = new AtomicBoolean();
-    private final StepTimer timer = new StepTimer(clock::get, _ -> held.get());
+    private final AtomicBoolean suspended = new AtomicBoolean();
+    private final StepTimer timer = new StepTimer(clock::get, _ -> suspended.get());
 
     @Test
-    void endsWhenTheSameCodeRunsForTooLong() {
-        assertFalse(looksAfter(0, "step"));
-        assertFalse(looksAfter(SECOND, "step"));
-        assertTrue(looksAfter(SECOND, "step"));
+    void timerExpiresWhenOneCallExceedsLimit() {
+        assertFalse(expiresAfter(0, "step"));
+        assertFalse(expiresAfter(SECOND, "step"));
+        assertTrue(expiresAfter(SECOND, "step"));
     }
 
     @Test
-    void beginsAnewWithOtherCode() {
-        assertFalse(looksAfter(0, "step"));
-        assertFalse(looksAfter(SECOND, "step"));
-        assertFalse(looksAfter(SECOND, "another step"));
-        assertFalse(looksAfter(SECOND, "another step"));
-        assertTrue(looksAfter(SECOND, "another step"));
+    void timerRestartsForEachNewCall() {
+        assertFalse(expiresAfter(0, "step"));
+        assertFalse(expiresAfter(SECOND, "step"));
+        assertFalse(expiresAfter(SECOND, "another step"));
+        assertFalse(expiresAfter(SECOND, "another step"));
+        assertTrue(expiresAfter(SECOND, "another step"));
     }
 
     @Test
-    void doesNotCountWhileTheWholeProcessWasStopped() {
-        assertFalse(looksAfter(0, "step"));
-        assertFalse(looksAfter(1000 * SECOND, "step"));
-        assertTrue(looksAfter(SECOND, "step"));
+    void timerIgnoresTimeWhileProcessIsSuspended() {
+        assertFalse(expiresAfter(0, "step"));
+        assertFalse(expiresAfter(1000 * SECOND, "step"));
+        assertTrue(expiresAfter(SECOND, "step"));
     }
 
     @Test
-    void doesNotCountWhileADebuggerHoldsTheThread() {
-        held.set(true);
+    void timerIgnoresTimeWhileDebuggerSuspendsThread() {
+        suspended.set(true);
         for (int i = 0; i < 100; i++) {
-            assertFalse(looksAfter(SECOND, "step"));
+            assertFalse(expiresAfter(SECOND, "step"));
         }
-        held.set(false);
-        assertFalse(looksAfter(0, "another step"));
-        assertFalse(looksAfter(SECOND, "another step"));
-        assertTrue(looksAfter(SECOND, "another step"));
+        suspended.set(false);
+        assertFalse(expiresAfter(0, "another step"));
+        assertFalse(expiresAfter(SECOND, "another step"));
+        assertTrue(expiresAfter(SECOND, "another step"));
     }
 
-    private boolean looksAfter(long nanos, String code) {
+    private boolean expiresAfter(long nanos, String code) {
         clock.addAndGet(nanos);
         return timer.hasExceeded(code, Thread.currentThread(), 2 * SECOND);
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.protocols.Network;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,8 +24,9 @@ class JournalTest {
     @Timeout(60)
     @ParameterizedTest
     @EnumSource
-    void tellsTheSameWhenTwoWorkersAskAtOnce(Network network) throws InterruptedException {
-        for (long seed = 0; seed < SEEDS; seed++) {
+    void journalReplaysAfterTwoWorkersRequestSameRowConcurrently(Network network)
+            throws InterruptedException {
+        for (long seed = Seeds.of(0); seed < Seeds.of(SEEDS); seed++) {
             var instance = RandomProtocols.instance(seed, network);
             var tables = new Tables(instance);
             tables.journal().begin();
@@ -43,7 +45,7 @@ class JournalTest {
                 continue;
             }
             for (var source : tables.rowSources()) {
-                askTwiceAtOnce(tables, () -> source.row(state));
+                runOnTwoThreads(tables, () -> source.row(state));
             }
             var rows = new Row[tables.rowsAtMost()];
             int found = tables.rowsOf(state, rows);
@@ -57,16 +59,17 @@ class JournalTest {
         }
     }
 
-    /// The other worker has asked before there is an answer, and gets the lock after it.
-    private static void askTwiceAtOnce(Tables tables, Runnable question)
+    /// Runs the lookup on two threads, so that the second thread misses the cache before the
+    /// first fills it, and acquires the lock afterwards.
+    private static void runOnTwoThreads(Tables tables, Runnable lookup)
             throws InterruptedException {
-        var other = new Thread(question);
+        var other = new Thread(lookup);
         synchronized (tables) {
             other.start();
             while (other.getState() != Thread.State.BLOCKED && other.isAlive()) {
                 other.join(1);
             }
-            question.run();
+            lookup.run();
         }
         other.join();
     }

@@ -11,6 +11,7 @@ import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,40 +32,45 @@ class RowListTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatIsForgottenIsTheSameWhenItIsAskedAgain(Network network) {
-        long forgetting =
-                LongStream.range(0, SEEDS)
-                        .mapToObj(seed -> RandomProtocols.instance(seed, network))
+    void evictedRowsAreRecomputedIdentically(Network network) {
+        // The first seeds are always included, because they are known to cause evictions.
+        var seeds =
+                LongStream.range(0, SEEDS).flatMap(n -> LongStream.of(n, Seeds.of(n))).distinct();
+        long evicting =
+                seeds.mapToObj(seed -> RandomProtocols.instance(seed, network))
                         .filter(instance -> instance.setup().ghost().isEmpty())
-                        .filter(RowListTest::agrees)
+                        .filter(instance ->
+                                assertDoesNotThrow(
+                                        () -> compareWithAndWithoutEviction(instance),
+                                        instance.bounds()::toString))
                         .count();
-        assertTrue(forgetting > 0, "nothing was ever forgotten");
+        assertTrue(evicting > 0, "no row was evicted");
     }
 
-    /// True when something was forgotten.
-    private static boolean agrees(Instance instance) {
-        var keeping = new Tables(instance, Optimizations.OFF);
-        var forgetting = new Tables(instance, Optimizations.EAGER);
-        forgetting.journal().begin();
-        var expected = explore(keeping);
-        assertEquals(expected, explore(forgetting));
-        boolean forgot =
-                IntStream.range(0, forgetting.rowCount())
-                        .anyMatch(forgetting.rowTable()::isEvicted);
-        assertEquals(expected, explore(forgetting));
-        assertEquals(keeping.rowCount(), forgetting.rowCount());
-        for (int row = 0; row < keeping.rowCount(); row++) {
-            assertEquals(keeping.useOfRow(row), forgetting.useOfRow(row));
+    /// Asserts that tables with and without eviction give the same transitions, and returns
+    /// whether any row was evicted.
+    private static boolean compareWithAndWithoutEviction(Instance instance) {
+        var retaining = new Tables(instance, Optimizations.OFF);
+        var evicting = new Tables(instance, Optimizations.EAGER);
+        evicting.journal().begin();
+        var expected = explore(retaining);
+        assertEquals(expected, explore(evicting));
+        boolean evicted =
+                IntStream.range(0, evicting.rowCount()).anyMatch(evicting.rowTable()::isEvicted);
+        assertEquals(expected, explore(evicting));
+        assertEquals(retaining.rowCount(), evicting.rowCount());
+        for (int row = 0; row < retaining.rowCount(); row++) {
+            assertEquals(retaining.useOfRow(row), evicting.useOfRow(row));
         }
-        assertEquals(keeping.cells(), forgetting.cells());
-        assertEquals(new HashSet<>(keeping.cellValues()), new HashSet<>(forgetting.cellValues()));
-        assertEquals(keeping.cells(), forgetting.cellValues().size());
-        var written = forgetting.journal().drain();
+        assertEquals(retaining.cells(), evicting.cells());
+        assertEquals(new HashSet<>(retaining.cellValues()), new HashSet<>(evicting.cellValues()));
+        assertEquals(retaining.cells(), evicting.cellValues().size());
+        var written = evicting.journal().drain();
         assertDoesNotThrow(() -> new Tables(instance, Optimizations.EAGER).replayJournal(written));
-        return forgot;
+        return evicted;
     }
 
-    /// What can happen in each of the first states.
+    /// Returns the successors of each of the first `STATES` states, in breadth-first order.
     private static List<List<Neighbour>> explore(Tables tables) {
         var values = new Values(tables);
         var states = new LinkedHashSet<GlobalState>();

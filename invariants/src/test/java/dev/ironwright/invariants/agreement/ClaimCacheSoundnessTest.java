@@ -17,6 +17,7 @@ import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Instance;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,7 +28,7 @@ import java.util.Optional;
 
 /// Tests violations that appear only after claims are cached by the fields that they read.
 class ClaimCacheSoundnessTest {
-    private static String source(String shared, String condition) {
+    private static String source(String shared, String condition, int lastCount) {
         return """
         import dev.ironwright.protocols.*;
         import java.util.*;
@@ -46,7 +47,7 @@ class ClaimCacheSoundnessTest {
             }
             record Count() implements HostAction<Node> {
                 public Outcome<Node> step(Node n, Local at) {
-                    return to(n.count < 20 ? node(n.count + 1, n.vote) : node(20, Vote.GIVEN));
+                    return to(n.count < %3$d ? node(n.count + 1, n.vote) : node(%3$d, Vote.GIVEN));
                 }
             }
             record Write() implements ReadHosts<Disk, Node> {
@@ -67,16 +68,17 @@ class ClaimCacheSoundnessTest {
             }
         }
         """
-                .formatted(shared, condition);
+                .formatted(shared, condition, lastCount);
     }
 
-    private static Instance instance(String condition) {
+    private static Instance instance(String condition, int lastCount) {
         var shared =
                 condition.contains("shared") ? "Optional.of(new Shared(vote))" : "Optional.empty()";
-        var source = new SourceFile("Late.java", source(shared, condition));
+        var source = new SourceFile("Late.java", source(shared, condition, lastCount));
         return Loader.compile(List.of(source)).model().within(Map.of(), Optional.empty());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -89,21 +91,34 @@ class ClaimCacheSoundnessTest {
                 "!Set.of(Vote.GIVEN).contains(n.vote)",
                 "Objects.equals(n.shared.get().vote, Vote.NONE)"
             })
-    void everyModeFindsBothViolations(String condition) {
-        var instance = instance(condition);
-        var lengths = Map.of("NoVote", 22, "NoWrite", 65);
+    void everyModeFindsViolationsThatOccurAfterCachesFill(String condition) {
+        assertBothViolationsFound(condition, 20);
+    }
+
+    /// The model is too small for the default thresholds, but the eager modes use the caches.
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"n.vote == Vote.NONE", "n.balance >= 0", "(int) field(n, \"balance\") >= 0"})
+    void everyModeFindsLateViolationsInSmallModel(String condition) {
+        assertBothViolationsFound(condition, 6);
+    }
+
+    private static void assertBothViolationsFound(String condition, int lastCount) {
+        var instance = instance(condition, lastCount);
+        int writeLength = 3 * (lastCount + 1) + 2;
+        var lengths = Map.of("NoVote", lastCount + 2, "NoWrite", writeLength);
         assertEquals(lengths, Agreement.onAllViolations(instance, Plan.DEFAULT));
 
         var symbolic =
                 Plan.DEFAULT.withOrder(Order.SYMBOLIC).withOptimizations(Optimizations.EAGER);
         var verdict = Agreement.check(instance.claiming(List.of("NoWrite")), symbolic).verdict();
         assertEquals("violated", verdict.label());
-        assertEquals(Optional.of(65), verdict.counterexample().map(Trace::length));
+        assertEquals(Optional.of(writeLength), verdict.counterexample().map(Trace::length));
     }
 
     @Test
-    void theModeDecidesHowOftenAClaimIsEvaluated() {
-        var instance = instance("n.vote.term < 2");
+    void cachingReducesNumberOfClaimEvaluations() {
+        var instance = instance("n.vote.term < 2", 20);
         assertEquals(22 * 22 * 22 + 1, evaluations(instance, Optimizations.OFF));
         assertTrue(evaluations(instance, Optimizations.ON) < 2_000);
         assertTrue(evaluations(instance, Optimizations.EAGER) < 100);

@@ -27,12 +27,12 @@ class ClaimCornersTest {
 
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED_DUPLICATING", "UNORDERED_LOSSY", "ORDERED_LOSSY"})
-    void everyClaimAloneIsJudgedAlike(Network network) {
+    void eachClaimCheckedAloneMatchesReferenceExplorer(Network network) {
         var model = Model.of(Painters.class);
         var lengths = new TreeMap<String, Integer>();
         for (var claim : model.claims()) {
-            var alone = model.claiming(List.of(claim.name()));
-            agreed(alone.within(Map.of(), Optional.of(network)), network)
+            var singleClaimModel = model.claiming(List.of(claim.name()));
+            assertAgreement(singleClaimModel.within(Map.of(), Optional.of(network)), network)
                     .length()
                     .ifPresent(length -> lengths.put(claim.name(), length));
         }
@@ -48,13 +48,13 @@ class ClaimCornersTest {
 
     @ParameterizedTest
     @EnumSource
-    void allClaimsTogetherAreJudgedAlike(Network network) {
+    void allClaimsCheckedTogetherMatchReferenceExplorer(Network network) {
         var model = Model.of(Painters.class);
-        var found = agreed(model.within(Map.of(), Optional.of(network)), network);
+        var found = assertAgreement(model.within(Map.of(), Optional.of(network)), network);
         assertEquals(Optional.of("NoneIsTheWitness"), found.property());
     }
 
-    private static Findings agreed(Instance instance, Network network) {
+    private static Findings assertAgreement(Instance instance, Network network) {
         return Agreement.on(instance, Plan.DEFAULT.withMaxDepth(network.consumes() ? 7 : 6));
     }
 
@@ -100,19 +100,19 @@ class ClaimCornersTest {
     }
 
     @Test
-    void aProtocolMayHaveNoHosts() {
+    void protocolWithOnlySharedVariablesMatchesReferenceExplorer() {
         var model = Model.of(Jugs.class);
         var all = Agreement.on(model.within(Map.of(), Optional.empty()), Plan.DEFAULT);
         assertEquals(Optional.of("Overflows"), all.property());
         var goals = model.claiming(List.of("Seven")).within(Map.of(), Optional.empty());
         assertEquals("deadlock", Agreement.on(goals, Plan.DEFAULT).verdict());
-        var anywhere = Plan.DEFAULT.withDeadlock(false);
-        assertEquals("holds", Agreement.on(goals, anywhere).verdict());
-        assertEquals(9, Agreement.on(goals, anywhere).distinct());
+        var noDeadlockCheck = Plan.DEFAULT.withDeadlock(false);
+        assertEquals("holds", Agreement.on(goals, noDeadlockCheck).verdict());
+        assertEquals(9, Agreement.on(goals, noDeadlockCheck).distinct());
     }
 
-    /// Nothing at all, of which nothing can be said.
-    static final class Nothing implements Protocol<None> {
+    /// A protocol without hosts or shared variables.
+    static final class EmptyProtocol implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
             return new Setup();
@@ -120,8 +120,8 @@ class ClaimCornersTest {
     }
 
     @Test
-    void aProtocolHasSomethingThatCouldAct() {
-        var instance = Model.of(Nothing.class).within(Map.of(), Optional.empty());
+    void protocolWithoutHostsOrSharedVariablesIsAnError() {
+        var instance = Model.of(EmptyProtocol.class).within(Map.of(), Optional.empty());
         var plan = Plan.DEFAULT.withDeadlock(false);
         var report = Checker.check(instance, plan, new Control(), Progress.Listener.SILENT);
         assertEquals("error", report.verdict().label());

@@ -13,9 +13,10 @@ import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.fixtures.Agreement;
-import dev.ironwright.invariants.fixtures.Executions;
-import dev.ironwright.invariants.fixtures.SeveralProcesses;
+import dev.ironwright.invariants.fixtures.QuickSeeds;
+import dev.ironwright.invariants.fixtures.SimulatedCluster;
 import dev.ironwright.invariants.fixtures.Sweeps;
+import dev.ironwright.invariants.fixtures.TraceValidator;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 
@@ -28,7 +29,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 
 /// Tests that a distributed search matches a local one, even when processes fail.
 class ClusterAgreementTest {
@@ -37,20 +37,29 @@ class ClusterAgreementTest {
 
     @TempDir Path folder;
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void severalFindWhatOneFinds(Network network) {
-        Sweeps.inParallel(LongStream.range(0, SEEDS), network, this::assertAgreement);
+    void clusterMatchesLocalSearch(Network network) {
+        Sweeps.inParallel(Sweeps.range(0, SEEDS), network, this::assertAgreement);
     }
 
     @ParameterizedTest
     @EnumSource
-    void severalFindWhatOneFindsWhereHostsCrash(Network network) {
+    void clusterMatchesLocalSearchOnOneQuickSeed(Network network) {
         Sweeps.inParallel(
-                LongStream.range(0, SEEDS),
+                QuickSeeds.randomProtocols(network).limit(1), network, this::assertAgreement);
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @EnumSource
+    void clusterMatchesLocalSearchOnModelsWithFaults(Network network) {
+        Sweeps.inParallel(
+                Sweeps.range(0, SEEDS),
                 network,
                 (over, seed) ->
-                        assertAlike(
+                        assertSameResults(
                                 FaultyProtocols.instance(seed, over),
                                 FaultyProtocols.plan(seed),
                                 "faulty" + over.name() + seed,
@@ -60,57 +69,63 @@ class ClusterAgreementTest {
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void severalFindWhatOneFindsInThousands(Network network) {
-        Sweeps.inParallel(LongStream.range(SEEDS, SEEDS + 100), network, this::assertAgreement);
+    void clusterMatchesLocalSearchOnManySeeds(Network network) {
+        Sweeps.inParallel(Sweeps.range(SEEDS, SEEDS + 100), network, this::assertAgreement);
     }
 
     private void assertAgreement(Network network, long seed) {
         var plan = RandomProtocols.plan(seed).withKeepGoing(seed % 4 == 0);
-        assertAlike(RandomProtocols.instance(seed, network), plan, network.name() + seed, seed);
+        assertSameResults(
+                RandomProtocols.instance(seed, network), plan, network.name() + seed, seed);
     }
 
-    private void assertAlike(Instance instance, Plan plan, String name, long seed) {
-        var alone = Agreement.check(instance, unreduced(plan));
-        var together = check(instance, unreduced(plan), seed);
-        assertAlike(alone, together);
-        new Executions(instance).assertAllOf(together);
-        var home = folder.resolve(name);
-        var some = saved(unreduced(plan), home, Checkpoints.Origin.ANEW);
+    private void assertSameResults(Instance instance, Plan plan, String name, long seed) {
+        var local = Agreement.check(instance, unreduced(plan));
+        var distributed = check(instance, unreduced(plan), seed);
+        assertSameResults(local, distributed);
+        new TraceValidator(instance).assertValidTraces(distributed);
+        var checkpointFolder = folder.resolve(name);
+        var firstRun = withCheckpoints(unreduced(plan), checkpointFolder, Checkpoints.Origin.ANEW);
         var _ =
                 check(
                         instance,
-                        some.withMaxDepth(Math.min(plan.maxDepth(), 1 + (int) seed % 5)),
+                        firstRun.withMaxDepth(
+                                Math.min(plan.maxDepth(), 1 + Math.floorMod(seed, 5))),
                         seed);
-        var rest = saved(unreduced(plan), home, Checkpoints.Origin.SAVED);
-        assertAlike(alone, check(instance, rest, seed + 1));
+        var resumedRun =
+                withCheckpoints(unreduced(plan), checkpointFolder, Checkpoints.Origin.SAVED);
+        assertSameResults(local, check(instance, resumedRun, seed + 1));
     }
 
-    private static void assertAlike(Report alone, Report together) {
-        assertEquals(Findings.of(alone), Findings.of(together));
-        assertEquals(alone.remarks().edge(), together.remarks().edge());
-        assertEquals(alone.verdict(), together.verdict());
-        assertEquals(alone.remarks().further().size(), together.remarks().further().size());
-        assertEquals(exercised(alone), exercised(together));
+    private static void assertSameResults(Report local, Report distributed) {
+        assertEquals(Findings.of(local), Findings.of(distributed));
+        assertEquals(local.remarks().edge(), distributed.remarks().edge());
+        assertEquals(local.verdict(), distributed.verdict());
+        assertEquals(local.remarks().further().size(), distributed.remarks().further().size());
+        assertEquals(comparableCoverage(local), comparableCoverage(distributed));
     }
 
     private static Report check(Instance instance, Plan plan, long seed) {
-        try (var several = new SeveralProcesses(instance, new SplittableRandom(seed))) {
+        try (var cluster = new SimulatedCluster(instance, new SplittableRandom(seed))) {
             return Checker.checkOn(
-                    several, instance, plan, new Control(), Progress.Listener.SILENT);
+                    cluster, instance, plan, new Control(), Progress.Listener.SILENT);
         }
     }
 
-    private static Plan saved(Plan plan, Path home, Checkpoints.Origin origin) {
-        var wanted = new Checkpoints(home, Duration.ofMinutes(5), origin, List.of());
-        return plan.withStorage(plan.storage().withCheckpoints(wanted));
+    private static Plan withCheckpoints(
+            Plan plan, Path checkpointFolder, Checkpoints.Origin origin) {
+        var checkpoints =
+                new Checkpoints(checkpointFolder, Duration.ofMinutes(5), origin, List.of());
+        return plan.withStorage(plan.storage().withCheckpoints(checkpoints));
     }
 
     private static Plan unreduced(Plan plan) {
         return plan.withSymmetry(Plan.Symmetry.OFF).withPartialOrder(Plan.PartialOrder.OFF);
     }
 
-    /// Which of two steps led to a state first is chance.
-    private static List<ActionCoverage> exercised(Report report) {
+    /// Returns the action coverage without the counts of new states, which depend on the
+    /// order in which workers reach a state.
+    private static List<ActionCoverage> comparableCoverage(Report report) {
         return report.coverage().actions().stream()
                 .map(it -> new ActionCoverage(it.action(), it.enabled(), 0, it.skipped()))
                 .toList();

@@ -7,6 +7,7 @@ import dev.ironwright.explorer.reference.RandomProtocol;
 import dev.ironwright.explorer.search.SleepSets;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.fixtures.Agreement;
+import dev.ironwright.invariants.fixtures.QuickSeeds;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Network;
@@ -21,42 +22,65 @@ import dev.ironwright.protocols.model.Model;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 
 /// Tests on random message-passing protocols that sleep sets preserve every state and its
 /// depth.
 class CommutingAgreementTest {
 
     private static final int SEEDS = 10;
-    private static final Model EVERYTHING = Model.of(RandomProtocol.class);
+    private static final Model FULL_MODEL = Model.of(RandomProtocol.class);
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void everyStateIsFound(Network network) {
+    void sleepSetsPreserveEveryState(Network network) {
+        Sweeps.inParallel(Sweeps.range(0, SEEDS), network, CommutingAgreementTest::assertAgreement);
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @EnumSource
+    void resultsAreEqualWithAndWithoutSleepSets(Network network) {
         Sweeps.inParallel(
-                LongStream.range(0, SEEDS), network, CommutingAgreementTest::assertAgreement);
+                Sweeps.range(0, SEEDS),
+                network,
+                (it, seed) -> Agreement.inEveryMode(instance(seed, it), plan(seed)));
     }
 
     @ParameterizedTest
-    @EnumSource
-    void disablingSleepSetsChangesNothing(Network network) {
+    @CsvSource({
+        "UNORDERED_DUPLICATING, 2 5 7",
+        "UNORDERED, 5 6 19",
+        "UNORDERED_LOSSY, 6 19 43",
+        "ORDERED, 5 23 25",
+        "ORDERED_LOSSY, 12 19 23"
+    })
+    void sleepSetsPreserveEveryStateOnQuickSeeds(Network network, String seeds) {
         Sweeps.inParallel(
-                LongStream.range(0, SEEDS),
+                Sweeps.fixed(seeds),
                 network,
-                (it, seed) -> Agreement.inEveryMode(instance(seed, it), plan(seed)));
+                (_, seed) -> {
+                    var instance = instance(seed, network);
+                    assertTrue(new SleepSets(new Tables(instance)).possible());
+                    assertTrue(instance.hosts().size() > 1);
+                    assertTrue(
+                            Agreement.inEveryMode(instance, plan(seed)).distinct()
+                                    >= QuickSeeds.MIN_STATES);
+                });
     }
 
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void everyStateOfThousandsIsFound(Network network) {
+    void sleepSetsPreserveEveryStateOnManySeeds(Network network) {
         Sweeps.inParallel(
-                LongStream.range(SEEDS, SEEDS + 2000),
+                Sweeps.range(SEEDS, SEEDS + 2000),
                 network,
                 CommutingAgreementTest::assertAgreement);
     }
@@ -67,26 +91,27 @@ class CommutingAgreementTest {
         Agreement.on(instance, plan(seed));
     }
 
-    /// Without a constraint a protocol may have no end, so the plan has.
+    /// Returns a plan with a depth limit, because these models have no constraint and may be
+    /// infinite.
     private static Plan plan(long seed) {
-        var dice = new SplittableRandom(~seed);
-        return Plan.DEFAULT.withDeadlock(dice.nextBoolean()).withMaxDepth(2 + dice.nextInt(5));
+        var random = new SplittableRandom(~seed);
+        return Plan.DEFAULT.withDeadlock(random.nextBoolean()).withMaxDepth(2 + random.nextInt(5));
     }
 
     private static Instance instance(long seed, Network network) {
-        var dice = new SplittableRandom(seed);
+        var random = new SplittableRandom(seed);
         var bounds =
                 Map.of(
                         "seed",
                         String.valueOf(seed),
                         "walkers",
-                        String.valueOf(1 + dice.nextInt(3)),
+                        String.valueOf(1 + random.nextInt(3)),
                         "keepers",
-                        String.valueOf(dice.nextInt(3)),
+                        String.valueOf(random.nextInt(3)),
                         "crowd",
                         "1",
                         "rarity",
-                        dice.nextBoolean() ? "100" : "1000000",
+                        random.nextBoolean() ? "100" : "1000000",
                         "ordered",
                         String.valueOf(network.ordered()),
                         "shared",
@@ -95,26 +120,26 @@ class CommutingAgreementTest {
                         "false");
         var model =
                 new Model(
-                        EVERYTHING.type(),
-                        EVERYTHING.bounds(),
-                        EVERYTHING.actions().stream()
-                                .filter(action -> fits(action, network))
-                                .filter(_ -> dice.nextInt(5) > 0)
+                        FULL_MODEL.type(),
+                        FULL_MODEL.bounds(),
+                        FULL_MODEL.actions().stream()
+                                .filter(action -> allowsSleepSets(action, network))
+                                .filter(_ -> random.nextInt(5) > 0)
                                 .toList(),
-                        EVERYTHING.claims().stream()
-                                .filter(CommutingAgreementTest::isAboutStates)
-                                .filter(_ -> dice.nextBoolean())
+                        FULL_MODEL.claims().stream()
+                                .filter(CommutingAgreementTest::isLocalStateClaim)
+                                .filter(_ -> random.nextBoolean())
                                 .toList());
         return model.within(bounds, Optional.of(network));
     }
 
-    private static boolean fits(ActionType action, Network network) {
+    private static boolean allowsSleepSets(ActionType action, Network network) {
         return action.shared().isEmpty()
                 && !PairAction.class.isAssignableFrom(action.record())
                 && (!network.consumes() || !ReadInbox.class.isAssignableFrom(action.record()));
     }
 
-    private static boolean isAboutStates(ClaimType claim) {
+    private static boolean isLocalStateClaim(ClaimType claim) {
         return !Constraint.class.isAssignableFrom(claim.record())
                 && !StepInvariant.class.isAssignableFrom(claim.record())
                 && claim.components().stream()

@@ -46,8 +46,8 @@ class DirectEvaluationTest {
 
     /// Returns a specification without hosts that counts in two dimensions.
     ///
-    /// @param late a statement that runs in one step, long after the switch to direct evaluation
-    private static Instance grid(String late, String members) {
+    /// @param lateStatement a statement that runs in one step, long after the switch to direct evaluation
+    private static Instance grid(String lateStatement, String members) {
         var source =
                 """
                 import com.google.common.collect.*;
@@ -72,7 +72,7 @@ class DirectEvaluationTest {
                     %3$s
                 }
                 """
-                        .formatted(SIDE - 1, late, members);
+                        .formatted(SIDE - 1, lateStatement, members);
         return Loader.compile(List.of(new SourceFile("Grid.java", source)))
                 .model()
                 .within(Map.of(), Optional.empty());
@@ -83,7 +83,7 @@ class DirectEvaluationTest {
     }
 
     @Test
-    void theSearchSwitchesAndReportsTheSameResults() {
+    void switchToDirectEvaluationPreservesResults() {
         var instance =
                 grid(
                         "",
@@ -101,7 +101,7 @@ class DirectEvaluationTest {
     }
 
     @Test
-    void totalityCountsDirectEvaluations() {
+    void totalityReportIncludesDirectlyEvaluatedSteps() {
         var instance = grid("", "");
         assertEquals(
                 Totality.of(Agreement.check(instance, PLAN.withAllCells())),
@@ -118,7 +118,7 @@ class DirectEvaluationTest {
                 "record Divides(Point p) implements Invariant { public boolean holds() { return p.y"
                         + " < 80 || 1 / (p.x - 80) < 2; } }"
             })
-    void aLateViolationHasTheSameTrace(String claim) {
+    void violationUnderDirectEvaluationHasSameTraceAsCachedSearch(String claim) {
         var instance = grid("", claim);
         var report = Agreement.check(instance, PLAN.withWorkers(1));
         assertTrue(isDirect(report));
@@ -137,7 +137,7 @@ class DirectEvaluationTest {
                 "return to(p).send(new HostId(\"none\", 0), null);",
                 "return to(new Point(0, 999, new HashSet<>()));"
             })
-    void anInvalidStepHasTheSameError(String statement) {
+    void invalidStepUnderDirectEvaluationGivesSameErrorAsCachedSearch(String statement) {
         var instance = grid(statement, "");
         var report = Agreement.check(instance, PLAN.withWorkers(1));
         assertTrue(isDirect(report));
@@ -172,7 +172,7 @@ class DirectEvaluationTest {
 
     record Count(int n) {}
 
-    static final class Drifts implements Specification<None> {
+    static final class BecomesImpure implements Specification<None> {
         private static final AtomicInteger CALLS = new AtomicInteger();
 
         @Override
@@ -190,8 +190,8 @@ class DirectEvaluationTest {
     }
 
     @Test
-    void theSampleDetectsAStepThatBecomesImpure() {
-        var report = Failures.report(Drifts.class, PLAN);
+    void sampledReevaluationDetectsStepThatBecomesImpure() {
+        var report = Failures.report(BecomesImpure.class, PLAN);
         assertTrue(isDirect(report));
         assertEquals(
                 Mistake.Kind.UNSTABLE,
@@ -199,7 +199,7 @@ class DirectEvaluationTest {
     }
 
     /// Its steps are pure until the search has found a violation.
-    static final class DriftsLate implements Specification<None> {
+    static final class ImpureAfterViolation implements Specification<None> {
         private static final AtomicBoolean FOUND = new AtomicBoolean();
         private static final AtomicInteger CALLS = new AtomicInteger();
 
@@ -234,7 +234,7 @@ class DirectEvaluationTest {
 
     @Test
     void aStepThatIsImpureWhileATraceIsBuiltIsAModelError() {
-        var report = Failures.report(DriftsLate.class, PLAN.withWorkers(1));
+        var report = Failures.report(ImpureAfterViolation.class, PLAN.withWorkers(1));
         assertTrue(isDirect(report));
         assertEquals(
                 Mistake.Kind.UNSTABLE,
@@ -244,7 +244,7 @@ class DirectEvaluationTest {
     record Digit(int value) {}
 
     /// The shared counter has many values, which then repeat in all combinations of the digits.
-    static final class Settles implements Protocol<None> {
+    static final class RepeatsLate implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
             return new Setup()
@@ -270,8 +270,8 @@ class DirectEvaluationTest {
     }
 
     @Test
-    void aSlotReturnsToTheTablesWhenItsValuesRepeat() {
-        var report = Failures.report(Settles.class, PLAN);
+    void cachingResumesWhenSharedValuesStartToRepeat() {
+        var report = Failures.report(RepeatsLate.class, PLAN);
         assertEquals(1_500 + 531_441, report.census().distinct());
         assertTrue(isDirect(report));
         assertTrue(report.census().cells() < 7 * 300_000, () -> report.census().toString());

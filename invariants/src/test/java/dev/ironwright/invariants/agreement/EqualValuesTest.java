@@ -11,10 +11,11 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.fixtures.Agreement;
-import dev.ironwright.invariants.fixtures.SeveralProcesses;
+import dev.ironwright.invariants.fixtures.SimulatedCluster;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +32,7 @@ import java.util.SplittableRandom;
 /// Equal values are separate states where the model may behave differently.
 class EqualValuesTest {
 
-    /// Stores one of two equal values, and evaluates an expression on it.
+    /// A model template that stores one of two equal values and evaluates a claim on it.
     private static final String MODEL =
             """
             import dev.ironwright.protocols.*;
@@ -96,7 +97,8 @@ class EqualValuesTest {
                     Set<Integer> | ImmutableSet.copyOf(list) | node.state().box.stream().allMatch(x -> ("" + x).contains("1, 2"))
                     Set<Integer> | ImmutableSet.copyOf(list) | node.state().box.get().toString().contains("1, 2")
                     """)
-    void anObservedDifferenceIsExplored(String type, String value, String claim) {
+    void equalValuesThatModelDistinguishesAreSeparateStates(
+            String type, String value, String claim) {
         assertEquals("violated:Holds", label(check(type, value, claim).verdict()));
     }
 
@@ -112,7 +114,7 @@ class EqualValuesTest {
                     Entry | new Entry(1, list.get(0)) | new Entry(v.key, v.extra + 1).key == 1
                     Id | b ? new Id(1) : Id.ONE | v.equals(Id.ONE)
                     """)
-    void anUnobservedDifferenceAddsNoStates(String type, String value, String claim) {
+    void equalValuesThatModelCannotDistinguishAreOneState(String type, String value, String claim) {
         var report = check(type, value, claim);
         assertEquals("holds", label(report.verdict()));
         assertEquals(3, report.census().distinct());
@@ -125,7 +127,8 @@ class EqualValuesTest {
         "Waiters, violated:SecondNeverOwns",
         "Entries, violated:LogsAgree"
     })
-    void examplesHaveTheirVerdicts(String name, String verdict) throws IOException {
+    void exampleModelsWithEqualValuesGetExpectedVerdicts(String name, String verdict)
+            throws IOException {
         var file = Path.of("src/test/resources/models/values", name + ".java");
         assertEquals(verdict, label(check(name, Files.readString(file)).verdict()));
     }
@@ -140,7 +143,7 @@ class EqualValuesTest {
     /// The second order appears only in states whose fingerprints are already known.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
-    void aClusterNeverMergesOrdersThatMatter(int seed) {
+    void clusterReportsErrorWhenIterationOrderOfEqualSetsMatters(int seed) {
         var value = "ImmutableSet.copyOf(self.box.isEmpty() ? List.of(1, 2) : List.of(2, 1))";
         var report = checkOnCluster(source("Set<Integer>", value, "first(v) == 1"), seed);
         var failed = assertInstanceOf(Verdict.Failed.class, report.verdict());
@@ -151,7 +154,7 @@ class EqualValuesTest {
 
     private static Report checkOnCluster(String source, int seed) {
         var instance = instance("Twins", source);
-        try (var cluster = new SeveralProcesses(instance, new SplittableRandom(seed))) {
+        try (var cluster = new SimulatedCluster(instance, new SplittableRandom(Seeds.of(seed)))) {
             return Checker.checkOn(
                     cluster, instance, Plan.DEFAULT, new Control(), Progress.Listener.SILENT);
         }

@@ -1,7 +1,11 @@
 package dev.ironwright.invariants.agreement;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.ironwright.explorer.reference.FaultyProtocols;
+import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.Agreement;
+import dev.ironwright.invariants.fixtures.QuickSeeds;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.Network;
 
@@ -9,36 +13,41 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import java.util.stream.LongStream;
-
 /// Compares the checker with the reference explorer under crashes, packet loss, duplication,
 /// partitions and clocks.
 class FaultyAgreementTest {
 
     private static final int SEEDS = 10;
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void bothExplorersAgree(Network network) {
+    void checkerMatchesReferenceExplorerUnderFaults(Network network) {
+        Sweeps.inParallel(Sweeps.range(0, SEEDS), network, FaultyAgreementTest::assertAgreement);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void checkerMatchesReferenceExplorerOnQuickSeeds(Network network) {
         Sweeps.inParallel(
-                LongStream.range(0, SEEDS),
+                QuickSeeds.faultyProtocols(network),
                 network,
-                (it, seed) ->
-                        Agreement.inEveryMode(
-                                FaultyProtocols.instance(seed, it), FaultyProtocols.plan(seed)));
+                (_, seed) ->
+                        assertTrue(
+                                assertAgreement(network, seed).distinct()
+                                        >= QuickSeeds.MIN_STATES));
     }
 
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void bothExplorersAgreeOnThousands(Network network) {
+    void checkerMatchesReferenceExplorerUnderFaultsOnManySeeds(Network network) {
         Sweeps.inParallel(
-                LongStream.range(SEEDS, SEEDS + 2000),
-                network,
-                FaultyAgreementTest::assertAgreement);
+                Sweeps.range(SEEDS, SEEDS + 2000), network, FaultyAgreementTest::assertAgreement);
     }
 
-    private static void assertAgreement(Network network, long seed) {
-        Agreement.on(FaultyProtocols.instance(seed, network), FaultyProtocols.plan(seed));
+    private static Findings assertAgreement(Network network, long seed) {
+        return Agreement.inEveryMode(
+                FaultyProtocols.instance(seed, network), FaultyProtocols.plan(seed));
     }
 }

@@ -8,36 +8,46 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
-import dev.ironwright.explorer.tables.FewBits;
+import dev.ironwright.explorer.tables.TruncatedFingerprints;
 import dev.ironwright.invariants.claims.monitor.Claims;
-import dev.ironwright.invariants.fixtures.Executions;
+import dev.ironwright.invariants.fixtures.QuickSeeds;
 import dev.ironwright.invariants.fixtures.SavedSearch;
+import dev.ironwright.invariants.fixtures.Sweeps;
+import dev.ironwright.invariants.fixtures.TraceValidator;
 import dev.ironwright.protocols.Network;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-
-import java.util.stream.LongStream;
 
 /// Tests that an exact search is correct when fingerprints are so short that most collide.
 class FingerprintCollisionTest {
 
-    private static final int BITS = 5;
+    private static final int FINGERPRINT_BITS = 5;
+
+    @Tag("integration")
+    @ParameterizedTest
+    @EnumSource
+    void exactSearchSeparatesStatesWithEqualFingerprints(Network network) {
+        Sweeps.forEach(Sweeps.range(0, 20), seed -> assertAgreement(seed, network));
+    }
 
     @ParameterizedTest
     @EnumSource
-    void statesWithOneFingerprintAreToldApartExactly(Network network) {
-        LongStream.range(0, 20)
-                .forEach(seed -> {
-                    var search = SavedSearch.of(seed, network, Identity.EXACT);
-                    var report = search(search);
-                    assertEquals(search.expected(), Findings.of(report), () -> "seed=" + seed);
-                    new Executions(search.instance()).assertAllOf(report);
-                });
+    void exactSearchSeparatesCollidingStatesOnQuickSeeds(Network network) {
+        Sweeps.forEach(QuickSeeds.randomProtocols(network), seed -> assertAgreement(seed, network));
+    }
+
+    private static void assertAgreement(long seed, Network network) {
+        var search = SavedSearch.of(seed, network, Identity.EXACT);
+        var report = search(search);
+
+        assertEquals(search.expected(), Findings.of(report));
+        new TraceValidator(search.instance()).assertValidTraces(report);
     }
 
     private static Report search(SavedSearch search) {
-        var tables = FewBits.of(search.instance(), BITS);
+        var tables = TruncatedFingerprints.of(search.instance(), FINGERPRINT_BITS);
         return Explorer.explore(
                 tables, new Claims(tables), search.plan(), new Control(), Progress.Listener.SILENT);
     }

@@ -9,8 +9,9 @@ import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.ReferenceExplorer;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.Agreement;
-import dev.ironwright.invariants.fixtures.Executions;
+import dev.ironwright.invariants.fixtures.QuickSeeds;
 import dev.ironwright.invariants.fixtures.Sweeps;
+import dev.ironwright.invariants.fixtures.TraceValidator;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 
@@ -20,25 +21,32 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.Set;
-import java.util.stream.LongStream;
 
 /// Tests that all search orders agree on random protocols, with and without a depth limit.
 class OrderAgreementTest {
 
     private static final int SEEDS = 15;
-    private static final Set<String> FOUND = Set.of("violated", "deadlock");
+    private static final Set<String> COUNTEREXAMPLE_VERDICTS = Set.of("violated", "deadlock");
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void everyOrderFindsTheSame(Network network) {
+    void everySearchOrderMatchesReferenceExplorer(Network network) {
         Sweeps.inParallel(
                 Sweeps.smallProtocols(SEEDS, network),
                 network,
                 OrderAgreementTest::assertAgreement);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void everySearchOrderMatchesReferenceExplorerOnQuickSeeds(Network network) {
+        Sweeps.inParallel(
+                QuickSeeds.randomProtocols(network), network, OrderAgreementTest::assertAgreement);
+    }
+
     @Test
-    void everyOrderReportsThatAllInitialStatesArePruned() {
+    void everySearchOrderReportsThatAllInitialStatesArePruned() {
         assertAgreement(Network.UNORDERED_DUPLICATING, 105);
         assertAgreement(Network.ORDERED, 1039);
     }
@@ -46,8 +54,8 @@ class OrderAgreementTest {
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void everyOrderFindsTheSameInThousands(Network network) {
-        Sweeps.inParallel(LongStream.range(0, 2000), network, OrderAgreementTest::assertAgreement);
+    void everySearchOrderMatchesReferenceExplorerOnManySeeds(Network network) {
+        Sweeps.inParallel(Sweeps.range(0, 2000), network, OrderAgreementTest::assertAgreement);
     }
 
     private static void assertAgreement(Network network, long seed) {
@@ -63,17 +71,19 @@ class OrderAgreementTest {
     private static void assertDeepening(Findings expected, Instance instance, Plan plan) {
         var report = Agreement.check(instance, plan.withOrder(Order.ITERATIVE_DEEPENING));
         assertEquals(expected, Findings.of(report));
-        new Executions(instance).assertAllOf(report);
+        new TraceValidator(instance).assertValidTraces(report);
     }
 
     /// It may find something else, further away, but never nothing.
     private static void assertDepthFirst(Findings expected, Instance instance, Plan plan) {
         var report = Agreement.check(instance, plan.withOrder(Order.DEPTH_FIRST));
-        if (FOUND.contains(expected.verdict())) {
-            assertTrue(FOUND.contains(report.verdict().label()), () -> "" + report.verdict());
+        if (COUNTEREXAMPLE_VERDICTS.contains(expected.verdict())) {
+            assertTrue(
+                    COUNTEREXAMPLE_VERDICTS.contains(report.verdict().label()),
+                    () -> "" + report.verdict());
         } else {
             assertEquals(expected, Findings.of(report));
         }
-        new Executions(instance).assertAllOf(report);
+        new TraceValidator(instance).assertValidTraces(report);
     }
 }

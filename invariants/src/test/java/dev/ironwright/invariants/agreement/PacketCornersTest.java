@@ -58,7 +58,7 @@ class PacketCornersTest {
         }
     }
 
-    /// The same message twice, and another, in one step; and to everybody, the sender too.
+    /// Broadcasts the same message twice in one step, with another message in between.
     static final class Echo implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
@@ -112,7 +112,7 @@ class PacketCornersTest {
 
     record Reply(int n) implements Message {}
 
-    /// Two roles, packets both ways, some of them there from the start, some that nobody takes.
+    /// Clients and a server, with initial packets and with packets that no action receives.
     static final class Service implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
@@ -250,7 +250,8 @@ class PacketCornersTest {
         }
     }
 
-    /// Equal moves are generated as often as they are given; a choice of nothing is a skip.
+    /// Offers equal outcomes, each of which counts as generated, and an empty choice, which
+    /// disables the action.
     static final class Choices implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
@@ -284,8 +285,8 @@ class PacketCornersTest {
 
     @ParameterizedTest
     @EnumSource
-    void aHostWritesToItself(Network network) {
-        var found = agreed(Diary.class, network);
+    void packetsSentToSelfMatchReferenceExplorer(Network network) {
+        var found = assertAgreement(Diary.class, network);
         assertEquals(network.consumes() ? "deadlock" : "holds", found.verdict());
         // A queue that only a loss can unblock is a deadlock, which ends the search early.
         assertEquals(network.ordered() ? List.of("ReadsTheLast") : List.of(), found.unreached());
@@ -297,15 +298,15 @@ class PacketCornersTest {
 
     @ParameterizedTest
     @EnumSource
-    void theSameMessageIsSentTwiceInOneStep(Network network) {
-        var found = agreed(Echo.class, network);
+    void messageSentTwiceInOneStepIsKeptTwiceUnlessNetworkDuplicates(Network network) {
+        var found = assertAgreement(Echo.class, network);
         assertEquals(network.consumes() ? "violated" : "holds", found.verdict());
     }
 
     @ParameterizedTest
     @EnumSource
-    void twoRolesTalkBothWays(Network network) {
-        var found = agreed(Service.class, network);
+    void requestReplyProtocolMatchesReferenceExplorer(Network network) {
+        var found = assertAgreement(Service.class, network);
         assertEquals(
                 network.consumes() ? Optional.of("CalledBefore") : Optional.of("RepliedInOrder"),
                 found.property());
@@ -313,8 +314,8 @@ class PacketCornersTest {
 
     @ParameterizedTest
     @EnumSource
-    void equalMovesAreGeneratedEach(Network network) {
-        assertEquals("holds", agreed(Choices.class, network).verdict());
+    void duplicateOutcomesEachCountAsGeneratedState(Network network) {
+        assertEquals("holds", assertAgreement(Choices.class, network).verdict());
     }
 
     @ParameterizedTest(name = "{0}: never {1}")
@@ -327,11 +328,13 @@ class PacketCornersTest {
                     ORDERED,               LostTheSecond MissedTheSecond ReadBackwards ReadTwice
                     ORDERED_LOSSY,         ReadBackwards ReadTwice
                     """)
-    void whatIsReadDependsOnTheNetwork(Network network, String never) {
-        assertEquals(List.of(never.split(" ")), agreed(Letters.class, network).unreached());
+    void possibleDeliveryOrdersDependOnNetwork(Network network, String unreachedGoals) {
+        assertEquals(
+                List.of(unreachedGoals.split(" ")),
+                assertAgreement(Letters.class, network).unreached());
     }
 
-    private static Findings agreed(Class<?> protocol, Network network) {
+    private static Findings assertAgreement(Class<?> protocol, Network network) {
         var instance = Model.of(protocol).within(Map.of(), Optional.of(network));
         return Agreement.on(instance, Plan.DEFAULT.withMaxDepth(30));
     }

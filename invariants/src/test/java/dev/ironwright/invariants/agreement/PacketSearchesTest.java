@@ -11,21 +11,22 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.RandomGossip;
 import dev.ironwright.invariants.fixtures.Agreement;
+import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 
 /// Tests the caching of claims over `Packets` by the searches that they make.
 class PacketSearchesTest {
 
     private static final int SEEDS = 16;
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -39,39 +40,48 @@ class PacketSearchesTest {
                 "Throws",
                 "Refines"
             })
-    void everyModeAgreesWithTheUncachedSearch(String claim) {
-        var plan = RandomGossip.PLAN.withMaxDepth(6).withWorkers(1);
-        var late = new AtomicInteger();
-        IntStream.range(0, SEEDS)
-                .parallel()
-                .forEach(seed -> {
-                    var instance = RandomGossip.withSetClaim(seed, claim);
-                    var expected =
-                            Agreement.check(instance, plan.withOptimizations(Optimizations.OFF));
-                    for (var mode :
-                            List.of(
-                                    Optimizations.ON,
-                                    Optimizations.EAGER,
-                                    Optimizations.SWITCHING)) {
-                        var report = Agreement.check(instance, plan.withOptimizations(mode));
-                        assertEquals(
-                                outcome(expected),
-                                outcome(report),
-                                () -> "seed=" + seed + " " + mode);
-                    }
-                    if (expected.verdict()
-                            .counterexample()
-                            .filter(it -> it.length() > 3)
-                            .isPresent()) {
-                        late.incrementAndGet();
-                    }
-                });
+    void everyModeMatchesUncachedSearch(String claim) {
+        long lateViolations =
+                Sweeps.count(
+                        Sweeps.anchoredRange(0, SEEDS).parallel(),
+                        seed -> assertAgreement(seed, claim));
+
         assertTrue(
-                late.get() >= 2,
-                () -> claim + " has only " + late + " violations after the caches fill");
+                lateViolations >= 2,
+                () -> claim + " has only " + lateViolations + " violations after the caches fill");
     }
 
-    /// A model error ends the search in the middle of a level, so its counts vary.
+    @ParameterizedTest
+    @CsvSource({
+        "Contains, 4",
+        "Matches, 2",
+        "Filters, 0",
+        "Narrows, 3",
+        "Iterates, 2",
+        "Collects, 2",
+        "Nests, 0",
+        "Throws, 7",
+        "Refines, 0"
+    })
+    void everyModeFindsALateViolationOnQuickSeeds(String claim, long seed) {
+        assertTrue(assertAgreement(seed, claim), "no violation after the caches fill");
+    }
+
+    /// Compares every mode with the uncached search, and returns whether the counterexample is long
+    /// enough for the caches to be in use.
+    private static boolean assertAgreement(long seed, String claim) {
+        var plan = RandomGossip.PLAN.withMaxDepth(6).withWorkers(1);
+        var instance = RandomGossip.withSetClaim(seed, claim);
+        var expected = Agreement.check(instance, plan.withOptimizations(Optimizations.OFF));
+        for (var mode : List.of(Optimizations.ON, Optimizations.EAGER, Optimizations.SWITCHING)) {
+            var report = Agreement.check(instance, plan.withOptimizations(mode));
+            assertEquals(outcome(expected), outcome(report), mode::toString);
+        }
+        return expected.verdict().counterexample().filter(it -> it.length() > 3).isPresent();
+    }
+
+    /// Returns the comparable parts of a report. Counts are omitted after a model error,
+    /// because it ends the search in the middle of a level.
     private static Object outcome(Report report) {
         return report.verdict() instanceof Verdict.Failed(var mistake, var trace)
                 ? List.of(mistake.kind(), trace.map(Trace::length))
@@ -80,19 +90,20 @@ class PacketSearchesTest {
 
     @ParameterizedTest
     @CsvSource({"Contains, true", "Matches, true", "Iterates, false", "Collects, false"})
-    void aSearchIsNotEvaluatedForEverySet(String claim, boolean searches) {
-        var whole =
+    void claimThatOnlyQueriesPacketsIsEvaluatedFarLessThanOncePerState(
+            String claim, boolean cacheable) {
+        var instance =
                 Model.of(RandomGossip.class)
                         .within(new RandomGossip.Bounds(2, 5, Integer.MAX_VALUE))
                         .claiming(List.of(claim));
-        var report = Agreement.check(whole, RandomGossip.PLAN.withMaxDepth(11));
+        var report = Agreement.check(instance, RandomGossip.PLAN.withMaxDepth(11));
         long tuples =
                 report.coverage().claims().stream()
                         .filter(it -> it.claim().equals(claim))
                         .mapToLong(Coverage.ClaimCoverage::tuples)
                         .sum();
         assertEquals(
-                searches,
+                cacheable,
                 4 * tuples < report.census().distinct(),
                 () -> tuples + " evaluations in " + report.census());
     }

@@ -11,6 +11,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.reference.RandomErrands;
 import dev.ironwright.invariants.Checker;
+import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
@@ -24,75 +25,83 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 
 /// Tests on random protocols that partial-order reduction preserves every verdict.
 class PartialOrderAgreementTest {
 
-    private static final Model EVERYTHING = Model.of(RandomErrands.class);
+    private static final Model FULL_MODEL = Model.of(RandomErrands.class);
     private static final int SEEDS = 25;
-    private static final long MOST = 20_000;
+    private static final long MAX_STATES = 20_000;
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void bothFindTheSame(Network network) {
-        agree(0, SEEDS, network);
+    void reductionPreservesVerdict(Network network) {
+        assertTrue(countReduced(Sweeps.anchoredRange(0, SEEDS), network) > SEEDS / 20);
+    }
+
+    /// The reduction prunes states in each of these models.
+    @ParameterizedTest
+    @CsvSource({
+        "UNORDERED_DUPLICATING, 12 13 21",
+        "UNORDERED, 23 29 35",
+        "UNORDERED_LOSSY, 1 10 17",
+        "ORDERED, 29 35 68",
+        "ORDERED_LOSSY, 23 26 33"
+    })
+    void reductionPreservesVerdictOnQuickSeeds(Network network, String seeds) {
+        assertEquals(3, countReduced(Sweeps.fixed(seeds), network));
     }
 
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void bothFindTheSameInThousands(Network network) {
-        agree(SEEDS, SEEDS + 2000, network);
+    void reductionPreservesVerdictOnManySeeds(Network network) {
+        assertTrue(countReduced(Sweeps.range(SEEDS, SEEDS + 2000), network) > 2000 / 20);
     }
 
     /// A step fails before the counterexample that is found first.
     @ParameterizedTest
     @CsvSource({"893, UNORDERED_DUPLICATING", "1442, ORDERED_LOSSY"})
-    void aStepThatFailsEarlierIsFoundToo(long seed, Network network) {
-        var _ = agree(seed, network);
+    void reducedSearchFindsStepErrorThatPrecedesCounterexample(long seed, Network network) {
+        var _ = assertSameVerdict(seed, network);
     }
 
-    private static void agree(long from, long to, Network network) {
-        int smaller = 0;
-        for (long seed = from; seed < to; seed++) {
-            try {
-                smaller += agree(seed, network);
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("seed=%d network=%s".formatted(seed, network), e);
-            }
-        }
-        assertTrue(smaller > (to - from) / 20, "reduced: " + smaller);
+    private static long countReduced(LongStream seeds, Network network) {
+        return Sweeps.count(seeds, seed -> assertSameVerdict(seed, network));
     }
 
-    /// @return 1 when fewer states were visited
-    private static int agree(long seed, Network network) {
-        var dice = new SplittableRandom(~seed);
+    /// Compares the reduced search with the full one, and returns whether it visited fewer
+    /// states.
+    private static boolean assertSameVerdict(long seed, Network network) {
+        var random = new SplittableRandom(~seed);
         var instance = instance(seed, network);
         var plan =
                 Plan.DEFAULT
-                        .withDeadlock(dice.nextBoolean())
-                        .withMaxStates(MOST)
-                        .withWorkers(1 + dice.nextInt(2));
-        var all = check(instance, plan.withPartialOrder(PartialOrder.OFF));
-        if (all.verdict() instanceof Verdict.HoldsWithin) {
-            return 0;
+                        .withDeadlock(random.nextBoolean())
+                        .withMaxStates(MAX_STATES)
+                        .withWorkers(1 + random.nextInt(2));
+        var unreduced = check(instance, plan.withPartialOrder(PartialOrder.OFF));
+        if (unreduced.verdict() instanceof Verdict.HoldsWithin) {
+            return false;
         }
-        // It may look further than the other had to.
-        var further = plan.withMaxStates(10 * MOST);
-        var fewer = check(instance, further.withPartialOrder(PartialOrder.ON));
-        assertEquals(found(all.verdict()), found(fewer.verdict()));
-        var auto = check(instance, further.withMany(40));
-        assertEquals(found(all.verdict()), found(auto.verdict()), "auto");
-        boolean whole = all.verdict().counterexample().isEmpty();
-        return whole && fewer.census().distinct() < all.census().distinct() ? 1 : 0;
+        // The reduced search may go deeper than the full search, so it gets a higher limit.
+        var largerPlan = plan.withMaxStates(10 * MAX_STATES);
+        var reduced = check(instance, largerPlan.withPartialOrder(PartialOrder.ON));
+        assertEquals(summary(unreduced.verdict()), summary(reduced.verdict()));
+        var auto = check(instance, largerPlan.withMany(40));
+        assertEquals(summary(unreduced.verdict()), summary(auto.verdict()), "auto");
+        boolean complete = unreduced.verdict().counterexample().isEmpty();
+        return complete && reduced.census().distinct() < unreduced.census().distinct();
     }
 
     private static Report check(Instance instance, Plan plan) {
         return Checker.check(instance, plan, new Control(), Progress.Listener.SILENT);
     }
 
-    /// The verdict and what it is about, without the trace.
-    private static String found(Verdict verdict) {
+    /// Describes the verdict with its claim, goals or kind of error, but without the trace.
+    private static String summary(Verdict verdict) {
         return switch (verdict) {
             case Verdict.Violated violated ->
                     violated.property() + violated.trace().transitions().size();
@@ -103,28 +112,28 @@ class PartialOrderAgreementTest {
     }
 
     static Instance instance(long seed, Network network) {
-        var dice = new SplittableRandom(seed);
+        var random = new SplittableRandom(seed);
         var rarities = new int[] {20, 100, 1000, 1_000_000};
         var bounds =
                 Map.of(
                         "seed", String.valueOf(seed),
-                        "runners", String.valueOf(1 + dice.nextInt(2)),
-                        "porters", String.valueOf(dice.nextInt(3)),
-                        "breath", String.valueOf(1 + dice.nextInt(2)),
-                        "rarity", String.valueOf(rarities[dice.nextInt(rarities.length)]),
-                        "mishap", dice.nextInt(4) == 0 ? "20" : "1000000",
-                        "watched", String.valueOf(dice.nextInt(3) == 0));
+                        "runners", String.valueOf(1 + random.nextInt(2)),
+                        "porters", String.valueOf(random.nextInt(3)),
+                        "breath", String.valueOf(1 + random.nextInt(2)),
+                        "rarity", String.valueOf(rarities[random.nextInt(rarities.length)]),
+                        "mishap", random.nextInt(4) == 0 ? "20" : "1000000",
+                        "watched", String.valueOf(random.nextInt(3) == 0));
         boolean watched = bounds.get("watched").equals("true");
         var model =
                 new Model(
-                        EVERYTHING.type(),
-                        EVERYTHING.bounds(),
-                        EVERYTHING.actions().stream().filter(_ -> dice.nextInt(5) > 0).toList(),
-                        EVERYTHING.claims().stream()
+                        FULL_MODEL.type(),
+                        FULL_MODEL.bounds(),
+                        FULL_MODEL.actions().stream().filter(_ -> random.nextInt(5) > 0).toList(),
+                        FULL_MODEL.claims().stream()
                                 .filter(claim -> watched || !claim.name().equals("Logged"))
-                                .filter(_ -> dice.nextInt(4) == 0)
+                                .filter(_ -> random.nextInt(4) == 0)
                                 .toList(),
-                        seed % 4 == 3 ? EVERYTHING.limits() : List.of());
+                        seed % 4 == 3 ? FULL_MODEL.limits() : List.of());
         return model.within(bounds, Optional.of(network));
     }
 }

@@ -3,12 +3,12 @@ package dev.ironwright.invariants.agreement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.base.Splitter;
 import com.google.common.math.Quantiles;
 
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.Agreement;
+import dev.ironwright.invariants.fixtures.QuickSeeds;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.Network;
 
@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.Collections;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.LongStream;
 
 /// Compares the checker with the reference explorer on random protocols.
 class RandomAgreementTest {
@@ -28,6 +27,7 @@ class RandomAgreementTest {
 
     /// These seeds were selected for a count of 800 to 2,000 states in the reference explorer. Only
     /// about one seed in fifty qualifies, so selecting them on every run would take too long.
+    @Tag("integration")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "UNORDERED_DUPLICATING, 8 57 100 115 138 159 335 569 576 581 619 662 687 711 832 879 1019"
@@ -41,10 +41,10 @@ class RandomAgreementTest {
         "ORDERED_LOSSY, 51 96 112 367 517 542 591 618 662 720 728 844 902 1030 1048 1059 1186 1276"
                 + " 1297 1314 1484 1525 1552 1571 1587",
     })
-    void bothExplorersAgreeOnLargeStateSpaces(Network network, String seeds) {
+    void checkerMatchesReferenceExplorerOnLargeStateSpaces(Network network, String seeds) {
         var counts = new ConcurrentLinkedQueue<Long>();
         Sweeps.inParallel(
-                Splitter.on(' ').splitToStream(seeds).mapToLong(Long::parseLong),
+                Sweeps.fixed(seeds),
                 network,
                 (it, seed) -> counts.add(assertAgreement(it, seed).distinct()));
         assertEquals(SEEDS, counts.size());
@@ -52,25 +52,33 @@ class RandomAgreementTest {
         assertTrue(Quantiles.median().compute(counts) >= 1_000, counts::toString);
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void bothExplorersAgreeOnSmallStateSpaces(Network network) {
+    void checkerMatchesReferenceExplorerOnSmallStateSpaces(Network network) {
         Sweeps.inParallel(
                 Sweeps.smallProtocols(SEEDS, network),
                 network,
                 RandomAgreementTest::assertAgreement);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void checkerMatchesReferenceExplorerOnQuickSeeds(Network network) {
+        Sweeps.inParallel(
+                QuickSeeds.randomProtocols(network),
+                network,
+                (_, seed) ->
+                        assertTrue(
+                                assertAgreement(network, seed).distinct()
+                                        >= QuickSeeds.MIN_STATES));
+    }
+
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void bothExplorersAgreeOnThousands(Network network) {
-        Sweeps.inParallel(
-                LongStream.range(0, 2000),
-                network,
-                (it, seed) ->
-                        Agreement.on(
-                                RandomProtocols.instance(seed, it), RandomProtocols.plan(seed)));
+    void checkerMatchesReferenceExplorerOnManySeeds(Network network) {
+        Sweeps.inParallel(Sweeps.range(0, 2000), network, RandomAgreementTest::assertAgreement);
     }
 
     private static Findings assertAgreement(Network network, long seed) {

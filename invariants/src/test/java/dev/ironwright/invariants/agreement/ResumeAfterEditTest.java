@@ -105,30 +105,33 @@ class ResumeAfterEditTest {
         "specification, 95, 1",
         "goal, == 1, == 50"
     })
-    void anEditNeverLeavesAStaleResult(String part, String before, String after) {
+    void resumeAfterEditFailsOrMatchesNewSearch(String part, String before, String after) {
         var edited = compile(MODEL.replace(before, after));
-        var expected = fresh(edited);
-        assertNotEquals(fresh(ORIGINAL), expected, part);
+        var expected = newSearch(edited);
+        assertNotEquals(newSearch(ORIGINAL), expected, part);
         for (boolean cluster : List.of(false, true)) {
-            var home = save(cluster);
+            var checkpointFolder = save(cluster);
             try {
-                assertEquals(expected, resume(edited, home, cluster));
+                assertEquals(expected, resume(edited, checkpointFolder, cluster));
             } catch (CheckpointException e) {
                 assertTrue(e.isOfChange(), e::toString);
             }
-            assertEquals(fresh(ORIGINAL), resume(ORIGINAL, home, cluster), "after undoing it");
+            assertEquals(
+                    newSearch(ORIGINAL),
+                    resume(ORIGINAL, checkpointFolder, cluster),
+                    "after undoing it");
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anEditBeyondTheSavedStatesIsRecheckedOnce(boolean cluster) {
+    void editThatAffectsOnlyUnsavedStatesIsRecheckedOnce(boolean cluster) {
         var edited = compile(MODEL.replace("91", "8"));
-        var home = save(cluster);
-        assertTrue(needsRecheck(edited, home));
-        assertEquals(fresh(edited), resume(edited, home, cluster));
-        assertFalse(needsRecheck(edited, home));
-        assertEquals(fresh(edited), resume(edited, home, cluster));
+        var checkpointFolder = save(cluster);
+        assertTrue(needsRecheck(edited, checkpointFolder));
+        assertEquals(newSearch(edited), resume(edited, checkpointFolder, cluster));
+        assertFalse(needsRecheck(edited, checkpointFolder));
+        assertEquals(newSearch(edited), resume(edited, checkpointFolder, cluster));
     }
 
     @Test
@@ -148,24 +151,25 @@ class ResumeAfterEditTest {
     }
 
     private Path save(boolean cluster) {
-        var home = folder.resolve(cluster ? "cluster" : "local");
+        var checkpointFolder = folder.resolve(cluster ? "cluster" : "local");
         var report =
                 ResumeAgreementTest.check(
-                        ORIGINAL, PLAN.withMaxDepth(6), home, Origin.ANEW, cluster);
+                        ORIGINAL, PLAN.withMaxDepth(6), checkpointFolder, Origin.ANEW, cluster);
         assertInstanceOf(Verdict.HoldsWithin.class, report.verdict());
-        return home;
+        return checkpointFolder;
     }
 
-    private static boolean needsRecheck(Instance instance, Path home) {
+    private static boolean needsRecheck(Instance instance, Path checkpointFolder) {
         return Subject.needsRecheck(
-                CheckpointFolder.read(home).subject(), Subject.of(instance, PLAN));
+                CheckpointFolder.read(checkpointFolder).subject(), Subject.of(instance, PLAN));
     }
 
-    private static Findings resume(Instance instance, Path home, boolean cluster) {
-        return Findings.of(ResumeAgreementTest.check(instance, PLAN, home, Origin.SAVED, cluster));
+    private static Findings resume(Instance instance, Path checkpointFolder, boolean cluster) {
+        return Findings.of(
+                ResumeAgreementTest.check(instance, PLAN, checkpointFolder, Origin.SAVED, cluster));
     }
 
-    private static Findings fresh(Instance instance) {
+    private static Findings newSearch(Instance instance) {
         return Findings.of(Agreement.check(instance, PLAN));
     }
 

@@ -20,10 +20,11 @@ import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.fixtures.Agreement;
-import dev.ironwright.invariants.fixtures.Executions;
+import dev.ironwright.invariants.fixtures.QuickSeeds;
 import dev.ironwright.invariants.fixtures.SavedSearch;
-import dev.ironwright.invariants.fixtures.SeveralProcesses;
+import dev.ironwright.invariants.fixtures.SimulatedCluster;
 import dev.ironwright.invariants.fixtures.Sweeps;
+import dev.ironwright.invariants.fixtures.TraceValidator;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 
@@ -42,24 +43,37 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 
 /// Resumed and rechecked searches agree with uninterrupted ones, locally and on a cluster.
 class ResumeAgreementTest {
 
     @TempDir Path folder;
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void resumingChangesNoResult(Network network) {
-        Sweeps.inParallel(LongStream.range(0, 4), network, this::assertAgreement);
+    void resumedSearchMatchesUninterruptedSearch(Network network) {
+        Sweeps.inParallel(Sweeps.range(0, 4), network, this::assertAgreement);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void resumedSearchMatchesUninterruptedSearchOnQuickSeeds(Network network) {
+        Sweeps.inParallel(
+                QuickSeeds.randomProtocols(network),
+                network,
+                (_, seed) ->
+                        assertAgreement(
+                                RandomProtocols.instance(seed, network),
+                                RandomProtocols.plan(seed),
+                                seed));
     }
 
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void resumingChangesNoResultForManySeeds(Network network) {
-        Sweeps.inParallel(LongStream.range(4, 30), network, this::assertAgreement);
+    void resumedSearchMatchesUninterruptedSearchOnManySeeds(Network network) {
+        Sweeps.inParallel(Sweeps.range(4, 30), network, this::assertAgreement);
     }
 
     private void assertAgreement(Network network, long seed) {
@@ -73,21 +87,27 @@ class ResumeAgreementTest {
         var plan =
                 base.withSymmetry(Plan.Symmetry.OFF)
                         .withPartialOrder(Plan.PartialOrder.OFF)
-                        .withWorkers(1 + (int) seed % 2)
+                        .withWorkers(1 + Math.floorMod(seed, 2))
                         .withKeepGoing(seed % 3 == 0)
                         .withStorage(Storage.DEFAULT.withIdentity(identity));
         var expected = Agreement.check(instance, plan);
-        var home = folder.resolve(instance.model().type().getSimpleName() + seed);
+        var checkpointFolder = folder.resolve(instance.model().type().getSimpleName() + seed);
         long third = 1 + expected.census().distinct() / 3;
-        var _ = check(instance, plan.withMaxStates(third), home, Origin.ANEW, cluster);
-        removeDigest(home);
-        var _ = check(instance, plan.withMaxStates(2 * third), home, Origin.SAVED, cluster);
+        var _ = check(instance, plan.withMaxStates(third), checkpointFolder, Origin.ANEW, cluster);
+        removeDigest(checkpointFolder);
+        var _ =
+                check(
+                        instance,
+                        plan.withMaxStates(2 * third),
+                        checkpointFolder,
+                        Origin.SAVED,
+                        cluster);
         // The second run rechecks a finished search, including its findings.
         for (int run = 0; run < 2; run++) {
-            var report = check(instance, plan, home, Origin.SAVED, cluster);
+            var report = check(instance, plan, checkpointFolder, Origin.SAVED, cluster);
             assertEquals(Findings.of(expected), Findings.of(report));
-            new Executions(instance).assertAllOf(report);
-            removeDigest(home);
+            new TraceValidator(instance).assertValidTraces(report);
+            removeDigest(checkpointFolder);
         }
     }
 
@@ -125,12 +145,13 @@ class ResumeAgreementTest {
         assertTrue(String.valueOf(thrown.getMessage()).contains(file.toString()), thrown::toString);
     }
 
-    /// Forces a recheck, as for a checkpoint of version 0.1.0.
-    private static void removeDigest(Path home) {
-        var saved = CheckpointFolder.read(home);
+    /// Removes the code digest from the checkpoint, so that resuming rechecks the saved
+    /// states.
+    private static void removeDigest(Path checkpointFolder) {
+        var saved = CheckpointFolder.read(checkpointFolder);
         var subject = new HashMap<>(saved.subject());
         subject.remove("code");
-        try (var checkpoint = CheckpointFolder.reopen(home)) {
+        try (var checkpoint = CheckpointFolder.reopen(checkpointFolder)) {
             checkpoint.write(
                     new Manifest(subject, saved.request(), saved.position(), saved.counts()));
         } catch (IOException e) {
@@ -138,13 +159,15 @@ class ResumeAgreementTest {
         }
     }
 
-    static Report check(Instance instance, Plan plan, Path home, Origin origin, boolean cluster) {
-        var checkpoints = new Checkpoints(home, Duration.ofMinutes(5), origin, List.of());
+    static Report check(
+            Instance instance, Plan plan, Path checkpointFolder, Origin origin, boolean cluster) {
+        var checkpoints =
+                new Checkpoints(checkpointFolder, Duration.ofMinutes(5), origin, List.of());
         var saving = plan.withStorage(plan.storage().withCheckpoints(checkpoints));
         if (!cluster) {
             return Agreement.check(instance, saving);
         }
-        try (var processes = new SeveralProcesses(instance, new SplittableRandom(1))) {
+        try (var processes = new SimulatedCluster(instance, new SplittableRandom(1))) {
             return Checker.checkOn(
                     processes, instance, saving, new Control(), Progress.Listener.SILENT);
         }

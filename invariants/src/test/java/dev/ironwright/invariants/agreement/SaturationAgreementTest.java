@@ -25,30 +25,39 @@ import java.util.stream.LongStream;
 /// Compares saturation with explicit search on random models.
 class SaturationAgreementTest {
     /// The size up to which a random model is searched without a depth limit.
-    private static final int FEW = 1_500;
+    private static final int MAX_STATES = 1_500;
 
-    private static final int MANY = 20_000;
+    private static final int MAX_STATES_IN_LONG_TEST = 20_000;
 
     /// The constraints of the random models that read several levels, and so prevent saturation.
     private static final Set<String> GLOBAL_CONSTRAINTS = Set.of("NotCrowded", "Walled");
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void saturationAgrees(Network network) {
-        assertSaturationAgrees(network, 6, FEW);
+    void saturationMatchesExplicitSearch(Network network) {
+        assertSaturationAgrees(network, Sweeps.anchoredRange(0, 6), 6, MAX_STATES);
+    }
+
+    /// On every network, saturation completes the search of at least two models of these seeds.
+    @ParameterizedTest
+    @EnumSource
+    void saturationMatchesExplicitSearchOnQuickSeeds(Network network) {
+        assertSaturationAgrees(network, LongStream.of(1, 2, 4), 4, 400);
     }
 
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void saturationAgreesOnHundreds(Network network) {
-        assertSaturationAgrees(network, 200, MANY);
+    void saturationMatchesExplicitSearchOnManySeeds(Network network) {
+        assertSaturationAgrees(network, Sweeps.range(0, 200), 200, MAX_STATES_IN_LONG_TEST);
     }
 
-    private static void assertSaturationAgrees(Network network, int seeds, int maxStates) {
+    private static void assertSaturationAgrees(
+            Network network, LongStream seeds, int minModels, int maxStates) {
         var reports = new ConcurrentLinkedQueue<Report>();
         Sweeps.inParallel(
-                LongStream.range(0, seeds),
+                seeds,
                 network,
                 (_, seed) -> {
                     var plan = Plan.DEFAULT.withDeadlock(seed % 4 == 0);
@@ -57,8 +66,8 @@ class SaturationAgreementTest {
                                     RandomProtocols.instance(seed, network),
                                     FaultyProtocols.instance(seed, network),
                                     PartialOrderAgreementTest.instance(seed, network),
-                                    SymmetryAgreementTest.troubled(seed, network, 0))) {
-                        assertAgreement(saturable(instance), plan, maxStates)
+                                    SymmetryAgreementTest.teamWithFaults(seed, network, 0))) {
+                        assertAgreement(withoutGlobalConstraints(instance), plan, maxStates)
                                 .ifPresent(reports::add);
                     }
                 });
@@ -66,12 +75,14 @@ class SaturationAgreementTest {
         var saturated =
                 reports.stream()
                         .filter(it -> !it.census().hasDepth() && it.census().distinct() > 20);
-        assertTrue(reports.size() >= seeds, () -> reports.size() + " models were small enough");
-        assertTrue(saturated.count() >= seeds / 2, "too few searches were completed by saturation");
+        assertTrue(reports.size() >= minModels, () -> reports.size() + " models were small enough");
+        assertTrue(
+                saturated.count() >= minModels / 2,
+                "too few searches were completed by saturation");
     }
 
     /// Removes the constraints that prevent saturation.
-    private static Instance saturable(Instance instance) {
+    private static Instance withoutGlobalConstraints(Instance instance) {
         var model = instance.model();
         var claims =
                 model.claims().stream()

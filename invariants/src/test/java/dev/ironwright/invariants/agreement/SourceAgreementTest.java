@@ -15,12 +15,15 @@ import dev.ironwright.explorer.reference.ReferenceExplorer;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.invariants.fixtures.RandomSource;
+import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Model;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -41,15 +44,23 @@ import javax.tools.ToolProvider;
 class SourceAgreementTest {
     @TempDir Path folder;
 
+    @Tag("integration")
     @Test
-    void generatedModelsAgree() {
-        assertAgreement(LongStream.range(0, 30));
+    void loadedModelsMatchReferenceExplorer() {
+        assertAgreement(Sweeps.anchoredRange(0, 30));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15, holds", "3, violated"})
+    void loadedModelMatchesReferenceExplorerOnQuickSeeds(long seed, String verdict)
+            throws IOException, ClassNotFoundException {
+        assertEquals(verdict, compare(seed).verdict());
     }
 
     @Tag("long")
     @Test
-    void aThousandGeneratedModelsAgree() {
-        assertAgreement(LongStream.range(1_000, 2_000));
+    void loadedModelsMatchReferenceExplorerOnManySeeds() {
+        assertAgreement(Sweeps.range(1_000, 2_000));
     }
 
     private void assertAgreement(LongStream seeds) {

@@ -8,9 +8,10 @@ import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.ReferenceExplorer;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.Agreement;
-import dev.ironwright.invariants.fixtures.Executions;
+import dev.ironwright.invariants.fixtures.QuickSeeds;
 import dev.ironwright.invariants.fixtures.SavedSearch;
 import dev.ironwright.invariants.fixtures.Sweeps;
+import dev.ironwright.invariants.fixtures.TraceValidator;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 
@@ -20,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.file.Path;
-import java.util.stream.LongStream;
 
 /// Tests that results depend neither on the storage mode nor on interruptions of the search.
 class StorageAgreementTest {
@@ -29,40 +29,45 @@ class StorageAgreementTest {
 
     @TempDir Path folder;
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void nothingDependsOnStorage(Network network) {
-        Sweeps.smallProtocols(SEEDS, network).forEach(seed -> assertAgreement(seed, network));
+    void everyStorageModeMatchesReferenceExplorer(Network network) {
+        Sweeps.forEach(
+                Sweeps.smallProtocols(SEEDS, network), seed -> assertAgreement(seed, network));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyStorageModeMatchesReferenceExplorerOnQuickSeeds(Network network) {
+        Sweeps.forEach(QuickSeeds.randomProtocols(network), seed -> assertAgreement(seed, network));
     }
 
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void nothingDependsOnStorageInThousands(Network network) {
-        LongStream.range(0, 2000).forEach(seed -> assertAgreement(seed, network));
+    void everyStorageModeMatchesReferenceExplorerOnManySeeds(Network network) {
+        Sweeps.forEach(Sweeps.range(0, 2000), seed -> assertAgreement(seed, network));
     }
 
     private void assertAgreement(long seed, Network network) {
-        try {
-            var instance = RandomProtocols.instance(seed, network);
-            var plan = RandomProtocols.plan(seed).withWorkers(1 + (int) seed % 2);
-            var expected = ReferenceExplorer.explore(instance, plan);
-            var nowhere = plan.withStorage(Storage.DEFAULT.withRoom(0));
-            assertFound(expected, instance, Agreement.check(instance, nowhere));
-            var exact = plan.withStorage(Storage.DEFAULT.withIdentity(Storage.Identity.EXACT));
-            assertFound(expected, instance, Agreement.check(instance, exact));
-            var home = folder.resolve(network.name() + seed);
-            var kept = plan.withStorage(Storage.DEFAULT.withIdentity(identity(seed)));
-            var broken = new SavedSearch(instance, kept, expected);
-            assertFound(expected, instance, broken.brokenOff(home, seed));
-        } catch (AssertionError | RuntimeException e) {
-            throw new AssertionError("seed=%d network=%s".formatted(seed, network), e);
-        }
+        var instance = RandomProtocols.instance(seed, network);
+        var plan = RandomProtocols.plan(seed).withWorkers(1 + Math.floorMod(seed, 2));
+        var expected = ReferenceExplorer.explore(instance, plan);
+        var onDisk = plan.withStorage(Storage.DEFAULT.withRoom(0));
+        assertFindings(expected, instance, Agreement.check(instance, onDisk));
+        var exact = plan.withStorage(Storage.DEFAULT.withIdentity(Storage.Identity.EXACT));
+        assertFindings(expected, instance, Agreement.check(instance, exact));
+        var checkpointFolder = folder.resolve(network.name() + seed);
+        var checkpointed = plan.withStorage(Storage.DEFAULT.withIdentity(identity(seed)));
+        var interrupted = new SavedSearch(instance, checkpointed, expected);
+        assertFindings(
+                expected, instance, interrupted.searchWithInterruptions(checkpointFolder, seed));
     }
 
-    private static void assertFound(Findings expected, Instance instance, Report report) {
+    private static void assertFindings(Findings expected, Instance instance, Report report) {
         assertEquals(expected, Findings.of(report));
-        new Executions(instance).assertAllOf(report);
+        new TraceValidator(instance).assertValidTraces(report);
     }
 
     private static Storage.Identity identity(long seed) {

@@ -20,8 +20,9 @@ import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.RandomGossip;
 import dev.ironwright.invariants.claims.monitor.Claims;
-import dev.ironwright.invariants.fixtures.Executions;
+import dev.ironwright.invariants.fixtures.QuickSeeds;
 import dev.ironwright.invariants.fixtures.Sweeps;
+import dev.ironwright.invariants.fixtures.TraceValidator;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 
@@ -38,7 +39,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -55,7 +55,9 @@ class SuccessorPathsTest {
         DIRECT
     }
 
-    /// @param paths the path of each new state, without repetitions
+    /// The result of one search.
+    ///
+    /// @param paths the path that generated each new state, without consecutive repetitions
     private record Run(Report report, List<Path> paths) {
 
         boolean switches(Path from, Path to) {
@@ -66,13 +68,13 @@ class SuccessorPathsTest {
     private static Run run(Instance instance, Plan plan) {
         var tables = new Tables(instance, plan.optimizations());
         var paths = new ArrayList<Path>();
-        var monitor = observed(new Claims(tables), tables, false, paths);
+        var monitor = recordingMonitor(new Claims(tables), tables, false, paths);
         return new Run(
                 Explorer.explore(tables, monitor, plan, new Control(), Progress.Listener.SILENT),
                 paths);
     }
 
-    private static Monitor observed(
+    private static Monitor recordingMonitor(
             Monitor monitor, Tables tables, boolean direct, List<Path> paths) {
         InvocationHandler handler =
                 (_, method, arguments) -> {
@@ -94,7 +96,7 @@ class SuccessorPathsTest {
                     try {
                         var result = method.invoke(monitor, arguments);
                         return result instanceof Monitor other
-                                ? observed(other, tables, true, paths)
+                                ? recordingMonitor(other, tables, true, paths)
                                 : result;
                     } catch (InvocationTargetException e) {
                         throw e.getCause();
@@ -105,7 +107,8 @@ class SuccessorPathsTest {
                         Monitor.class.getClassLoader(), new Class<?>[] {Monitor.class}, handler);
     }
 
-    /// Omits the number of new states per action, which depends on the order of the search.
+    /// Returns the action coverage without the number of new states per action, which depends
+    /// on the order of the search.
     private static List<List<?>> coverage(Report report) {
         return report.coverage().actions().stream()
                 .<List<?>>map(it -> List.of(it.action(), it.enabled(), it.skipped()))
@@ -126,7 +129,7 @@ class SuccessorPathsTest {
             assertEquals(coverage(expected), coverage(run.report));
             assertEquals(
                     ImmutableSet.copyOf(expected.cells()), ImmutableSet.copyOf(run.report.cells()));
-            new Executions(instance).assertAllOf(run.report);
+            new TraceValidator(instance).assertValidTraces(run.report);
         }
         return runs;
     }
@@ -144,9 +147,9 @@ class SuccessorPathsTest {
         return List.copyOf(runs);
     }
 
-    private static void assertAtLeast(int count, List<Run> runs, Predicate<Run> wanted) {
+    private static void assertAtLeast(int count, List<Run> runs, Predicate<Run> condition) {
         assertTrue(
-                runs.stream().filter(wanted).count() >= count,
+                runs.stream().filter(condition).count() >= count,
                 () ->
                         runs.stream()
                                 .map(run -> run.report.census().distinct() + " " + run.paths)
@@ -154,16 +157,26 @@ class SuccessorPathsTest {
                                 .toString());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED_DUPLICATING", "UNORDERED", "ORDERED"})
-    void directEvaluationAgrees(Network network) {
+    void directEvaluationMatchesUnoptimizedSearch(Network network) {
         var runs = compare(Sweeps.smallProtocols(SEEDS, network), network, Optimizations.DIRECT);
         assertAtLeast(SEEDS / 2, runs, run -> run.paths.contains(Path.DIRECT));
     }
 
     @ParameterizedTest
+    @EnumSource(names = {"UNORDERED_DUPLICATING", "UNORDERED", "ORDERED"})
+    void directEvaluationMatchesUnoptimizedSearchOnQuickSeeds(Network network) {
+        var runs = compare(QuickSeeds.randomProtocols(network), network, Optimizations.DIRECT);
+
+        assertAtLeast(2, runs, run -> run.paths.contains(Path.DIRECT));
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
     @EnumSource(names = {"UNORDERED_DUPLICATING", "ORDERED"})
-    void switchingInMidSearchAgrees(Network network) {
+    void switchingBetweenCachedAndDirectEvaluationPreservesResults(Network network) {
         var runs = compare(Sweeps.smallProtocols(SEEDS, network), network, Optimizations.SWITCHING);
         assertAtLeast(
                 SEEDS / 8,
@@ -173,30 +186,57 @@ class SuccessorPathsTest {
                                 && run.switches(Path.DIRECT, Path.TABLES));
     }
 
-    @Test
-    void packetBitsAgree() {
-        var runs =
-                IntStream.range(0, SEEDS)
-                        .mapToObj(RandomGossip::withMaskClaims)
-                        .flatMap(instance ->
-                                Stream.of(Optimizations.EAGER, Optimizations.SWITCHING)
-                                        .map(mode ->
-                                                compare(instance, RandomGossip.PLAN, mode)
-                                                        .getFirst()))
-                        .toList();
-        assertAtLeast(SEEDS / 2, runs, run -> run.switches(Path.TABLES, Path.BITS));
-        assertAtLeast(3, runs, run -> run.switches(Path.BITS, Path.TABLES));
-        assertAtLeast(3, runs, run -> run.switches(Path.BITS, Path.DIRECT));
+    @ParameterizedTest
+    @EnumSource
+    void switchingBetweenCachedAndDirectEvaluationPreservesResultsOnQuickSeeds(Network network) {
+        var runs = compare(QuickSeeds.randomProtocols(network), network, Optimizations.SWITCHING);
+
         assertAtLeast(
                 3,
+                runs,
+                run ->
+                        run.switches(Path.TABLES, Path.DIRECT)
+                                && run.switches(Path.DIRECT, Path.TABLES));
+    }
+
+    @Tag("integration")
+    @Test
+    void packetBitsetsMatchUnoptimizedSearch() {
+        assertPacketBitsAgree(Sweeps.anchoredRange(0, SEEDS), SEEDS / 2, 3);
+    }
+
+    @Test
+    void packetBitsetsMatchUnoptimizedSearchOnQuickSeeds() {
+        assertPacketBitsAgree(Sweeps.fixed("0 2 8"), 3, 1);
+    }
+
+    /// Compares the searches, of which `minUses` must switch to packet bits. At least `minExits` must
+    /// then switch to each other path, and as many must find a violation.
+    private static void assertPacketBitsAgree(LongStream seeds, int minUses, int minExits) {
+        var runs = new ArrayList<Run>();
+        Sweeps.forEach(
+                seeds,
+                seed -> {
+                    var instance = RandomGossip.withMaskClaims(seed);
+                    for (var mode : List.of(Optimizations.EAGER, Optimizations.SWITCHING)) {
+                        runs.add(compare(instance, RandomGossip.PLAN, mode).getFirst());
+                    }
+                });
+
+        assertAtLeast(minUses, runs, run -> run.switches(Path.TABLES, Path.BITS));
+        assertAtLeast(minExits, runs, run -> run.switches(Path.BITS, Path.TABLES));
+        assertAtLeast(minExits, runs, run -> run.switches(Path.BITS, Path.DIRECT));
+        assertAtLeast(
+                minExits,
                 runs,
                 run ->
                         run.paths.contains(Path.BITS)
                                 && run.report.verdict() instanceof Verdict.Violated);
     }
 
+    @Tag("integration")
     @Test
-    void packetBitsAgreeWithDefaultThresholds() {
+    void packetBitsetsMatchExactSearchAtDefaultThresholds() {
         var plan = RandomGossip.PLAN.withMaxDepth(11).withWorkers(2);
         var exact =
                 run(
@@ -212,10 +252,10 @@ class SuccessorPathsTest {
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void everyPathAgreesOnHundredsOfProtocols(Network network) {
+    void everySuccessorGeneratorMatchesUnoptimizedSearchOnManySeeds(Network network) {
         for (var mode :
                 List.of(Optimizations.EAGER, Optimizations.DIRECT, Optimizations.SWITCHING)) {
-            assertEquals(200, compare(Sweeps.smallProtocols(200, network), network, mode).size());
+            assertTrue(compare(Sweeps.smallProtocols(200, network), network, mode).size() >= 200);
         }
     }
 }

@@ -11,7 +11,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.Agreement;
-import dev.ironwright.invariants.fixtures.Executions;
+import dev.ironwright.invariants.fixtures.TraceValidator;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import java.util.Optional;
 /// Compares symbolic search with explicit search on one model.
 final class SymbolicAgreement {
     /// The size up to which a model is also searched without optimizations.
-    private static final int TINY = 200;
+    private static final int MAX_STATES_UNOPTIMIZED = 200;
 
     /// Deeper models are infinite, with channels that grow without bound.
     private static final int MAX_DEPTH = 60;
@@ -39,7 +39,7 @@ final class SymbolicAgreement {
         }
         var reports = new ArrayList<Report>();
         for (var mode : List.of(Optimizations.ON, Optimizations.EAGER, Optimizations.OFF)) {
-            if (!mode.enabled() && expected.census().distinct() > TINY) {
+            if (!mode.enabled() && expected.census().distinct() > MAX_STATES_UNOPTIMIZED) {
                 continue;
             }
             var report =
@@ -47,14 +47,15 @@ final class SymbolicAgreement {
                             instance, plan.withOrder(Order.SYMBOLIC).withOptimizations(mode));
             assertEquals(outcome(expected), outcome(report), () -> mode + ": " + report.verdict());
             if (!(report.verdict() instanceof Verdict.Failed)) {
-                new Executions(instance).assertAllOf(report);
+                new TraceValidator(instance).assertValidTraces(report);
             }
             reports.add(report);
         }
         return Optional.of(reports.getFirst());
     }
 
-    /// Counts and coverage are comparable only if no counterexample ends the search.
+    /// Returns the comparable parts of a report. Counts and coverage are included only if no
+    /// counterexample or error ended the search.
     private static List<?> outcome(Report report) {
         if (report.verdict().counterexample().isPresent()
                 || report.verdict() instanceof Verdict.Failed) {

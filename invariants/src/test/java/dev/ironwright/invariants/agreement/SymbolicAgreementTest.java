@@ -5,6 +5,7 @@ import static dev.ironwright.invariants.agreement.SymbolicAgreement.assertAgreem
 import dev.ironwright.explorer.reference.FaultyProtocols;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.invariants.RandomGossip;
+import dev.ironwright.invariants.fixtures.QuickSeeds;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.Network;
 
@@ -13,15 +14,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.util.stream.LongStream;
-
 /// Compares symbolic search with explicit search on random models.
 class SymbolicAgreementTest {
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void searchesByLevelsAgree(Network network) {
+    void symbolicSearchByLevelsMatchesExplicitSearch(Network network) {
         Sweeps.inParallel(
                 Sweeps.smallProtocols(4, network),
+                network,
+                SymbolicAgreementTest::assertLevelsAgree);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void symbolicSearchByLevelsMatchesExplicitSearchOnQuickSeeds(Network network) {
+        Sweeps.inParallel(
+                QuickSeeds.randomProtocols(network),
                 network,
                 SymbolicAgreementTest::assertLevelsAgree);
     }
@@ -29,9 +38,8 @@ class SymbolicAgreementTest {
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void searchesByLevelsAgreeOnHundreds(Network network) {
-        Sweeps.inParallel(
-                LongStream.range(0, 200), network, SymbolicAgreementTest::assertLevelsAgree);
+    void symbolicSearchByLevelsMatchesExplicitSearchOnManySeeds(Network network) {
+        Sweeps.inParallel(Sweeps.range(0, 200), network, SymbolicAgreementTest::assertLevelsAgree);
     }
 
     private static void assertLevelsAgree(Network network, long seed) {
@@ -47,12 +55,13 @@ class SymbolicAgreementTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Contains", "Iterates", "Throws", "Refines"})
-    void claimsOverAllPacketsAgree(String claim) {
-        for (int seed = 0; seed < 4; seed++) {
-            assertAgreement(
-                    RandomGossip.withSetClaim(seed, claim),
-                    RandomGossip.PLAN.withMaxDepth(5),
-                    Long.MAX_VALUE);
-        }
+    void symbolicSearchMatchesExplicitSearchOnClaimsOverAllPackets(String claim) {
+        Sweeps.forEach(
+                Sweeps.range(0, 4),
+                seed ->
+                        assertAgreement(
+                                RandomGossip.withSetClaim(seed, claim),
+                                RandomGossip.PLAN.withMaxDepth(5),
+                                Long.MAX_VALUE));
     }
 }

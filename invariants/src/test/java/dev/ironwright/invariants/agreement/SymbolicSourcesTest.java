@@ -22,21 +22,27 @@ import java.util.stream.LongStream;
 
 /// Compares symbolic search with explicit search on models compiled from random source code.
 class SymbolicSourcesTest {
+    @Tag("integration")
     @Test
-    void generatedSourcesAgree() {
-        assertSourcesAgree(5);
+    void symbolicSearchMatchesExplicitSearchOnGeneratedSources() {
+        assertSourcesAgree(Sweeps.anchoredRange(0, 5));
+    }
+
+    @Test
+    void symbolicSearchMatchesExplicitSearchOnQuickSeeds() {
+        assertSourcesAgree(LongStream.of(15, 3));
     }
 
     @Tag("long")
     @Test
-    void aThousandGeneratedSourcesAgree() {
-        assertSourcesAgree(1_000);
+    void symbolicSearchMatchesExplicitSearchOnManyGeneratedSources() {
+        assertSourcesAgree(Sweeps.range(0, 1_000));
     }
 
-    private static void assertSourcesAgree(int seeds) {
+    private static void assertSourcesAgree(LongStream seeds) {
         var verdicts = ConcurrentHashMap.<String>newKeySet();
         Sweeps.inParallel(
-                LongStream.range(0, seeds),
+                seeds,
                 Network.UNORDERED_DUPLICATING,
                 (_, seed) -> {
                     var source = new SourceFile("Generated.java", RandomSource.of(seed));

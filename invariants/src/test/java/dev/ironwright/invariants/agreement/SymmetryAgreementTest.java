@@ -10,13 +10,13 @@ import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.reference.Orbits;
 import dev.ironwright.explorer.reference.RandomTeam;
-import dev.ironwright.explorer.reference.RandomTeam.Trouble;
+import dev.ironwright.explorer.reference.RandomTeam.FaultKind;
 import dev.ironwright.explorer.reference.ReferenceExplorer;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.Agreement;
-import dev.ironwright.invariants.fixtures.Executions;
 import dev.ironwright.invariants.fixtures.SavedSearch;
 import dev.ironwright.invariants.fixtures.Sweeps;
+import dev.ironwright.invariants.fixtures.TraceValidator;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;
@@ -25,6 +25,7 @@ import dev.ironwright.protocols.model.Model;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.file.Path;
@@ -34,8 +35,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /// Tests on random protocols that symmetry reduction preserves verdicts and visits exactly one
@@ -44,17 +45,17 @@ class SymmetryAgreementTest {
 
     private static final int SEEDS = 8;
 
-    /// One step in so many looks at names.
-    private static final int CROOKED = 3;
+    /// In an asymmetric model, one in this many steps depends on host ids or colours.
+    private static final int ASYMMETRY_RARITY = 3;
 
-    /// The states of what thousands are thrown of.
-    private static final int MOST = 1500;
+    /// Models with this many states or more are skipped.
+    private static final int MAX_STATES = 1500;
 
     private static final Model WITH_CLOCKS = Model.of(RandomTeam.class);
     private static final Model TEAM = withoutClocks();
 
-    /// Without claims that steps of another order may break.
-    private static final Model OF_STATES =
+    /// Has only the claims that allow partial-order reduction.
+    private static final Model STATE_CLAIMS_ONLY =
             TEAM.claiming(List.of("Apart", "Meant", "Painted", "Ends"));
 
     @TempDir Path folder;
@@ -69,192 +70,240 @@ class SymmetryAgreementTest {
                 WITH_CLOCKS.claims());
     }
 
-    static Instance troubled(long seed, Network network, int crooked) {
-        var kinds = EnumSet.complementOf(EnumSet.of(Trouble.NONE)).stream().toList();
-        var trouble = kinds.get((int) (seed % kinds.size()));
-        return team(trouble == Trouble.TIME ? WITH_CLOCKS : TEAM, seed, network, crooked, trouble);
+    static Instance teamWithFaults(long seed, Network network, int asymmetryRarity) {
+        var kinds = EnumSet.complementOf(EnumSet.of(FaultKind.NONE)).stream().toList();
+        var faultKind = kinds.get(Math.floorMod(seed, kinds.size()));
+        return team(
+                faultKind == FaultKind.TIME ? WITH_CLOCKS : TEAM,
+                seed,
+                network,
+                asymmetryRarity,
+                faultKind);
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @EnumSource
+    void reductionVisitsOneStatePerOrbitUnderFaults(Network network) {
+        Sweeps.inParallel(
+                smallSeeds(SEEDS / 2, seed -> teamWithFaults(seed, network, 0)),
+                network,
+                this::assertExactWithFaults);
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @EnumSource
+    void reductionVisitsOneStatePerOrbit(Network network) {
+        Sweeps.inParallel(
+                smallSeeds(SEEDS / 2, seed -> team(seed, network, 0)),
+                network,
+                (_, seed) -> assertExact(seed, network));
     }
 
     @ParameterizedTest
-    @EnumSource
-    void theReductionIsExactWhateverGoesWrong(Network network) {
-        small(SEEDS / 2, seed -> troubled(seed, network, 0))
-                .parallel()
-                .forEach(seed ->
-                        assertExact(
-                                troubled(seed, network, 0),
-                                1,
-                                "troubled seed=%d network=%s".formatted(seed, network)));
+    @CsvSource({
+        "UNORDERED_DUPLICATING, 1, 6, 0",
+        "UNORDERED, 3, 8, 1",
+        "UNORDERED_LOSSY, 7, 6, 0",
+        "ORDERED, 1, 8, 1",
+        "ORDERED_LOSSY, 7, 6, 0"
+    })
+    void reductionVisitsOneStatePerOrbitOnQuickSeeds(
+            Network network, long plain, long faulty, long asymmetric) {
+        assertExact(plain, network);
+        assertExactWithFaults(network, faulty);
+        assertTrue(isRejected(asymmetric, network));
     }
 
     @ParameterizedTest
-    @EnumSource
-    void theReductionIsExact(Network network) {
-        small(SEEDS / 2, seed -> team(seed, network, 0))
-                .parallel()
-                .forEach(seed -> assertExact(seed, network));
+    @CsvSource({"UNORDERED, 1, PARTIAL_ORDER", "UNORDERED, 8, SYMMETRY", "UNORDERED, 5, NONE"})
+    void automaticReductionPreservesVerdictOnQuickSeeds(
+            Network network, long seed, ChosenReduction expected) {
+        assertEquals(expected, compareAutomaticSearch(seed, network, Plan.DEFAULT));
     }
 
-    /// So many seeds of protocols with few states.
-    private static LongStream small(int count, LongFunction<Instance> protocols) {
+    /// Returns the first `count` seeds for which the generator returns a small model.
+    private static LongStream smallSeeds(int count, LongFunction<Instance> protocols) {
         return Sweeps.firstMatching(count, seed -> isSmall(protocols.apply(seed)));
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void whatIsNotSymmetricIsRefused(Network network) {
-        long refused =
-                small(SEEDS, seed -> team(seed, network, CROOKED))
-                        .filter(seed -> isRefused(seed, network))
-                        .count();
-        assertTrue(refused > SEEDS / 4, () -> "refused=" + refused);
+    void asymmetricProtocolsAreRejected(Network network) {
+        long rejected =
+                Sweeps.count(
+                        smallSeeds(SEEDS, seed -> team(seed, network, ASYMMETRY_RARITY)),
+                        seed -> isRejected(seed, network));
+        assertTrue(rejected > SEEDS / 4, () -> "refused=" + rejected);
     }
 
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void theReductionIsExactThousandsOfTimes(Network network) {
-        var small =
-                LongStream.range(SEEDS, SEEDS + 1500)
+    void reductionVisitsOneStatePerOrbitOnManySeeds(Network network) {
+        var seeds =
+                Sweeps.range(SEEDS, SEEDS + 1500)
                         .filter(seed -> isSmall(team(seed, network, 0)))
-                        .filter(seed -> isSmall(team(seed, network, CROOKED)))
+                        .filter(seed -> isSmall(team(seed, network, ASYMMETRY_RARITY)))
                         .toArray();
-        assertTrue(small.length > 800, () -> "small=" + small.length);
-        LongStream.of(small)
-                .parallel()
-                .forEach(seed -> {
+        assertTrue(seeds.length > 800, () -> "small=" + seeds.length);
+        Sweeps.inParallel(
+                LongStream.of(seeds),
+                network,
+                (_, seed) -> {
                     assertExact(seed, network);
-                    var _ = isRefused(seed, network);
+                    var _ = isRejected(seed, network);
                 });
     }
 
-    /// Trying every permutation on every state takes long where there are many.
+    /// Returns whether the model is small enough to apply every permutation to every state.
     private static boolean isSmall(Instance instance) {
-        var plan = Plan.DEFAULT.withSymmetry(Plan.Symmetry.OFF).withMaxStates(MOST).withWorkers(1);
-        return Agreement.check(instance, plan).census().distinct() < MOST;
+        var plan =
+                Plan.DEFAULT
+                        .withSymmetry(Plan.Symmetry.OFF)
+                        .withMaxStates(MAX_STATES)
+                        .withWorkers(1);
+        return Agreement.check(instance, plan).census().distinct() < MAX_STATES;
     }
 
-    private static Instance team(long seed, Network network, int crooked) {
-        return team(TEAM, seed, network, crooked);
+    private static Instance team(long seed, Network network, int asymmetryRarity) {
+        return team(TEAM, seed, network, asymmetryRarity);
     }
 
-    private static Instance team(Model model, long seed, Network network, int crooked) {
-        return team(model, seed, network, crooked, Trouble.NONE);
+    private static Instance team(Model model, long seed, Network network, int asymmetryRarity) {
+        return team(model, seed, network, asymmetryRarity, FaultKind.NONE);
     }
 
     private static Instance team(
-            Model model, long seed, Network network, int crooked, Trouble trouble) {
-        var dice = new SplittableRandom(seed);
-        int members = 2 + dice.nextInt(2);
+            Model model, long seed, Network network, int asymmetryRarity, FaultKind faultKind) {
+        var random = new SplittableRandom(seed);
+        int members = 2 + random.nextInt(2);
         var settings =
                 Map.of(
-                        "trouble", trouble.name(),
+                        "faultKind", faultKind.name(),
                         "seed", String.valueOf(seed),
                         "members", String.valueOf(members),
-                        "colours", String.valueOf(1 + dice.nextInt(3)),
-                        "breath", String.valueOf(members == 2 ? 2 : 1),
-                        "crooked", String.valueOf(crooked),
-                        "ghost", String.valueOf(dice.nextInt(3) == 0));
+                        "colours", String.valueOf(1 + random.nextInt(3)),
+                        "stepsLeft", String.valueOf(members == 2 ? 2 : 1),
+                        "asymmetryRarity", String.valueOf(asymmetryRarity),
+                        "ghost", String.valueOf(random.nextInt(3) == 0));
         return model.within(settings, Optional.of(network));
     }
 
-    /// It begins with all states and all orders, then reduces by names, then tries orders where that
-    /// is refused.
+    /// The search starts unreduced, then tries symmetry reduction, and falls back to
+    /// partial-order reduction if the model is asymmetric.
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void whateverTheSearchTurnsToItFindsTheSame(Network network) {
+    void automaticallyChosenReductionPreservesVerdict(Network network) {
         // Over an ordered lossy network, partial-order reduction needs the deadlock check off.
         var plans =
                 network == Network.ORDERED_LOSSY
                         ? List.of(Plan.DEFAULT, Plan.DEFAULT.withDeadlock(false))
                         : List.of(Plan.DEFAULT);
-        var turns =
-                small(2 * SEEDS, seed -> ofStates(seed, network))
-                        .parallel()
-                        .boxed()
-                        .flatMap(seed -> plans.stream().map(plan -> turn(seed, network, plan)))
-                        .collect(Collectors.toSet());
-        assertEquals(EnumSet.allOf(Turn.class), turns);
+        var chosen = ConcurrentHashMap.<ChosenReduction>newKeySet();
+        Sweeps.inParallel(
+                smallSeeds(2 * SEEDS, seed -> teamWithStateClaims(seed, network)),
+                network,
+                (_, seed) ->
+                        plans.forEach(
+                                plan -> chosen.add(compareAutomaticSearch(seed, network, plan))));
+        assertEquals(EnumSet.allOf(ChosenReduction.class), chosen);
     }
 
-    private static Instance ofStates(long seed, Network network) {
-        return team(OF_STATES, seed, network, seed % 2 == 0 ? 0 : CROOKED);
+    private static Instance teamWithStateClaims(long seed, Network network) {
+        return team(STATE_CLAIMS_ONLY, seed, network, seed % 2 == 0 ? 0 : ASYMMETRY_RARITY);
     }
 
-    private enum Turn {
+    enum ChosenReduction {
         NONE,
-        NAMES,
-        ORDERS
+        SYMMETRY,
+        PARTIAL_ORDER
     }
 
-    /// With few states that are many.
-    private static Turn turn(long seed, Network network, Plan plan) {
-        var instance = ofStates(seed, network);
+    /// Compares a search that tries the reductions after 20 states with the reference
+    /// explorer, and returns the reduction that it chose.
+    private static ChosenReduction compareAutomaticSearch(long seed, Network network, Plan plan) {
+        var instance = teamWithStateClaims(seed, network);
         var expected = ReferenceExplorer.explore(instance, plan);
         var report = Agreement.check(instance, plan.withMany(20));
         var found = Findings.of(report);
-        var words = "seed=%d network=%s".formatted(seed, network);
-        assertEquals(expected.verdict(), found.verdict(), words);
-        assertEquals(expected.property(), found.property(), words);
-        assertEquals(expected.length(), found.length(), words);
-        assertEquals(expected.unreached(), found.unreached(), words);
-        new Executions(instance).assertAllOf(report);
+        var context = "seed=%d network=%s".formatted(seed, network);
+        assertEquals(expected.verdict(), found.verdict(), context);
+        assertEquals(expected.property(), found.property(), context);
+        assertEquals(expected.length(), found.length(), context);
+        assertEquals(expected.unreached(), found.unreached(), context);
+        new TraceValidator(instance).assertValidTraces(report);
         return report.symmetry().reduced()
-                ? Turn.NAMES
-                : report.partialOrder().equals(PartialOrderUse.NONE) ? Turn.NONE : Turn.ORDERS;
+                ? ChosenReduction.SYMMETRY
+                : report.partialOrder().equals(PartialOrderUse.NONE)
+                        ? ChosenReduction.NONE
+                        : ChosenReduction.PARTIAL_ORDER;
     }
 
     private void assertExact(long seed, Network network) {
         assertExact(team(seed, network, 0), seed, "seed=%d network=%s".formatted(seed, network));
     }
 
-    private void assertExact(Instance instance, long seed, String words) {
+    private void assertExactWithFaults(Network network, long seed) {
+        assertExact(
+                teamWithFaults(seed, network, 0),
+                1,
+                "faults seed=%d network=%s".formatted(seed, network));
+    }
+
+    private void assertExact(Instance instance, long seed, String context) {
         var expected = ReferenceExplorer.explore(instance, Plan.DEFAULT);
         var orbits =
                 expected.length().isEmpty() ? Optional.of(Orbits.of(instance)) : Optional.empty();
-        for (var report : reports(instance, seed, expected, folder.resolve(words))) {
+        for (var report : reports(instance, seed, expected, folder.resolve(context))) {
             var found = Findings.of(report);
-            assertEquals(expected.verdict(), found.verdict(), () -> words + report.verdict());
-            assertEquals(expected.property(), found.property(), words);
-            assertEquals(expected.length(), found.length(), words);
-            assertEquals(expected.unreached(), found.unreached(), words);
-            new Executions(instance).assertAllOf(report);
+            assertEquals(expected.verdict(), found.verdict(), () -> context + report.verdict());
+            assertEquals(expected.property(), found.property(), context);
+            assertEquals(expected.length(), found.length(), context);
+            assertEquals(expected.unreached(), found.unreached(), context);
+            new TraceValidator(instance).assertValidTraces(report);
             orbits.ifPresent(it ->
                     assertEquals(
                             it,
                             new Orbits(found.distinct(), found.generated(), found.depth()),
-                            words));
+                            context));
         }
     }
 
-    /// With one worker and two, by fingerprint and exactly; one seed of three also broken off, which takes
-    /// many searches.
+    /// Runs the reduced search with one worker and fingerprints, and with two workers and
+    /// exact states. Every third seed also gets the slow run with interruptions.
     private static List<Report> reports(
-            Instance instance, long seed, Findings expected, Path home) {
+            Instance instance, long seed, Findings expected, Path checkpointFolder) {
         var exact = Storage.DEFAULT.withIdentity(Storage.Identity.EXACT);
         var plan = Plan.DEFAULT.withSymmetry(Plan.Symmetry.ON).withWorkers(1);
-        var broken = plan.withStorage(seed % 2 == 0 ? exact : Storage.DEFAULT);
+        var interrupted = plan.withStorage(seed % 2 == 0 ? exact : Storage.DEFAULT);
         var reports =
                 new ArrayList<>(
                         List.of(
                                 Agreement.check(instance, plan),
                                 Agreement.check(instance, plan.withWorkers(2).withStorage(exact))));
         if (seed % 3 == 0) {
-            reports.add(new SavedSearch(instance, broken, expected).brokenOff(home, seed));
+            reports.add(
+                    new SavedSearch(instance, interrupted, expected)
+                            .searchWithInterruptions(checkpointFolder, seed));
         }
         return reports;
     }
 
-    /// Where a name is looked at, that is noticed, or the states reached do not show it.
-    private boolean isRefused(long seed, Network network) {
-        var instance = team(seed, network, CROOKED);
+    /// Checks an asymmetric model, and returns whether it was rejected. If it was not,
+    /// asserts that the reduction is exact, so the asymmetry affects no reachable state.
+    private boolean isRejected(long seed, Network network) {
+        var instance = team(seed, network, ASYMMETRY_RARITY);
         var plan = Plan.DEFAULT.withSymmetry(Plan.Symmetry.ON).withWorkers(1);
         var report = Agreement.check(instance, plan);
         if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
             assertEquals(Mistake.Kind.NOT_SYMMETRIC, mistake.kind(), mistake::what);
             return true;
         }
-        assertExact(instance, seed, "crooked seed=%d network=%s".formatted(seed, network));
+        assertExact(instance, seed, "asymmetric seed=%d network=%s".formatted(seed, network));
         return false;
     }
 }

@@ -6,6 +6,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.reference.RandomProtocol;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.Agreement;
+import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
@@ -23,7 +24,7 @@ import java.util.stream.IntStream;
 /// transition tables grow during concurrent reads.
 class WorkersTest {
 
-    /// Thousands of initial states, from each of which every step is new to the tables.
+    /// Has thousands of initial states, and each of their steps adds an entry to the tables.
     static final class Crowd implements Protocol<Crowd.Bounds> {
         record Bounds(@Default("14") int numbers) {}
 
@@ -100,11 +101,18 @@ class WorkersTest {
         }
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void tablesMayGrowWhileManyWorkersReadThem(Network network) {
-        assertSameFor(crowd("12", network), 3);
-        assertSameFor(crowd("6", network), 4);
+    void resultsAreIndependentOfWorkerCountWhileTablesGrow(Network network) {
+        assertSameForAnyWorkerCount(crowd("12", network), 3);
+        assertSameForAnyWorkerCount(crowd("6", network), 4);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void resultsAreIndependentOfWorkerCountInASmallModel(Network network) {
+        assertSameForAnyWorkerCount(crowd("6", network), 3);
     }
 
     private static Instance crowd(String numbers, Network network) {
@@ -116,10 +124,10 @@ class WorkersTest {
     /// Broken by thousands of states of one level, so that every worker finds it at once.
     @ParameterizedTest
     @EnumSource
-    void manyViolationsAtOnceAreOneViolation(Network network) {
+    void simultaneousViolationsGiveSameVerdictForAnyWorkerCount(Network network) {
         var model = Model.of(Crowd.class).claiming(List.of("NobodyHears"));
         var instance = model.within(Map.of(), Optional.of(network));
-        assertSameFor(instance, 5);
+        assertSameForAnyWorkerCount(instance, 5);
         assertEquals("violated", Agreement.check(instance, Plan.DEFAULT).verdict().label());
     }
 
@@ -127,44 +135,47 @@ class WorkersTest {
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void anyNumberOfWorkersFindsTheSameInRandomProtocols(Network network) {
+    void resultsAreIndependentOfWorkerCountOnRandomProtocols(Network network) {
         var probe =
                 Plan.DEFAULT
                         .withWorkers(1)
                         .withDeadlock(false)
                         .withMaxDepth(7)
                         .withMaxStates(5_000);
-        for (long seed = 100; seed < 130; seed++) {
-            var instance = large(seed, network);
-            int depth = Agreement.check(instance, probe).census().depth();
-            assertSameFor(instance, Math.max(2, depth - 1));
-        }
+        Sweeps.forEach(
+                Sweeps.range(100, 130),
+                seed -> {
+                    var instance = large(seed, network);
+                    int depth = Agreement.check(instance, probe).census().depth();
+                    assertSameForAnyWorkerCount(instance, Math.max(2, depth - 1));
+                });
     }
 
     /// Some of these 150 models exceed 100,000 states at depth 4, so this does not fit into a CI job.
     @Tag("stress")
     @ParameterizedTest
     @EnumSource
-    void anyNumberOfWorkersFindsTheSameInLargerSpaces(Network network) {
-        for (long seed = 100; seed < 130; seed++) {
-            assertSameFor(large(seed, network), 7);
-        }
+    void resultsAreIndependentOfWorkerCountOnLargeStateSpaces(Network network) {
+        Sweeps.forEach(
+                Sweeps.range(100, 130),
+                seed -> assertSameForAnyWorkerCount(large(seed, network), 7));
     }
 
-    private static void assertSameFor(Instance instance, int depth) {
+    private static void assertSameForAnyWorkerCount(Instance instance, int depth) {
         var plan = Plan.DEFAULT.withMaxDepth(depth).withDeadlock(false);
-        var alone = Agreement.check(instance, plan.withWorkers(1));
+        var sequential = Agreement.check(instance, plan.withWorkers(1));
         for (int workers = 2; workers <= 8; workers *= 2) {
-            var together = Agreement.check(instance, plan.withWorkers(workers));
-            assertEquals(Findings.of(alone), Findings.of(together), instance::toString);
-            assertEquals(alone.census().cells(), together.census().cells());
+            var parallel = Agreement.check(instance, plan.withWorkers(workers));
+            assertEquals(Findings.of(sequential), Findings.of(parallel), instance::toString);
+            assertEquals(sequential.census().cells(), parallel.census().cells());
         }
     }
 
-    /// More hosts and packets than [dev.ironwright.explorer.reference.RandomProtocols] dares.
+    /// Returns a random protocol with more hosts and packets than
+    /// [dev.ironwright.explorer.reference.RandomProtocols] uses.
     private static Instance large(long seed, Network network) {
         var all = Model.of(RandomProtocol.class);
-        var fitting =
+        var model =
                 new Model(
                         all.type(),
                         all.bounds(),
@@ -175,7 +186,7 @@ class WorkersTest {
                                                         action.record()))
                                 .toList(),
                         all.claims());
-        return fitting.within(
+        return model.within(
                 Map.of(
                         "seed", String.valueOf(seed),
                         "walkers", "3",

@@ -18,8 +18,8 @@ import java.util.Optional;
 
 class ClaimSamplerTest {
 
-    /// Claims one of which is false from the beginning.
-    static final class Still implements Protocol<Still.Bounds> {
+    /// Has two claims, of which `Light` is false in the initial state.
+    static final class ConstantState implements Protocol<ConstantState.Bounds> {
 
         record Bounds() {}
 
@@ -45,26 +45,27 @@ class ClaimSamplerTest {
         }
     }
 
-    private final Instance instance = Model.of(Still.class).within(Map.of(), Optional.empty());
-    private final KnownHosts everybody = new KnownHosts(instance);
+    private final Instance instance =
+            Model.of(ConstantState.class).within(Map.of(), Optional.empty());
+    private final KnownHosts knownHosts = new KnownHosts(instance);
     private final SystemState state =
-            new SystemState(instance, 10, List.of(new Still.Stone(2)), Optional.empty());
+            new SystemState(instance, 10, List.of(new ConstantState.Stone(2)), Optional.empty());
 
     @Test
-    void claimsThatTakeTooLongAreNamedAndAskedNoMore() {
+    void slowClaimsAreReportedAndThenSkipped() {
         var claims = new ClaimSampler(instance, Duration.ofNanos(-1));
-        assertThrows(SlowClaimException.class, () -> claims.check(state, everybody));
-        assertThrows(SlowClaimException.class, () -> claims.check(state, everybody));
+        assertThrows(SlowClaimException.class, () -> claims.check(state, knownHosts));
+        assertThrows(SlowClaimException.class, () -> claims.check(state, knownHosts));
         assertEquals(0, claims.checkedStates());
         assertEquals(List.of("Heavy", "Light"), claims.slow());
-        assertTrue(claims.check(state, everybody).isEmpty());
+        assertTrue(claims.check(state, knownHosts).isEmpty());
         assertEquals(1, claims.checkedStates());
     }
 
     @Test
-    void otherwiseAllAreAsked() {
+    void claimsWithinTimeLimitAreAllEvaluated() {
         var claims = new ClaimSampler(instance, Duration.ofHours(1));
-        assertEquals("Light", claims.check(state, everybody).orElseThrow().property());
+        assertEquals("Light", claims.check(state, knownHosts).orElseThrow().property());
         assertEquals(List.of(), claims.slow());
     }
 }

@@ -25,8 +25,8 @@ import java.util.Optional;
 /// Tests conformance checking of logs that are still being written.
 class LogReplayerTest {
 
-    private static final String ENDING = ".log";
-    private static final Memory ALL = new Memory(100, 100);
+    private static final String LOG_SUFFIX = ".log";
+    private static final Memory AMPLE_MEMORY = new Memory(100, 100);
 
     @TempDir Path folder;
 
@@ -89,13 +89,13 @@ class LogReplayerTest {
 
     private void write(String host, String text) throws IOException {
         Files.writeString(
-                folder.resolve(host + ENDING),
+                folder.resolve(host + LOG_SUFFIX),
                 text,
                 StandardOpenOption.CREATE,
                 StandardOpenOption.APPEND);
     }
 
-    private void begin(String host, int hits) throws IOException {
+    private void writeHeader(String host, int hits) throws IOException {
         write(
                 host,
                 """
@@ -124,23 +124,23 @@ class LogReplayerTest {
     }
 
     private LogReplayer follower(Memory memory) throws IOException {
-        begin("player0", 0);
-        assertTrue(Logs.growing(folder, ENDING, 2).isEmpty());
-        begin("player1", 0);
-        return Logs.growing(folder, ENDING, 2).orElseThrow().follower(rally(), memory);
+        writeHeader("player0", 0);
+        assertTrue(Logs.growing(folder, LOG_SUFFIX, 2).isEmpty());
+        writeHeader("player1", 0);
+        return Logs.growing(folder, LOG_SUFFIX, 2).orElseThrow().follower(rally(), memory);
     }
 
-    private static void agrees(int steps, LogReplayer follower) throws IOException {
+    private static void assertConforms(int steps, LogReplayer follower) throws IOException {
         assertEquals(Optional.empty(), follower.follow(100));
         assertEquals(steps, follower.extent().steps());
         assertTrue(follower.isLevel());
     }
 
     private ConformanceResult conform(Instance instance, String steps) throws IOException {
-        Files.deleteIfExists(folder.resolve("player0" + ENDING));
-        begin("player0", 0);
+        Files.deleteIfExists(folder.resolve("player0" + LOG_SUFFIX));
+        writeHeader("player0", 0);
         write("player0", steps);
-        try (var logs = new Logs(folder, ENDING)) {
+        try (var logs = new Logs(folder, LOG_SUFFIX)) {
             return logs.follow(instance);
         }
     }
@@ -203,41 +203,41 @@ class LogReplayerTest {
     }
 
     @Test
-    void followsWhatIsWrittenMeanwhile() throws IOException {
-        var follower = follower(ALL);
-        agrees(0, follower);
+    void replayerConsumesLinesAsTheyAreAppended() throws IOException {
+        var follower = follower(AMPLE_MEMORY);
+        assertConforms(0, follower);
         write("player0", serve("player0", "player1", 1));
-        agrees(1, follower);
+        assertConforms(1, follower);
         var next = hit("player1", "player0", 1, 1);
         write("player1", next.substring(0, 40));
-        agrees(1, follower);
+        assertConforms(1, follower);
         write("player1", next.substring(40));
-        agrees(2, follower);
+        assertConforms(2, follower);
         assertEquals(Optional.empty(), follower.follow(1));
     }
 
     @Test
-    void aHostThatWasKilledWhileItWroteGoesOn() throws IOException {
-        var follower = follower(ALL);
+    void replayContinuesAfterPartialLineAndHostRestart() throws IOException {
+        var follower = follower(AMPLE_MEMORY);
         write("player0", serve("player0", "player1", 1).substring(0, 40) + "\n");
-        agrees(0, follower);
-        begin("player0", 0);
+        assertConforms(0, follower);
+        writeHeader("player0", 0);
         write("player0", serve("player0", "player1", 1));
-        agrees(1, follower);
+        assertConforms(1, follower);
     }
 
     @Test
-    void aPacketThatNobodySentIsADifference() throws IOException {
-        var follower = follower(ALL);
+    void receiptOfUnsentPacketFailsConformance() throws IOException {
+        var follower = follower(AMPLE_MEMORY);
         write("player1", hit("player1", "player0", 1, 1));
         assertInstanceOf(ConformanceResult.Differs.class, follower.follow(100).orElseThrow());
     }
 
     @Test
-    void clientsThatAreProgramsJoin() throws IOException {
-        var follower = follower(ALL);
+    void externalClientIsAddedAsHost() throws IOException {
+        var follower = follower(AMPLE_MEMORY);
         write("player1", hit("player1", "fan123456", 7, 1));
-        agrees(1, follower);
+        assertConforms(1, follower);
         var recent = follower.recent();
         var fan = new HostId("fan", 123_456);
         assertEquals(
@@ -248,32 +248,31 @@ class LogReplayerTest {
     }
 
     @Test
-    void asksTheClaimsUntilOneIsFalse() throws IOException {
-        var follower = follower(ALL);
+    void claimViolatedDuringReplayIsReported() throws IOException {
+        var follower = follower(AMPLE_MEMORY);
         for (int hits = 1; hits < 5; hits++) {
             write("player0", serve("player0", "player1", hits));
         }
-        var answer = follower.follow(100);
-        while (answer.isEmpty()) {
-            // The state is asked of as soon as that takes no more than half of the time.
-            answer = follower.follow(100);
+        var result = follower.follow(100);
+        while (result.isEmpty()) {
+            // Claims are evaluated only while they take at most half of the elapsed time.
+            result = follower.follow(100);
         }
-        var wrong = assertInstanceOf(ConformanceResult.Violated.class, answer.get());
-        assertEquals("FewHits", wrong.violation().property());
-        assertEquals(4, wrong.way().trace().transitions().size());
+        var violated = assertInstanceOf(ConformanceResult.Violated.class, result.get());
+        assertEquals("FewHits", violated.violation().property());
+        assertEquals(4, violated.way().trace().transitions().size());
     }
 
     @Test
-    void remembersNoMoreThanItMay() throws IOException {
+    void memoryLimitDropsOldStepsWithoutFalseAlarms() throws IOException {
         var follower = follower(new Memory(2, 1));
         for (int hits = 1; hits < 4; hits++) {
             write("player0", serve("player0", "player1", hits));
         }
-        // No false alarm for the packets that it has forgotten, neither as a claim nor as a
-        // difference.
-        agrees(3, follower);
+        // Dropped packets must cause neither a claim violation nor a conformance failure.
+        assertConforms(3, follower);
         write("player1", hit("player1", "player0", 1, 1));
-        agrees(4, follower);
+        assertConforms(4, follower);
         assertTrue(follower.forgets());
         var recent = follower.recent();
         assertEquals(2, recent.size());

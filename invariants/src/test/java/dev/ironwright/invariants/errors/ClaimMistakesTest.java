@@ -28,7 +28,7 @@ class ClaimMistakesTest {
 
     record Note(int n) implements Message {}
 
-    /// Counts to three; each claim is wrong in its own way when it gets there.
+    /// Counts to three. Each claim has a different error, which occurs at the count of three.
     static final class Counting implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
@@ -44,49 +44,49 @@ class ClaimMistakesTest {
             }
         }
 
-        private static boolean wrong(int n) {
+        private static boolean throwsAtThree(int n) {
             return 1 / (3 - n) > -1;
         }
 
         record InvariantThrows(At<Counter> at) implements Invariant {
             @Override
             public boolean holds() {
-                return wrong(at.state().n);
+                return throwsAtThree(at.state().n);
             }
         }
 
         record StepInvariantThrows(Change<Counter> change) implements StepInvariant {
             @Override
             public boolean holds() {
-                return wrong(change.after().n);
+                return throwsAtThree(change.after().n);
             }
         }
 
         record GoalThrows(At<Counter> at) implements Reachable {
             @Override
             public boolean holds() {
-                return !wrong(at.state().n);
+                return !throwsAtThree(at.state().n);
             }
         }
 
         record FinalThrows(At<Counter> at) implements Final {
             @Override
             public boolean holds() {
-                return wrong(at.state().n);
+                return throwsAtThree(at.state().n);
             }
         }
 
         record ConstraintThrows(At<Counter> at) implements Constraint {
             @Override
             public boolean holds() {
-                return wrong(at.state().n);
+                return throwsAtThree(at.state().n);
             }
         }
 
         record WitnessThrows(At<Counter> at) implements Witnessed<At<Counter>> {
             @Override
             public Optional<At<Counter>> witness(Iterable<At<Counter>> candidates) {
-                return wrong(at.state().n) ? Optional.of(at) : Optional.empty();
+                return throwsAtThree(at.state().n) ? Optional.of(at) : Optional.empty();
             }
         }
 
@@ -143,8 +143,8 @@ class ClaimMistakesTest {
                     ConstructorThrows,    4
                     Recurses,             4
                     """)
-    void aClaimThatGoesWrongIsNamedWithTheWayThere(String claim, int length) {
-        var failed = Failures.of(only(claim), Plan.DEFAULT);
+    void erroneousClaimIsReportedWithItsNameAndTrace(String claim, int length) {
+        var failed = Failures.of(modelWithClaim(claim), Plan.DEFAULT);
         var mistake = failed.mistake();
         assertEquals(Mistake.Kind.CLAIM_THREW, mistake.kind());
         assertTrue(mistake.what().contains(" " + claim + "["), mistake::what);
@@ -152,7 +152,7 @@ class ClaimMistakesTest {
         assertEquals(Optional.of(length), failed.trace().map(Trace::length));
     }
 
-    private static Model only(String claim) {
+    private static Model modelWithClaim(String claim) {
         var model = Model.of(Counting.class);
         return new Model(
                 model.type(),
@@ -162,7 +162,7 @@ class ClaimMistakesTest {
     }
 
     /// The claim throws in the initial state already.
-    static final class AtOnce implements Protocol<None> {
+    static final class ThrowsInInitialState implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
             return new Setup().hosts(Counter.class, 1, _ -> Outcome.to(new Counter(0)));
@@ -177,27 +177,27 @@ class ClaimMistakesTest {
     }
 
     @Test
-    void aClaimThatThrowsInAnInitialStateIsNamedWithIt() {
-        var failed = Failures.of(AtOnce.class);
+    void claimThatThrowsInInitialStateIsReportedWithOneStateTrace() {
+        var failed = Failures.of(ThrowsInInitialState.class);
         assertEquals(Mistake.Kind.CLAIM_THREW, failed.mistake().kind());
         assertEquals(Optional.of(1), failed.trace().map(Trace::length));
     }
 
-    record Forgetful(int n) implements Ghost<Forgetful> {
+    record ThrowingGhost(int n) implements Ghost<ThrowingGhost> {
         @Override
         @SuppressWarnings("NullAway")
-        public Forgetful after(HostStep step) {
+        public ThrowingGhost after(HostStep step) {
             if (n == 2) throw new IllegalStateException("three is too much");
-            return new Forgetful(n + 1);
+            return new ThrowingGhost(n + 1);
         }
     }
 
-    static final class Haunted implements Protocol<None> {
+    static final class WithThrowingGhost implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
             return new Setup()
                     .hosts(Counter.class, 1, _ -> Outcome.to(new Counter(0)))
-                    .ghost(new Forgetful(0));
+                    .ghost(new ThrowingGhost(0));
         }
 
         record Count() implements HostAction<Counter> {
@@ -209,37 +209,37 @@ class ClaimMistakesTest {
     }
 
     @Test
-    void ghostVariablesThatThrowAreNamedWithTheStep() {
-        var failed = Failures.of(Haunted.class);
+    void exceptionInGhostUpdateIsReportedWithItsStep() {
+        var failed = Failures.of(WithThrowingGhost.class);
         var mistake = failed.mistake();
         assertEquals(Mistake.Kind.CLAIM_THREW, mistake.kind());
         assertEquals(
                 "the ghost variables threw IllegalStateException on the step Count:"
                         + " three is too much",
                 mistake.what());
-        assertEquals(Forgetful.class.getName(), mistake.site().type());
+        assertEquals(ThrowingGhost.class.getName(), mistake.site().type());
         assertEquals(Optional.of(3), failed.trace().map(Trace::length));
     }
 
-    static final class Moody implements Protocol<None> {
+    static final class WithUnstableClaim implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
             return new Setup().hosts(Counter.class, 1, _ -> Outcome.to(new Counter(0)));
         }
 
         record ChangesItsMind(At<Counter> at) implements Invariant {
-            private static final AtomicInteger ASKED = new AtomicInteger();
+            private static final AtomicInteger EVALUATIONS = new AtomicInteger();
 
             @Override
             public boolean holds() {
-                return ASKED.getAndIncrement() % 2 == 1;
+                return EVALUATIONS.getAndIncrement() % 2 == 1;
             }
         }
     }
 
     @Test
-    void aClaimThatHoldsWhenItIsAskedAgainIsNamed() {
-        var report = Failures.report(Moody.class, Plan.DEFAULT.withWorkers(1));
+    void nondeterministicClaimIsReportedAsUnstable() {
+        var report = Failures.report(WithUnstableClaim.class, Plan.DEFAULT.withWorkers(1));
         var failed = (Verdict.Failed) report.verdict();
         assertEquals(Mistake.Kind.UNSTABLE, failed.mistake().kind());
         assertTrue(failed.mistake().what().contains("the same values: ChangesItsMind"));

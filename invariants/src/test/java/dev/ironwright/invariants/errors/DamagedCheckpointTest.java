@@ -11,6 +11,7 @@ import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.SavedSearch;
 import dev.ironwright.protocols.Network;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,28 +51,28 @@ class DamagedCheckpointTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"manifest", "journal", "states"})
-    void aByteThatIsAnotherIsNoticed(String file) throws IOException {
+    void checkpointWithFlippedBitIsRejected(String file) throws IOException {
         var bytes = Files.readAllBytes(saved.resolve(file));
-        var dice = new SplittableRandom(1);
-        var anywhere = IntStream.generate(() -> dice.nextInt(bytes.length)).limit(20);
-        var places = IntStream.concat(IntStream.range(0, 25), anywhere);
-        for (int place : places.toArray()) {
+        var random = new SplittableRandom(Seeds.of(1));
+        var randomOffsets = IntStream.generate(() -> random.nextInt(bytes.length)).limit(20);
+        var offsets = IntStream.concat(IntStream.range(0, 25), randomOffsets);
+        for (int offset : offsets.toArray()) {
             var other = bytes.clone();
-            other[place] ^= (byte) (1 << dice.nextInt(Byte.SIZE));
-            assertRefused(file, other, "place=" + place);
+            other[offset] ^= (byte) (1 << random.nextInt(Byte.SIZE));
+            assertRejected(file, other, "place=" + offset);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"manifest", "journal", "states"})
-    void aFileThatEndsEarlyIsNoticed(String file) throws IOException {
+    void checkpointWithTruncatedFileIsRejected(String file) throws IOException {
         var bytes = Files.readAllBytes(saved.resolve(file));
         for (int length = 0; length < bytes.length; length += 1 + bytes.length / 10) {
-            assertRefused(file, Arrays.copyOf(bytes, length), "length=" + length);
+            assertRejected(file, Arrays.copyOf(bytes, length), "length=" + length);
         }
     }
 
-    private void assertRefused(String file, byte[] bytes, String words) throws IOException {
+    private void assertRejected(String file, byte[] bytes, String description) throws IOException {
         var damaged = folder.resolve("damaged");
         SavedSearch.copy(saved, damaged);
         Files.write(damaged.resolve(file), bytes);
@@ -79,20 +80,20 @@ class DamagedCheckpointTest {
                 assertThrows(
                         CheckpointException.class,
                         () -> search.search(damaged, Origin.SAVED),
-                        () -> file + " " + words);
-        var why = String.valueOf(thrown.getMessage());
-        assertTrue(REASON.matcher(why).matches(), () -> words + " " + why);
+                        () -> file + " " + description);
+        var message = String.valueOf(thrown.getMessage());
+        assertTrue(REASON.matcher(message).matches(), () -> description + " " + message);
     }
 
-    /// The journal of one search with the states of another.
+    /// Replaces one file of a checkpoint with the same file of another checkpoint.
     @ParameterizedTest
     @ValueSource(strings = {"manifest", "journal", "states"})
-    void aFileOfAnotherCheckpointIsNoticed(String file) throws IOException {
+    void fileFromAnotherCheckpointIsRejectedOrGivesCorrectResult(String file) throws IOException {
         var other = folder.resolve("other");
         var _ = search.search(other, Origin.ANEW, search.expected().distinct() / 3);
         Files.copy(other.resolve(file), saved.resolve(file), StandardCopyOption.REPLACE_EXISTING);
         try {
-            // Where both went the same way, an earlier checkpoint of the one is one of the other.
+            // If both searches took the same course, the mixed files form a valid checkpoint.
             assertEquals(search.expected(), Findings.of(search.search(saved, Origin.SAVED)));
         } catch (CheckpointException e) {
             assertFalse(String.valueOf(e.getMessage()).isEmpty());
@@ -100,7 +101,7 @@ class DamagedCheckpointTest {
     }
 
     @Test
-    void whatWasWrittenAfterTheCheckpointIsCutOff() throws IOException {
+    void resumeIgnoresBytesAppendedAfterCheckpoint() throws IOException {
         for (var file : new String[] {"journal", "states"}) {
             var bytes = Files.readAllBytes(saved.resolve(file));
             Files.write(saved.resolve(file), Arrays.copyOf(bytes, bytes.length + 77));
@@ -110,16 +111,16 @@ class DamagedCheckpointTest {
 
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED", "ORDERED_LOSSY"})
-    void anotherProtocolIsRefused(Network network) {
+    void resumeRejectsDifferentNetwork(Network network) {
         var other = SavedSearch.over(network, Identity.FINGERPRINT);
         var thrown =
                 assertThrows(CheckpointException.class, () -> other.search(saved, Origin.SAVED));
-        var why = String.valueOf(thrown.getMessage());
-        assertTrue(why.contains("network was ordered, is now " + network.label()), why);
+        var message = String.valueOf(thrown.getMessage());
+        assertTrue(message.contains("network was ordered, is now " + network.label()), message);
     }
 
     @Test
-    void anotherWayToTellStatesApartIsRefused() {
+    void resumeRejectsDifferentStateIdentityMode() {
         var exact =
                 new SavedSearch(
                         search.instance(),
@@ -128,7 +129,7 @@ class DamagedCheckpointTest {
                         search.expected());
         var thrown =
                 assertThrows(CheckpointException.class, () -> exact.search(saved, Origin.SAVED));
-        var why = String.valueOf(thrown.getMessage());
-        assertTrue(why.contains("option exact was FINGERPRINT, is now EXACT"), why);
+        var message = String.valueOf(thrown.getMessage());
+        assertTrue(message.contains("option exact was FINGERPRINT, is now EXACT"), message);
     }
 }

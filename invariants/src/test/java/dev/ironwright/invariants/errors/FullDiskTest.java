@@ -15,8 +15,8 @@ import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.Verdict.Limit;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
-import dev.ironwright.invariants.fixtures.Executions;
 import dev.ironwright.invariants.fixtures.SavedSearch;
+import dev.ironwright.invariants.fixtures.TraceValidator;
 import dev.ironwright.protocols.Network;
 
 import org.junit.jupiter.api.Test;
@@ -37,31 +37,34 @@ class FullDiskTest {
 
     @ParameterizedTest
     @EnumSource
-    void whereverTheDiskIsFullTheSearchGoesOnElsewhere(Network network) throws IOException {
+    void searchStoppedByFullDiskResumesOnLargerDisk(Network network) throws IOException {
         var identity = network.ordered() ? Identity.EXACT : Identity.FINGERPRINT;
         var search = SavedSearch.over(network, identity);
         int stopped = 0;
-        for (long most = 4096; isStopped(search, most); most += most / 2) {
+        for (long diskBytes = 4096;
+                stopsAtFullDisk(search, diskBytes);
+                diskBytes += diskBytes / 2) {
             stopped++;
         }
         assertTrue(stopped > 2, "stopped=" + stopped);
     }
 
-    /// Searches with a disk of this size, and goes on with what is saved on one that is large enough.
-    private boolean isStopped(SavedSearch search, long most) throws IOException {
-        try (var disk = Jimfs.newFileSystem(ofSize(most))) {
-            var small = disk.getPath("saved");
-            var report = search.search(small, Origin.ANEW);
+    /// Searches with a disk of the given size, then resumes the checkpoint on a large disk.
+    /// Returns whether the small disk filled up.
+    private boolean stopsAtFullDisk(SavedSearch search, long diskBytes) throws IOException {
+        try (var disk = Jimfs.newFileSystem(ofSize(diskBytes))) {
+            var smallDiskFolder = disk.getPath("saved");
+            var report = search.search(smallDiskFolder, Origin.ANEW);
             boolean full = isFull(report.verdict());
             if (!full) {
                 assertEquals(search.expected(), Findings.of(report));
             }
-            if (Files.exists(small.resolve("manifest"))) {
-                var large = folder.resolve("bytes" + most);
-                SavedSearch.copy(small, large);
-                var again = search.search(large, Origin.SAVED);
-                assertEquals(search.expected(), Findings.of(again), () -> "bytes=" + most);
-                new Executions(search.instance()).assertAllOf(again);
+            if (Files.exists(smallDiskFolder.resolve("manifest"))) {
+                var largeDiskFolder = folder.resolve("bytes" + diskBytes);
+                SavedSearch.copy(smallDiskFolder, largeDiskFolder);
+                var resumed = search.search(largeDiskFolder, Origin.SAVED);
+                assertEquals(search.expected(), Findings.of(resumed), () -> "bytes=" + diskBytes);
+                new TraceValidator(search.instance()).assertValidTraces(resumed);
             }
             return full;
         }
@@ -77,7 +80,7 @@ class FullDiskTest {
     }
 
     @Test
-    void aDiskThatIsFullFromTheStartIsSaidToBe() throws IOException {
+    void initiallyFullDiskIsReportedAndLeavesNoCheckpoint() throws IOException {
         var search = SavedSearch.over(Network.UNORDERED, Identity.FINGERPRINT);
         try (var disk = Jimfs.newFileSystem(ofSize(2 * BLOCK))) {
             var saved = disk.getPath("saved");

@@ -49,17 +49,17 @@ import java.util.stream.IntStream;
 @Timeout(60)
 class HangingTest {
 
-    private static final Plan IMPATIENT = Plan.DEFAULT.withStepTime(Duration.ofSeconds(1));
+    private static final Plan SHORT_STEP_TIMEOUT = Plan.DEFAULT.withStepTime(Duration.ofSeconds(1));
     private static final CountDownLatch ALL_TESTED = new CountDownLatch(1);
-    private static final Set<Thread> HANGING = ConcurrentHashMap.newKeySet();
+    private static final Set<Thread> HANGING_THREADS = ConcurrentHashMap.newKeySet();
 
     @AfterAll
-    static void letTheThreadsGo() {
+    static void releaseHangingThreads() {
         ALL_TESTED.countDown();
     }
 
     private static boolean hangs() {
-        HANGING.add(Thread.currentThread());
+        HANGING_THREADS.add(Thread.currentThread());
         Uninterruptibles.awaitUninterruptibly(ALL_TESTED);
         return true;
     }
@@ -101,31 +101,32 @@ class HangingTest {
     }
 
     @Test
-    void aSymbolicSearchNamesAStepThatDoesNotReturn() {
-        var report = Failures.report(Step.class, IMPATIENT.withOrder(Order.SYMBOLIC));
+    void symbolicSearchReportsHangingStep() {
+        var report = Failures.report(Step.class, SHORT_STEP_TIMEOUT.withOrder(Order.SYMBOLIC));
 
-        assertEquals(Optional.of("Count(twice=true)"), hanging(report).site().action());
+        assertEquals(Optional.of("Count(twice=true)"), assertHangReported(report).site().action());
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4})
-    void aStepThatDoesNotReturnIsNamed(int workers) {
-        var report = Failures.report(Step.class, IMPATIENT.withWorkers(workers));
-        var mistake = hanging(report);
+    void hangingStepIsReportedWithActionAndState(int workers) {
+        var report = Failures.report(Step.class, SHORT_STEP_TIMEOUT.withWorkers(workers));
+        var mistake = assertHangReported(report);
         assertEquals("a step did not return within 1 s", mistake.what());
         assertEquals(Optional.of("Count(twice=true)"), mistake.site().action());
         assertTrue(mistake.site().state().orElseThrow().endsWith(" = Counter[n=3]"));
         assertEquals(Step.Count.class.getName(), mistake.site().type());
         assertTrue(mistake.usualCause().contains("loop"));
-        assertTrue(HANGING.stream().allMatch(Thread::isDaemon));
+        assertTrue(HANGING_THREADS.stream().allMatch(Thread::isDaemon));
     }
 
     @Test
-    void aStepThatHangsInDirectEvaluationIsNamed() {
+    void hangingStepIsReportedUnderDirectEvaluation() {
         var mistake =
-                hanging(
+                assertHangReported(
                         Failures.report(
-                                Step.class, IMPATIENT.withOptimizations(Optimizations.DIRECT)));
+                                Step.class,
+                                SHORT_STEP_TIMEOUT.withOptimizations(Optimizations.DIRECT)));
         assertEquals(Optional.of("Count(twice=true)"), mistake.site().action());
     }
 
@@ -146,11 +147,11 @@ class HangingTest {
         }
     }
 
-    /// The trace to the first mistake cannot be told, since the tables are held for ever. Both states
-    /// are in one chunk: two bits hold the ids 2 and 3.
+    /// No trace to the exception can be built, because the hanging step holds the lock of the
+    /// tables. Both states are in one chunk, because the ids 2 and 3 both need two bits.
     @Test
-    void aStepThatDoesNotReturnCountsBeforeOneThatThrew() {
-        hanging(Failures.report(ThrowsBefore.class, IMPATIENT.withWorkers(1)));
+    void hangingStepIsReportedInsteadOfEarlierException() {
+        assertHangReported(Failures.report(ThrowsBefore.class, SHORT_STEP_TIMEOUT.withWorkers(1)));
     }
 
     static final class InClaim implements Protocol<None> {
@@ -222,7 +223,7 @@ class HangingTest {
         }
     }
 
-    static final Map<String, Class<?>> ELSEWHERE =
+    static final Map<String, Class<?>> PROTOCOLS_BY_HANGING_TYPE =
             Map.of(
                     "Ponders", InClaim.class,
                     "Sleeper", InGhost.class,
@@ -231,14 +232,15 @@ class HangingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Ponders", "Sleeper", "Look", "Counter"})
-    void otherCodeThatDoesNotReturnIsNamed(String name) {
-        var protocol = ELSEWHERE.get(name);
-        var mistake = hanging(Failures.report(protocol, IMPATIENT.withWorkers(2)));
+    void hangingClaimGhostFilterOrInitializerIsReported(String name) {
+        var protocol = PROTOCOLS_BY_HANGING_TYPE.get(name);
+        var mistake =
+                assertHangReported(Failures.report(protocol, SHORT_STEP_TIMEOUT.withWorkers(2)));
         assertTrue(mistake.what().contains(name), mistake::what);
         assertTrue(mistake.site().type().endsWith("$" + name));
     }
 
-    private static Mistake hanging(Report report) {
+    private static Mistake assertHangReported(Report report) {
         var failed = assertInstanceOf(Verdict.Failed.class, report.verdict());
         assertEquals(Mistake.Kind.STEP_HANGS, failed.mistake().kind(), failed::toString);
         assertEquals(Optional.empty(), failed.trace());

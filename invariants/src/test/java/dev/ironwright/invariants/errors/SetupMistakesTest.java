@@ -50,12 +50,12 @@ class SetupMistakesTest {
         DISAGREES
     }
 
-    /// Starts wrongly, in the way that its bounds say.
-    static final class Starts implements Protocol<Starts.How> {
-        record How(@Default("SKIPS") Start start) {}
+    /// Has the kind of invalid initial state that its bounds select.
+    static final class InvalidStart implements Protocol<InvalidStart.StartBounds> {
+        record StartBounds(@Default("SKIPS") Start start) {}
 
         @Override
-        public Setup setup(How bounds) {
+        public Setup setup(StartBounds bounds) {
             var setup =
                     new Setup()
                             .hosts(Counter.class, 1, _ -> Outcome.to(new Counter(0)))
@@ -92,14 +92,15 @@ class SetupMistakesTest {
                     SENDS_NOWHERE,   NO_SUCH_HOST, 'other0 sends an initial packet to counter7, which does not exist; the hosts are [counter0'
                     DISAGREES,       STEP_THREW,   ArithmeticException for the initial states [Counter[n=0]
                     """)
-    void aStartThatIsNoneIsNamed(Start start, Mistake.Kind kind, String says) {
+    void invalidInitialStateIsReportedWithItsCause(
+            Start start, Mistake.Kind kind, String expectedMessage) {
         var settings = Map.of("start", start.name());
         var failed =
                 Failures.of(
-                        () -> Model.of(Starts.class).within(settings, Optional.empty()),
+                        () -> Model.of(InvalidStart.class).within(settings, Optional.empty()),
                         Plan.DEFAULT);
         assertEquals(kind, failed.mistake().kind());
-        assertTrue(failed.mistake().what().contains(says), failed.mistake()::what);
+        assertTrue(failed.mistake().what().contains(expectedMessage), failed.mistake()::what);
         assertEquals(Optional.empty(), failed.trace().map(Trace::length));
     }
 
@@ -129,13 +130,13 @@ class SetupMistakesTest {
                     hots  | 3    | no such bound: hots; choose one of [hosts, last]
                     last  | 2    | last must differ from hosts
                     """)
-    void boundsThatDoNotFitAreRefused(String name, String value, String says) {
+    void invalidBoundsAreRejected(String name, String value, String expectedMessage) {
         var model = Model.of(Limited.class);
         var thrown =
                 assertThrows(
                         IllegalArgumentException.class,
                         () -> model.within(Map.of(name, value), Optional.empty()));
-        assertEquals(says, thrown.getMessage());
+        assertEquals(expectedMessage, thrown.getMessage());
     }
 
     record None() {}
@@ -169,11 +170,11 @@ class SetupMistakesTest {
     }
 
     @Test
-    void aParameterWithoutDomainIsRefused() {
-        var action = refusal(WithoutDomain.class);
+    void parameterWithoutDomainIsRejected() {
+        var action = assertRejected(WithoutDomain.class);
         assertEquals(Mistake.Kind.NO_DOMAIN, action.kind());
         assertTrue(action.what().contains("Add.amount of type int"), action::what);
-        var claim = refusal(ClaimWithoutDomain.class);
+        var claim = assertRejected(ClaimWithoutDomain.class);
         assertEquals(Mistake.Kind.NO_DOMAIN, claim.kind());
         assertTrue(claim.what().contains("Bounded.most of type long"), claim::what);
     }
@@ -195,8 +196,8 @@ class SetupMistakesTest {
     }
 
     @Test
-    void anInboxOverANetworkThatConsumesIsRefused() {
-        var mistake = refusal(Reads.class);
+    void inboxActionOnNonDuplicatingNetworkIsRejected() {
+        var mistake = assertRejected(Reads.class);
         assertEquals(Mistake.Kind.MALFORMED, mistake.kind());
         assertTrue(
                 mistake.what()
@@ -216,8 +217,8 @@ class SetupMistakesTest {
     }
 
     @Test
-    void twoRolesOfOneNameAreRefused() {
-        var mistake = refusal(TwoRolesOfOneName.class);
+    void duplicateRoleNamesAreRejected() {
+        var mistake = assertRejected(TwoRolesOfOneName.class);
         assertEquals(Mistake.Kind.MALFORMED, mistake.kind());
         assertTrue(mistake.what().contains("same name: counter"), mistake::what);
     }
@@ -252,7 +253,7 @@ class SetupMistakesTest {
 
     @Test
     void aClaimOverUnusedSharedVariablesSuggestsAnAction() {
-        var mistake = refusal(UnusedShared.class);
+        var mistake = assertRejected(UnusedShared.class);
         assertEquals(
                 "Unchanged reads the shared variables Other, which no action uses", mistake.what());
         assertTrue(mistake.usualCause().contains("SharedAction<Other>"), mistake::usualCause);
@@ -276,15 +277,15 @@ class SetupMistakesTest {
 
     @ParameterizedTest
     @ValueSource(classes = {NothingShared.class, OtherShared.class})
-    void anActionOverSharedVariablesThatAreNotThereIsRefused(Class<?> protocol) {
-        var mistake = refusal(protocol);
+    void actionOverUndeclaredSharedVariablesIsRejected(Class<?> protocol) {
+        var mistake = assertRejected(protocol);
         assertEquals(Mistake.Kind.MALFORMED, mistake.kind());
         assertTrue(
                 mistake.what().contains("Touch reads the shared variables Board"), mistake::what);
     }
 
-    /// Each claim is about something that the setup has not.
-    static final class Astray implements Protocol<None> {
+    /// Each claim refers to a type that the setup does not declare.
+    static final class ClaimsOverUndeclaredTypes implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
             return new Setup().hosts(Counter.class, 0, _ -> Outcome.to(new Counter(0)));
@@ -328,20 +329,20 @@ class SetupMistakesTest {
                     NoGhost,   Watch
                     NoWitness, Other
                     """)
-    void aClaimAboutWhatIsNotThereIsRefused(String claim, String about) {
-        var only = Model.of(Astray.class).claiming(List.of(claim));
-        var mistake = refusal(only);
+    void claimOverUndeclaredTypeIsRejected(String claim, String missingType) {
+        var model = Model.of(ClaimsOverUndeclaredTypes.class).claiming(List.of(claim));
+        var mistake = assertRejected(model);
         assertEquals(Mistake.Kind.MALFORMED, mistake.kind());
         assertTrue(
-                mistake.what().contains("claim %s refers to %s".formatted(claim, about)),
+                mistake.what().contains("claim %s refers to %s".formatted(claim, missingType)),
                 mistake::what);
     }
 
-    private static Mistake refusal(Class<?> protocol) {
-        return refusal(Model.of(protocol));
+    private static Mistake assertRejected(Class<?> protocol) {
+        return assertRejected(Model.of(protocol));
     }
 
-    private static Mistake refusal(Model model) {
+    private static Mistake assertRejected(Model model) {
         return assertThrows(
                         MistakeException.class,
                         () ->

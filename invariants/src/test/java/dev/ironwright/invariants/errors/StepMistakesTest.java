@@ -43,7 +43,7 @@ class StepMistakesTest {
     }
 
     @Test
-    void aStepThatThrowsIsNamedWithItsStateAndTheWayThere() {
+    void stepThatThrowsIsReportedWithStateAndTrace() {
         var failed = Failures.of(Throws.class);
         var mistake = failed.mistake();
         assertEquals(Mistake.Kind.STEP_THREW, mistake.kind());
@@ -74,14 +74,14 @@ class StepMistakesTest {
     }
 
     @Test
-    void anActionOfNoHostThatThrowsIsNamedWithTheSharedVariables() {
+    void sharedActionThatThrowsIsReportedWithSharedVariables() {
         var failed = Failures.of(SharedThrows.class);
         assertEquals(Mistake.Kind.STEP_THREW, failed.mistake().kind());
         assertEquals(Optional.of("shared = Board[n=2]"), failed.mistake().site().state());
         assertEquals(Optional.of(3), failed.trace().map(Trace::length));
     }
 
-    static final class Nulls implements Protocol<None> {
+    static final class ReturnsNull implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
             return oneCounter();
@@ -97,8 +97,8 @@ class StepMistakesTest {
     }
 
     @Test
-    void aStepThatGivesNullIsNamed() {
-        var mistake = Failures.of(Nulls.class).mistake();
+    void stepThatReturnsNullIsReported() {
+        var mistake = Failures.of(ReturnsNull.class).mistake();
         assertEquals(Mistake.Kind.STEP_THREW, mistake.kind());
         assertTrue(mistake.what().contains("returned null"), mistake::what);
         assertEquals(Optional.of("Forgets"), mistake.site().action());
@@ -125,7 +125,7 @@ class StepMistakesTest {
     }
 
     @Test
-    void aStepThatCallsItselfWithoutEndIsNamed() {
+    void stepWithInfiniteRecursionIsReported() {
         var mistake = Failures.of(Recurses.class).mistake();
         assertEquals(Mistake.Kind.STEP_THREW, mistake.kind());
         assertTrue(mistake.what().contains("StackOverflowError"), mistake::what);
@@ -153,14 +153,14 @@ class StepMistakesTest {
     }
 
     @Test
-    void aStepThatCannotLoadAClassIsNamed() {
+    void stepWithFailingClassInitializerIsReported() {
         var mistake = Failures.of(Unloadable.class).mistake();
         assertEquals(Mistake.Kind.STEP_THREW, mistake.kind());
         assertEquals(Optional.of("Use"), mistake.site().action());
     }
 
     @Test
-    void aStepThatAnswersDifferentlyWhenAskedAgainIsNamed() {
+    void nondeterministicStepIsReportedAsUnstable() {
         var failed = Failures.of(ImpureCounter.class);
         assertEquals(Mistake.Kind.UNSTABLE, failed.mistake().kind());
         assertEquals(Optional.of("Count"), failed.mistake().site().action());
@@ -169,7 +169,7 @@ class StepMistakesTest {
         assertTrue(failed.mistake().usualCause().contains("static variable"));
     }
 
-    static final class Lost implements Protocol<None> {
+    static final class SendsToUnknownHost implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
             return oneCounter();
@@ -185,8 +185,8 @@ class StepMistakesTest {
     }
 
     @Test
-    void aPacketToAHostThatDoesNotExistIsNamed() {
-        var failed = Failures.of(Lost.class);
+    void sendToUnknownHostIsReported() {
+        var failed = Failures.of(SendsToUnknownHost.class);
         assertEquals(Mistake.Kind.NO_SUCH_HOST, failed.mistake().kind());
         assertTrue(failed.mistake().what().contains("to counter1"), failed.mistake()::what);
         assertTrue(failed.mistake().what().contains("the hosts are [counter0]"));
@@ -195,7 +195,7 @@ class StepMistakesTest {
         assertEquals(Optional.of(2), failed.trace().map(Trace::length));
     }
 
-    static final class Scribbles implements Protocol<None> {
+    static final class WritesSharedVariables implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
             return oneCounter().shared(new Board(0));
@@ -210,14 +210,14 @@ class StepMistakesTest {
     }
 
     @Test
-    void anActionThatWritesWhatItDoesNotReadIsNamed() {
-        var mistake = Failures.of(Scribbles.class).mistake();
+    void hostActionThatWritesSharedVariablesIsReported() {
+        var mistake = Failures.of(WritesSharedVariables.class).mistake();
         assertEquals(Mistake.Kind.MALFORMED, mistake.kind());
         assertTrue(mistake.what().contains("action Scribble"), mistake::what);
         assertTrue(mistake.usualCause().contains("HostSharedAction"));
     }
 
-    static final class Shouts implements Protocol<None> {
+    static final class SendsFromSharedAction implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
             return oneCounter().shared(new Board(0));
@@ -232,13 +232,13 @@ class StepMistakesTest {
     }
 
     @Test
-    void anActionOfNoHostThatSendsIsNamed() {
-        var mistake = Failures.of(Shouts.class).mistake();
+    void sharedActionThatSendsIsReported() {
+        var mistake = Failures.of(SendsFromSharedAction.class).mistake();
         assertEquals(Mistake.Kind.MALFORMED, mistake.kind());
         assertTrue(mistake.what().contains("action Shout"), mistake::what);
     }
 
-    static final class Filters implements Protocol<None> {
+    static final class ThrowingFilter implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
             return oneCounter();
@@ -267,11 +267,11 @@ class StepMistakesTest {
     }
 
     @Test
-    void aFilterThatThrowsIsNamed() {
-        var failed = Failures.of(Filters.class);
+    void inboxFilterThatThrowsIsReported() {
+        var failed = Failures.of(ThrowingFilter.class);
         assertEquals(Mistake.Kind.STEP_THREW, failed.mistake().kind());
         assertTrue(failed.mistake().what().contains("Look"), failed.mistake()::what);
-        assertEquals(Filters.Look.class.getName(), failed.mistake().site().type());
+        assertEquals(ThrowingFilter.Look.class.getName(), failed.mistake().site().type());
         assertEquals(Optional.of(3), failed.trace().map(Trace::length));
     }
 }

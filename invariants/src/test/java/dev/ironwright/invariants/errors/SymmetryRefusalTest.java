@@ -71,7 +71,7 @@ class SymmetryRefusalTest {
         }
     }
 
-    /// Hosts greet each other, in as many ways wrongly as the bounds say.
+    /// Hosts greet each other. Each bound enables a different kind of asymmetry.
     static final class Greetings implements Protocol<Bounds> {
         @Override
         public Setup setup(Bounds bounds) {
@@ -175,7 +175,7 @@ class SymmetryRefusalTest {
     }
 
     @Test
-    void whatIsSymmetricIsReduced() {
+    void symmetricProtocolIsReduced() {
         var all = check(Plan.Symmetry.OFF, 1);
         var few = check(Plan.Symmetry.ON, 1);
         assertEquals(new Verdict.Holds(), few.verdict());
@@ -197,7 +197,7 @@ class SymmetryRefusalTest {
                 "favourite=IN_STEP",
                 "favourite=IN_CLAIM"
             })
-    void whatIsNotSymmetricIsRefusedWithThePairThatDiffers(String setting) {
+    void asymmetricProtocolIsRejectedWithTheSwapThatDiffers(String setting) {
         var report = check(Plan.Symmetry.ON, 1, setting);
         var failed = (Verdict.Failed) report.verdict();
         var what = failed.mistake().what();
@@ -208,7 +208,7 @@ class SymmetryRefusalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"byOrder=true", "oneStartsAhead=true", "claimByOrder=true"})
-    void leftToItselfTheSearchFallsBackAndSaysSo(String setting) {
+    void autoModeFallsBackToFullSearchAndReportsAsymmetry(String setting) {
         var expected = check(Plan.Symmetry.OFF, 1, setting);
         var found = check(Plan.Symmetry.AUTO, 10, setting);
         assertEquals(expected.verdict(), found.verdict());
@@ -218,7 +218,7 @@ class SymmetryRefusalTest {
     }
 
     @Test
-    void leftToItselfTheSearchReducesOnceThereAreMany() {
+    void autoModeReducesOnlyAboveStateThreshold() {
         var few = check(Plan.Symmetry.AUTO, 1 << 20);
         assertFalse(few.symmetry().reduced());
         assertEquals(check(Plan.Symmetry.OFF, 1).census().distinct(), few.census().distinct());
@@ -228,9 +228,9 @@ class SymmetryRefusalTest {
         assertEquals(Plan.Symmetry.AUTO, many.plan().symmetry());
     }
 
-    /// Some values are no records or constants, or are declared twice.
+    /// Integers are neither records nor enum constants, and the second list has a duplicate.
     @Test
-    void onlyWhatCanBeFoundInAStateIsInterchangeable() {
+    void symmetricValuesMustBeDistinctRecordsOrEnumConstants() {
         var setup = new Setup();
         for (var values : List.of(List.of(1, 2), List.of(Colour.RED, Colour.RED))) {
             var thrown =

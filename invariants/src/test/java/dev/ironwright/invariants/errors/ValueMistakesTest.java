@@ -42,7 +42,7 @@ class ValueMistakesTest {
     }
 
     @Test
-    void aListThatCanChangeIsNamedWithItsComponent() {
+    void mutableListInStateIsReportedWithItsField() {
         var failed = Failures.of(GrowsAList.class);
         var mistake = failed.mistake();
         assertEquals(Mistake.Kind.MUTABLE_STATE, mistake.kind());
@@ -62,7 +62,7 @@ class ValueMistakesTest {
     }
 
     @Test
-    void aStartThatCanChangeIsNamedWithItsHost() {
+    void mutableInitialStateIsReportedWithItsHost() {
         var mistake = Failures.of(StartsWithAList.class).mistake();
         assertEquals(Mistake.Kind.MUTABLE_STATE, mistake.kind());
         assertTrue(mistake.what().contains("in Log.entries"), mistake::what);
@@ -87,14 +87,14 @@ class ValueMistakesTest {
     }
 
     @Test
-    void anArrayInAMessageIsNamedWithItsComponent() {
+    void arrayInMessageIsReportedWithItsField() {
         var mistake = Failures.of(SendsAnArray.class).mistake();
         assertEquals(Mistake.Kind.MUTABLE_STATE, mistake.kind());
         assertTrue(mistake.what().contains("type int[] in Page.words"), mistake::what);
         assertEquals(Optional.of("Send"), mistake.site().action());
     }
 
-    /// Equal to itself only.
+    /// Uses identity equality.
     static final class Token {}
 
     record Holder(Optional<Token> token) {}
@@ -115,7 +115,7 @@ class ValueMistakesTest {
     }
 
     @Test
-    void whatIsEqualToItselfOnlyIsNamed() {
+    void valueWithIdentityEqualityIsReported() {
         var mistake = Failures.of(MakesTokens.class).mistake();
         assertEquals(Mistake.Kind.IDENTITY_EQUALS, mistake.kind());
         assertTrue(mistake.what().contains(Token.class.getName()), mistake::what);
@@ -124,17 +124,17 @@ class ValueMistakesTest {
         assertTrue(mistake.usualCause().contains("record"));
     }
 
-    /// Equal by value, but it can change.
-    static final class Tally implements Message {
+    /// Equal by value, but mutable.
+    static final class MutableCounter implements Message {
         private int n;
 
-        Tally(int n) {
+        MutableCounter(int n) {
             this.n = n;
         }
 
         @Override
         public boolean equals(Object other) {
-            return other instanceof Tally tally && tally.n == n;
+            return other instanceof MutableCounter counter && counter.n == n;
         }
 
         @Override
@@ -151,20 +151,21 @@ class ValueMistakesTest {
     static final class ChangesItsState implements Protocol<None> {
         @Override
         public Setup setup(None bounds) {
-            return new Setup().hosts(Tally.class, 1, _ -> Outcome.to(new Tally(0)));
+            return new Setup()
+                    .hosts(MutableCounter.class, 1, _ -> Outcome.to(new MutableCounter(0)));
         }
 
-        record Add() implements HostAction<Tally> {
+        record Add() implements HostAction<MutableCounter> {
             @Override
-            public Outcome<Tally> step(Tally self, Local at) {
+            public Outcome<MutableCounter> step(MutableCounter self, Local at) {
                 self.n++;
-                return to(self.n % 2 == 0 ? self : new Tally(self.n));
+                return to(self.n % 2 == 0 ? self : new MutableCounter(self.n));
             }
         }
     }
 
     @Test
-    void aStepThatChangesItsHostStateIsNamed() {
+    void stepThatMutatesHostStateIsReported() {
         var mistake = Failures.of(ChangesItsState.class).mistake();
         assertEquals(Mistake.Kind.MUTABLE_STATE, mistake.kind());
         assertTrue(mistake.what().contains("a step modified its input"), mistake::what);
@@ -178,12 +179,14 @@ class ValueMistakesTest {
                     .hosts(
                             Counter.class,
                             1,
-                            at -> Outcome.to(new Counter(0)).send(at.self(), new Tally(0)));
+                            at ->
+                                    Outcome.to(new Counter(0))
+                                            .send(at.self(), new MutableCounter(0)));
         }
 
-        record Add() implements Receive<Counter, Tally> {
+        record Add() implements Receive<Counter, MutableCounter> {
             @Override
-            public Outcome<Counter> step(Counter self, Packet<Tally> in, Local at) {
+            public Outcome<Counter> step(Counter self, Packet<MutableCounter> in, Local at) {
                 in.message().n = 5;
                 return stay();
             }
@@ -191,7 +194,7 @@ class ValueMistakesTest {
     }
 
     @Test
-    void aStepThatChangesItsPacketIsNamed() {
+    void stepThatMutatesPacketIsReported() {
         var mistake = Failures.of(ChangesItsPacket.class).mistake();
         assertEquals(Mistake.Kind.MUTABLE_STATE, mistake.kind());
         assertTrue(mistake.what().contains("a step modified"), mistake::what);
@@ -203,12 +206,12 @@ class ValueMistakesTest {
         public Setup setup(None bounds) {
             return new Setup()
                     .hosts(Counter.class, 1, _ -> Outcome.to(new Counter(0)))
-                    .shared(new Tally(0));
+                    .shared(new MutableCounter(0));
         }
 
-        record Add() implements HostSharedAction<Counter, Tally> {
+        record Add() implements HostSharedAction<Counter, MutableCounter> {
             @Override
-            public Outcome<Counter> step(Counter self, Tally board, Local at) {
+            public Outcome<Counter> step(Counter self, MutableCounter board, Local at) {
                 board.n = 7;
                 return skip("has done harm already");
             }
@@ -216,7 +219,7 @@ class ValueMistakesTest {
     }
 
     @Test
-    void aStepThatChangesTheSharedVariablesIsNamed() {
+    void stepThatMutatesSharedVariablesIsReported() {
         var mistake = Failures.of(ChangesTheBoard.class).mistake();
         assertEquals(Mistake.Kind.MUTABLE_STATE, mistake.kind());
         assertEquals(Optional.of("Add"), mistake.site().action());
@@ -238,7 +241,7 @@ class ValueMistakesTest {
     }
 
     @Test
-    void nullIsNoState() {
+    void nullNextStateIsReported() {
         var mistake = Failures.of(MovesToNull.class).mistake();
         assertEquals(Mistake.Kind.MALFORMED, mistake.kind());
         assertTrue(mistake.what().contains("null"), mistake::what);
@@ -246,8 +249,8 @@ class ValueMistakesTest {
         assertEquals(Optional.of("counter0 = Counter[n=0]"), mistake.site().state());
     }
 
-    static final class Fussy implements Protocol<None> {
-        /// Its methods go wrong once there are three.
+    static final class ThrowingHashCode implements Protocol<None> {
+        /// Its `hashCode` throws when `n` is 3.
         record Pile(int n) {
             @Override
             public int hashCode() {
@@ -273,7 +276,7 @@ class ValueMistakesTest {
         }
     }
 
-    static final class Secretive implements Protocol<None> {
+    static final class ThrowingAccessor implements Protocol<None> {
         record Vault(int n) {
             @Override
             public int n() {
@@ -295,16 +298,16 @@ class ValueMistakesTest {
     }
 
     @Test
-    void aStateWhoseOwnMethodsThrowIsNamed() {
-        var fussy = Failures.of(Fussy.class).mistake();
-        assertEquals(Mistake.Kind.STEP_THREW, fussy.kind());
-        assertEquals(Fussy.Pile.class.getName(), fussy.site().type());
-        assertEquals("hashCode", fussy.site().member());
-        assertTrue(fussy.what().contains("threw ArithmeticException"), fussy::what);
-        var secretive = Failures.of(Secretive.class).mistake();
-        assertEquals(Mistake.Kind.STEP_THREW, secretive.kind());
-        assertEquals(Secretive.Vault.class.getName(), secretive.site().type());
-        assertEquals("n", secretive.site().member());
+    void stateWhoseHashCodeOrAccessorThrowsIsReported() {
+        var hashCodeError = Failures.of(ThrowingHashCode.class).mistake();
+        assertEquals(Mistake.Kind.STEP_THREW, hashCodeError.kind());
+        assertEquals(ThrowingHashCode.Pile.class.getName(), hashCodeError.site().type());
+        assertEquals("hashCode", hashCodeError.site().member());
+        assertTrue(hashCodeError.what().contains("threw ArithmeticException"), hashCodeError::what);
+        var accessorError = Failures.of(ThrowingAccessor.class).mistake();
+        assertEquals(Mistake.Kind.STEP_THREW, accessorError.kind());
+        assertEquals(ThrowingAccessor.Vault.class.getName(), accessorError.site().type());
+        assertEquals("n", accessorError.site().member());
     }
 
     static final class ChangesLate implements Protocol<None> {
@@ -326,7 +329,7 @@ class ValueMistakesTest {
     }
 
     @Test
-    void aMistakeThatIsNoticedLateHasNoTraceToAnotherState() {
+    void impureStepDetectedLateIsReportedWithItsOwnState() {
         var failed = Failures.of(ChangesLate.class);
         assertEquals(Mistake.Kind.UNSTABLE, failed.mistake().kind());
         assertEquals(Optional.of("counter0 = Counter[n=1]"), failed.mistake().site().state());

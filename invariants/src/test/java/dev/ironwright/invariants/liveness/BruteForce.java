@@ -4,33 +4,36 @@ import java.util.BitSet;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/// A reference liveness checker for [Rambling] that enumerates every set of nodes that a
+/// A reference liveness checker for [RandomGraphWalk] that enumerates every set of nodes that a
 /// behaviour can visit infinitely often.
-record BruteForce(Rambling.Bounds bounds) {
+record BruteForce(RandomGraphWalk.Bounds bounds) {
 
-    boolean leads() {
-        return !evaded(
+    boolean leadsToHolds() {
+        return !hasFairBehaviour(
                 node -> bounds.from(node) && !bounds.to(node), node -> !bounds.to(node), _ -> true);
     }
 
-    boolean recurs() {
-        return !evaded(node -> !bounds.to(node), node -> !bounds.to(node), _ -> true);
+    boolean alwaysEventuallyHolds() {
+        return !hasFairBehaviour(node -> !bounds.to(node), node -> !bounds.to(node), _ -> true);
     }
 
-    boolean settles() {
-        return !evaded(_ -> true, _ -> true, node -> !bounds.from(node));
+    boolean eventuallyAlwaysHolds() {
+        return !hasFairBehaviour(_ -> true, _ -> true, node -> !bounds.from(node));
     }
 
-    /// True when some fair behaviour comes to a node where it begins, stays within from there
-    /// on, and visits a wanted node again and again.
-    private boolean evaded(IntPredicate begins, IntPredicate within, IntPredicate visiting) {
+    /// Returns whether a fair behaviour reaches a node that satisfies `startCondition`, then
+    /// stays `within`, and satisfies `recurringCondition` infinitely often.
+    private boolean hasFairBehaviour(
+            IntPredicate startCondition, IntPredicate within, IntPredicate recurringCondition) {
         var reached = reached(nodes(0), _ -> true);
-        var from = filter(reached, begins);
-        var stays = reached(from, within);
+        var from = filter(reached, startCondition);
+        var reachableWithin = reached(from, within);
         for (int set = 1; set < 1 << bounds.nodes(); set++) {
             var recurring = BitSet.valueOf(new long[] {set});
-            boolean there = recurring.stream().allMatch(stays::get);
-            if (there && recurring.stream().anyMatch(visiting) && isFairCycle(recurring)) {
+            boolean reachable = recurring.stream().allMatch(reachableWithin::get);
+            if (reachable
+                    && recurring.stream().anyMatch(recurringCondition)
+                    && isFairCycle(recurring)) {
                 return true;
             }
         }
@@ -40,10 +43,12 @@ record BruteForce(Rambling.Bounds bounds) {
     private boolean isFairCycle(BitSet set) {
         boolean connected =
                 set.stream().allMatch(node -> reached(nodes(node), set::get).equals(set));
-        return connected && IntStream.range(0, Rambling.ACTIONS).allMatch(a -> isFair(a, set));
+        return connected
+                && IntStream.range(0, RandomGraphWalk.ACTIONS).allMatch(a -> isFair(a, set));
     }
 
-    /// A behaviour that takes every step within the set is as fair as can be.
+    /// Returns whether a behaviour that repeats every step within the set of nodes satisfies
+    /// the fairness of the action. No other behaviour on that set is fairer.
     private boolean isFair(int action, BitSet set) {
         boolean taken = set.stream().anyMatch(node -> steps(action, node).anyMatch(set::get));
         boolean enabledSomewhere = set.stream().anyMatch(node -> enabled(action, node));
@@ -70,7 +75,7 @@ record BruteForce(Rambling.Bounds bounds) {
         int size;
         do {
             size = reached.cardinality();
-            for (int action = 0; action < Rambling.ACTIONS; action++) {
+            for (int action = 0; action < RandomGraphWalk.ACTIONS; action++) {
                 for (int node : reached.stream().toArray()) {
                     steps(action, node).filter(within).forEach(reached::set);
                 }
@@ -79,8 +84,8 @@ record BruteForce(Rambling.Bounds bounds) {
         return reached;
     }
 
-    private static BitSet filter(BitSet all, IntPredicate wanted) {
-        return nodes(all.stream().filter(wanted).toArray());
+    private static BitSet filter(BitSet all, IntPredicate condition) {
+        return nodes(all.stream().filter(condition).toArray());
     }
 
     private static BitSet nodes(int... nodes) {

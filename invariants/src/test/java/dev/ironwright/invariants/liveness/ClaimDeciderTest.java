@@ -50,7 +50,7 @@ class ClaimDeciderTest {
     }
 
     @Test
-    void aLimitEndsTheScanForVacuousFairnessWithoutAnException() {
+    void cancellationEndsScanForVacuousFairnessWithoutException() {
         var instance = Model.of(Counters.class).within(new Counters.Bounds());
         var tables = new Tables(instance, Plan.DEFAULT.optimizations());
         var control = new Control();

@@ -99,8 +99,8 @@ class GoalObstaclesTest {
             @Override
             public Outcome<Clerk> step(Clerk self, Local at) {
                 if (self.granted) return skip("has granted it");
-                int wanted = bounds.fault == Fault.CLERK_WANTS_MORE ? 3 : 2;
-                if (self.names.size() < wanted) return skip("too few names");
+                int required = bounds.fault == Fault.CLERK_WANTS_MORE ? 3 : 2;
+                if (self.names.size() < required) return skip("too few names");
                 return to(new Clerk(self.names, true));
             }
         }
@@ -130,7 +130,7 @@ class GoalObstaclesTest {
         return found.obstacles().getFirst();
     }
 
-    private static Set<String> next(GoalObstacle obstacle) {
+    private static Set<String> blockedActions(GoalObstacle obstacle) {
         return obstacle.disabled().stream()
                 .map(GoalObstaclesTest::words)
                 .collect(Collectors.toUnmodifiableSet());
@@ -140,17 +140,17 @@ class GoalObstaclesTest {
         return disabled.action().getClass().getSimpleName() + ": " + disabled.reason();
     }
 
-    /// The names of the actions that led towards the goal.
+    /// Returns the names of the actions that lead towards the goal.
     private static List<String> steps(GoalObstacle obstacle) {
         return obstacle.steps().stream()
-                .map(place -> obstacle.trace().transitions().get(place).step())
+                .map(index -> obstacle.trace().transitions().get(index).step())
                 .map(step -> ((Step.Taken) step).action())
                 .map(action -> action.getClass().getSimpleName())
                 .toList();
     }
 
     @Test
-    void aStepThatNeverHappensIsNamedWithItsReasonAndWhatWaitsForIt() {
+    void neverEnabledActionIsReportedWithItsDependentActions() {
         var obstacle = obstacle(Fault.NOBODY_SIGNS);
         assertEquals(List.of("CallOut"), steps(obstacle));
         assertEquals(
@@ -158,36 +158,36 @@ class GoalObstaclesTest {
                         "Sign: cannot write",
                         "Count: there is no Signature to receive",
                         "Grant: too few names"),
-                next(obstacle));
+                blockedActions(obstacle));
     }
 
     @Test
-    void aGuardThatWantsTooMuchIsNamedWhereMostIsThere() {
+    void unsatisfiableGuardIsReportedInStateClosestToGoal() {
         var obstacle = obstacle(Fault.CLERK_WANTS_MORE);
-        assertEquals(Set.of("Grant: too few names"), next(obstacle));
+        assertEquals(Set.of("Grant: too few names"), blockedActions(obstacle));
         assertEquals("Count", steps(obstacle).getLast());
         var clerk = obstacle.trace().last().hosts().get(3).state();
         assertEquals(2, ((Petition.Clerk) clerk).names().size());
     }
 
     @Test
-    void aStepThatChangesNothingIsNotSaidToBeDisabled() {
+    void stutteringActionIsReportedAsEnabledWithoutEffect() {
         assertEquals(
                 Set.of("Count: is enabled, but changes nothing", "Grant: too few names"),
-                next(obstacle(Fault.CLERK_FORGETS)));
+                blockedActions(obstacle(Fault.CLERK_FORGETS)));
     }
 
     @Test
-    void aConstraintThatKeepsTheGoalOutIsNamed() {
+    void constraintThatPrunesGoalStateIsReported() {
         assertEquals(
                 Set.of("Grant: is enabled, but a constraint prunes the next state"),
-                next(obstacle(Fault.CLERK_MAY_NOT)));
+                blockedActions(obstacle(Fault.CLERK_MAY_NOT)));
     }
 
     @Test
-    void whereEverythingHappensTheLastStepsAreThoseToTheGoal() {
+    void unsatisfiableGoalIsExplainedByLastActionThatAffectsIt() {
         var obstacle = obstacle(Fault.GOAL_IS_ABSURD);
         assertEquals("Grant", steps(obstacle).getLast());
-        assertEquals(Set.of("Grant: has granted it"), next(obstacle));
+        assertEquals(Set.of("Grant: has granted it"), blockedActions(obstacle));
     }
 }

@@ -26,10 +26,10 @@ import java.util.List;
 /// (joins and cycles).
 class KnownMistakesTest {
 
-    /// A number that goes round a ring, or to its end.
+    /// A counter that stops or wraps around at its last value.
     public static final class Ring implements Protocol<Ring.RingBounds> {
 
-        /// What is fair, and where it may go.
+        /// Selects the fair actions, the wrap-around and the constraint.
         public record RingBounds(
                 @Default("9") int last,
                 @Default("false") boolean goes,
@@ -37,42 +37,42 @@ class KnownMistakesTest {
                 @Default("false") boolean round,
                 @Default("false") boolean walled) {}
 
-        public record Place(int n) {}
+        public record Position(int n) {}
 
         @Override
         public Setup setup(RingBounds bounds) {
-            var setup = new Setup().shared(new Place(0));
+            var setup = new Setup().shared(new Position(0));
             var spinning = bounds.spins ? setup.stronglyFair(Spin.class) : setup;
             return bounds.goes ? spinning.weaklyFair(Go.class) : spinning;
         }
 
-        /// One further, or nowhere at all: `idle` changes nothing.
-        record Go(boolean idle, RingBounds bounds) implements SharedAction<Place> {
+        /// Increments the counter, or stutters if `idle` is set.
+        record Go(boolean idle, RingBounds bounds) implements SharedAction<Position> {
             @Override
-            public Outcome<Place> step(Place at) {
+            public Outcome<Position> step(Position at) {
                 if (idle) return stay();
                 if (at.n == bounds.last)
-                    return bounds.round ? to(new Place(0)) : skip("at the end");
-                return to(new Place(at.n + 1));
+                    return bounds.round ? to(new Position(0)) : skip("at the end");
+                return to(new Position(at.n + 1));
             }
         }
 
-        /// Nothing but a stutter.
-        record Spin() implements SharedAction<Place> {
+        /// Always stutters.
+        record Spin() implements SharedAction<Position> {
             @Override
-            public Outcome<Place> step(Place at) {
+            public Outcome<Position> step(Position at) {
                 return to(at);
             }
         }
 
-        record Ends(Place at, RingBounds bounds) implements AlwaysEventually {
+        record Ends(Position at, RingBounds bounds) implements AlwaysEventually {
             @Override
             public boolean holds() {
                 return at.n == bounds.last;
             }
         }
 
-        record NeverLeaves(Place at) implements LeadsTo {
+        record NeverLeaves(Position at) implements LeadsTo {
             @Override
             public boolean from() {
                 return at.n < 0;
@@ -85,7 +85,7 @@ class KnownMistakesTest {
         }
 
         @When("walled")
-        record Wall(Place at) implements Constraint {
+        record Wall(Position at) implements Constraint {
             @Override
             public boolean holds() {
                 return at.n < 5;
@@ -107,20 +107,20 @@ class KnownMistakesTest {
     }
 
     @Test
-    void aBehaviourMayStopWhereverNothingIsFair() {
+    void withoutFairnessStutteringViolatesLiveness() {
         var lasso = lasso(check(new Ring.RingBounds(9, false, false, false, false)));
         assertTrue(lasso.stutters());
         assertEquals(1, lasso.trace().length());
     }
 
     @Test
-    void aFairActionIsNotServedByAStepThatChangesNothing() {
+    void stutteringStepDoesNotSatisfyFairness() {
         var found = check(new Ring.RingBounds(9, true, false, false, false));
         assertEquals("holds", found.report().verdict().label());
     }
 
     @Test
-    void anActionThatCanOnlyStutterIsSaidToChangeNothing() {
+    void fairnessOfActionThatOnlyStuttersIsReportedAsIneffective() {
         var found = check(new Ring.RingBounds(9, false, true, false, false));
         assertTrue(lasso(found).stutters());
         var duty = new Lasso.Duty("strongly fair Spin", Lasso.Met.CHANGES_NOTHING, 0);
@@ -133,14 +133,14 @@ class KnownMistakesTest {
     }
 
     @Test
-    void aCounterexampleIsALoopAndNotTheWholeComponent() {
+    void counterexampleIsShortCycleRatherThanWholeComponent() {
         var lasso = lasso(Model.of(Grid.class).within(new Grid.GridBounds(4)));
         assertEquals(0, lasso.loop());
         assertEquals(3, lasso.trace().length());
     }
 
     @Test
-    void aConstraintIsSaidToLeaveBehavioursOutWhateverFairnessSays() {
+    void constraintThatPrunesFairBehavioursGivesIncompleteVerdict() {
         var found = check(new Ring.RingBounds(9, true, false, false, true));
         var within = assertInstanceOf(Verdict.HoldsWithin.class, found.report().verdict());
         assertEquals(Verdict.Limit.CONSTRAINT, within.limit());
@@ -148,13 +148,13 @@ class KnownMistakesTest {
     }
 
     @Test
-    void anActionThatLeadsOutOfAConstraintIsEnabledAllTheSame() {
+    void stutteringCounterexampleIsFoundDespiteConstraint() {
         var stops = check(new Ring.RingBounds(9, false, false, false, true));
         assertTrue(lasso(stops).stutters());
     }
 
     @Test
-    void aClaimThatBeginsNowhereIsSaidToSayNothing() {
+    void leadsToWithUnreachablePremiseIsReportedAsVacuous() {
         var found = check(new Ring.RingBounds(9, true, false, true, false));
         assertEquals("holds", found.report().verdict().label());
         var ends = found.claims().getFirst();
@@ -169,8 +169,8 @@ class KnownMistakesTest {
         return lasso(check(instance, Plan.Symmetry.OFF));
     }
 
-    /// Goes about on a square with a way back everywhere: one component, in which nothing is ever
-    /// finished.
+    /// Moves freely on a square grid. The states form one strongly connected component, in
+    /// which the claim never holds.
     public static final class Grid implements Protocol<Grid.GridBounds> {
 
         public record GridBounds(@Default("4") int side) {}
@@ -201,7 +201,7 @@ class KnownMistakesTest {
         }
     }
 
-    /// Two hosts in turn: nothing tells them apart but their names.
+    /// Symmetric hosts that alternately eat and stop.
     public static final class Twins implements Protocol<Twins.TwinsBounds> {
 
         public record TwinsBounds(@Default("2") int twins, @Default("false") boolean fair) {}
@@ -241,24 +241,24 @@ class KnownMistakesTest {
         }
     }
 
-    /// States that differ in names alone are not one in a behaviour: who eats in the next round is
-    /// another than who has eaten.
+    /// Symmetric states must stay distinct along a behaviour, because the host that eats next
+    /// may differ from the host that ate last.
     @Test
-    void symmetryIsNotTakenForLiveness() {
-        var hungry = Model.of(Twins.class).within(new Twins.TwinsBounds(2, false));
-        var found = check(hungry, Plan.Symmetry.ON);
+    void livenessVerdictIsUnaffectedBySymmetryReduction() {
+        var unfair = Model.of(Twins.class).within(new Twins.TwinsBounds(2, false));
+        var found = check(unfair, Plan.Symmetry.ON);
         assertEquals(3, found.report().census().distinct());
         assertTrue(lasso(found).stutters());
-        var fed = Model.of(Twins.class).within(new Twins.TwinsBounds(2, true));
+        var fairInstance = Model.of(Twins.class).within(new Twins.TwinsBounds(2, true));
         for (var symmetry : Plan.Symmetry.values()) {
-            var holds = check(fed, symmetry);
+            var holds = check(fairInstance, symmetry);
             assertEquals("holds", holds.report().verdict().label());
             assertEquals(2, holds.claims().getFirst().tuples());
         }
-        assertFalse(check(fed, Plan.Symmetry.ON).report().census().distinct() > 3);
+        assertFalse(check(fairInstance, Plan.Symmetry.ON).report().census().distinct() > 3);
     }
 
-    /// Two ways that meet, of which one has done what is claimed: it is not done on the other.
+    /// Two paths merge, and only one of them passes the state that the claim requires.
     public static final class Join implements Protocol<Join.JoinBounds> {
 
         public record JoinBounds() {}
@@ -296,7 +296,7 @@ class KnownMistakesTest {
     }
 
     @Test
-    void waysThatMeetAreStillTwoWays() {
+    void violationOnOneOfTwoMergingPathsIsFound() {
         var lasso = lasso(Model.of(Join.class).within(new Join.JoinBounds()));
         var nodes =
                 lasso.trace().states().stream()

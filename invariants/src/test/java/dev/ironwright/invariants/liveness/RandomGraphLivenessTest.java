@@ -9,6 +9,7 @@ import dev.ironwright.explorer.Lasso;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Step;
+import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.StepConstraint;
@@ -21,28 +22,31 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /// Compares the liveness checker with brute force on small random graphs.
 class RandomGraphLivenessTest {
 
     private static final Plan PLAN = Plan.DEFAULT.withWorkers(2).withDeadlock(false);
     private static final List<Class<?>> ACTIONS =
-            List.of(Rambling.A.class, Rambling.B.class, Rambling.C.class);
+            List.of(RandomGraphWalk.A.class, RandomGraphWalk.B.class, RandomGraphWalk.C.class);
+
+    /// The allowed pairs of verdicts without and with a constraint.
+    private static final Set<String> CONSISTENT_VERDICTS =
+            Set.of("holds holds", "holds undecided", "liveness liveness", "liveness undecided");
 
     @Test
-    void agreesWithBruteForceOnSmallGraphs() {
-        LongStream.range(0, 150).forEach(RandomGraphLivenessTest::compare);
+    void livenessVerdictMatchesBruteForceOnSmallGraphs() {
+        Sweeps.forEach(Sweeps.range(0, 150), RandomGraphLivenessTest::compare);
     }
 
     @Test
     @Tag("long")
-    void agreesWithBruteForceOnManySmallGraphs() {
-        LongStream.range(150, 20_000).forEach(RandomGraphLivenessTest::compare);
+    void livenessVerdictMatchesBruteForceOnManySmallGraphs() {
+        Sweeps.forEach(Sweeps.range(150, 20_000), RandomGraphLivenessTest::compare);
     }
 
     /// Excludes every step into node 1.
-    record AvoidsStep(Change<Rambling.Place> place) implements StepConstraint {
+    record AvoidsStep(Change<RandomGraphWalk.Position> place) implements StepConstraint {
         @Override
         public boolean holds() {
             return place.after().node() != 1;
@@ -50,7 +54,7 @@ class RandomGraphLivenessTest {
     }
 
     /// Excludes node 1.
-    record AvoidsState(Rambling.Place place) implements Constraint {
+    record AvoidsState(RandomGraphWalk.Position place) implements Constraint {
         @Override
         public boolean holds() {
             return place.node() != 1;
@@ -58,23 +62,27 @@ class RandomGraphLivenessTest {
     }
 
     @Test
-    void aBoundNeverChangesAConclusiveResult() {
+    void constraintKeepsVerdictOrMakesItUndecided() {
         var seen = new TreeSet<String>();
-        for (long seed = 0; seed < 150; seed++) {
-            var whole = labels(seed, List.of());
-            var bounded = labels(seed, List.of(AvoidsStep.class));
-            assertEquals(labels(seed, List.of(AvoidsState.class)), bounded, "seed=" + seed);
-            for (int i = 0; i < whole.size(); i++) {
-                seen.add(whole.get(i) + " " + bounded.get(i));
-            }
-        }
-        assertEquals(
-                Set.of("holds holds", "holds undecided", "liveness liveness", "liveness undecided"),
-                seen);
+        Sweeps.forEach(
+                Sweeps.anchoredRange(0, 150),
+                seed -> {
+                    var unconstrained = labels(seed, List.of());
+                    var bounded = labels(seed, List.of(AvoidsStep.class));
+                    assertEquals(labels(seed, List.of(AvoidsState.class)), bounded);
+                    for (int i = 0; i < unconstrained.size(); i++) {
+                        var pair = unconstrained.get(i) + " " + bounded.get(i);
+                        assertTrue(CONSISTENT_VERDICTS.contains(pair), pair);
+                        seen.add(pair);
+                    }
+                });
+        assertEquals(CONSISTENT_VERDICTS, seen);
     }
 
     private static List<String> labels(long seed, List<Class<?>> constraints) {
-        var instance = Model.of(Rambling.class, constraints).within(new Rambling.Bounds(seed));
+        var instance =
+                Model.of(RandomGraphWalk.class, constraints)
+                        .within(new RandomGraphWalk.Bounds(seed));
         return Liveness.check(instance, PLAN, new Control(), Progress.Listener.SILENT)
                 .claims()
                 .stream()
@@ -83,33 +91,32 @@ class RandomGraphLivenessTest {
     }
 
     private static void compare(long seed) {
-        var bounds = new Rambling.Bounds(seed);
-        var brute = new BruteForce(bounds);
-        var instance = Model.of(Rambling.class).within(bounds);
+        var bounds = new RandomGraphWalk.Bounds(seed);
+        var bruteForce = new BruteForce(bounds);
+        var instance = Model.of(RandomGraphWalk.class).within(bounds);
         var found = Liveness.check(instance, PLAN, new Control(), Progress.Listener.SILENT);
         for (var claim : found.claims()) {
             boolean holds =
                     switch (claim.claim()) {
-                        case "Leads" -> brute.leads();
-                        case "Recurs" -> brute.recurs();
-                        default -> brute.settles();
+                        case "Leads" -> bruteForce.leadsToHolds();
+                        case "Recurs" -> bruteForce.alwaysEventuallyHolds();
+                        default -> bruteForce.eventuallyAlwaysHolds();
                     };
-            assertEquals(
-                    holds ? "holds" : "liveness",
-                    claim.answer().label(),
-                    claim.claim() + " seed=" + seed);
+            assertEquals(holds ? "holds" : "liveness", claim.answer().label(), claim.claim());
             if (claim.answer() instanceof LivenessVerdict.Violated(var _, var lasso)) {
-                assertEvades(claim.claim(), bounds, lasso);
+                assertValidCounterexample(claim.claim(), bounds, lasso);
             }
         }
         assertEquals(3, found.claims().size());
     }
 
-    /// The lasso is an execution, it is fair, and it does what the claim excludes.
-    private static void assertEvades(String claim, Rambling.Bounds bounds, Lasso lasso) {
+    /// Asserts that the lasso is a fair execution of the model and violates the claim.
+    private static void assertValidCounterexample(
+            String claim, RandomGraphWalk.Bounds bounds, Lasso lasso) {
         var nodes =
                 lasso.trace().states().stream()
-                        .mapToInt(state -> ((Rambling.Place) state.shared().orElseThrow()).node())
+                        .mapToInt(state ->
+                                ((RandomGraphWalk.Position) state.shared().orElseThrow()).node())
                         .toArray();
         var actions =
                 lasso.trace().transitions().stream()
@@ -121,19 +128,19 @@ class RandomGraphLivenessTest {
         }
         assertEquals(nodes[lasso.loop()], nodes[nodes.length - 1]);
         var loop = IntStream.range(lasso.loop(), nodes.length).toArray();
-        for (int action = 0; action < Rambling.ACTIONS; action++) {
+        for (int action = 0; action < RandomGraphWalk.ACTIONS; action++) {
             assertFair(action, bounds, loop, nodes, actions);
         }
-        boolean evades =
+        boolean violates =
                 switch (claim) {
                     case "Settles" -> IntStream.of(loop).anyMatch(i -> !bounds.from(nodes[i]));
                     default -> IntStream.of(loop).noneMatch(i -> bounds.to(nodes[i]));
                 };
-        assertTrue(evades, claim);
+        assertTrue(violates, claim);
     }
 
     private static void assertFair(
-            int action, Rambling.Bounds bounds, int[] loop, int[] nodes, int[] actions) {
+            int action, RandomGraphWalk.Bounds bounds, int[] loop, int[] nodes, int[] actions) {
         boolean taken =
                 IntStream.of(loop).anyMatch(i -> i < actions.length && actions[i] == action);
         long enabled =

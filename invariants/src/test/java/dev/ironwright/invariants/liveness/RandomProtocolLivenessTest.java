@@ -10,6 +10,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.invariants.liveness.LinkReport.Kind;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Chain;
@@ -39,50 +40,50 @@ class RandomProtocolLivenessTest {
 
     private static final Plan PLAN = Plan.DEFAULT.withWorkers(2).withDeadlock(false);
 
-    private static final String EVERYTHING =
+    private static final String ALL_OUTCOMES =
             "Arrives Arrives-not Goes Goes-not Leads Leads-not Recurs Recurs-not Settles"
                     + " Settles-not back disabled gap no_help sound starved unfair";
 
     @Test
-    void agreesWithTheDefinitionsOnProtocolsThrownByDice() {
+    void livenessVerdictMatchesReferenceOnRandomProtocols() {
         var seen = new TreeSet<String>();
-        // Seed 25 has what is rare.
-        LongStream.concat(LongStream.range(0, 17), LongStream.of(25))
-                .forEach(seed -> seen.addAll(run(seed)));
-        assertEquals(EVERYTHING, String.join(" ", seen));
+        // Seed 25 produces an outcome that the first seeds do not.
+        Sweeps.forEach(
+                LongStream.concat(Sweeps.anchoredRange(0, 17), LongStream.of(25)),
+                seed -> seen.addAll(run(seed)));
+        assertEquals(ALL_OUTCOMES, String.join(" ", seen));
     }
 
     @Test
     @Tag("long")
-    void agreesWithTheDefinitionsOnManyProtocolsThrownByDice() {
-        LongStream.range(17, 3000).parallel().forEach(RandomProtocolLivenessTest::run);
+    void livenessVerdictMatchesReferenceOnManyRandomProtocols() {
+        Sweeps.forEach(Sweeps.range(17, 3000).parallel(), RandomProtocolLivenessTest::run);
     }
 
-    /// What was met.
+    /// Compares the checker with the reference on one protocol, and returns the verdicts and
+    /// kinds of proof flaw that occurred.
     private static Set<String> run(long seed) {
-        try {
-            var one = new Case(seed);
-            one.compare();
-            return one.seen;
-        } catch (RuntimeException e) {
-            throw new AssertionError("seed=" + seed, e);
-        }
+        var comparison = new Comparison(seed);
+        comparison.compare();
+        return comparison.seen;
     }
 
-    /// One protocol.
-    private static final class Case {
+    /// The comparison for one random protocol.
+    private static final class Comparison {
 
-        private final Wandering.Bounds bounds;
+        private final RandomTokenProtocol.Bounds bounds;
         private final Instance instance;
         private final ReferenceLivenessGraph graph;
         private final Set<String> seen = new TreeSet<>();
 
-        Case(long seed) {
-            bounds = new Wandering.Bounds(seed);
-            instance = Model.of(Wandering.class).within(bounds);
+        Comparison(long seed) {
+            bounds = new RandomTokenProtocol.Bounds(seed);
+            instance = Model.of(RandomTokenProtocol.class).within(bounds);
             graph =
                     new ReferenceLivenessGraph(
-                            instance, state -> new Wandering.Walled(all(state), bounds).holds());
+                            instance,
+                            state ->
+                                    new RandomTokenProtocol.Walled(hostsIn(state), bounds).holds());
         }
 
         void compare() {
@@ -107,19 +108,25 @@ class RandomProtocolLivenessTest {
             return switch (claim) {
                 case "Leads" ->
                         pairs().allMatch(pair ->
-                                leads(s -> leading(s, pair).from(), s -> leading(s, pair).to()));
+                                leadsTo(
+                                        s -> leadsToClaim(s, pair).from(),
+                                        s -> leadsToClaim(s, pair).to()));
                 case "Arrives" -> packets().stream().allMatch(this::arrives);
                 case "Recurs" ->
-                        each(host ->
-                                !evades(
+                        forAllHosts(host ->
+                                !violatesLeadsTo(
                                         _ -> true,
-                                        s -> new Wandering.Recurs(at(s, host), bounds).holds()));
-                case "Settles" -> each(this::settles);
-                default -> each(host -> leads(s -> rank(s, host) >= 0, s -> rank(s, host) == 2));
+                                        s ->
+                                                new RandomTokenProtocol.Recurs(at(s, host), bounds)
+                                                        .holds()));
+                case "Settles" -> forAllHosts(this::settles);
+                default ->
+                        forAllHosts(
+                                host -> leadsTo(s -> rank(s, host) >= 0, s -> rank(s, host) == 2));
             };
         }
 
-        private static boolean each(IntPredicate hosts) {
+        private static boolean forAllHosts(IntPredicate hosts) {
             return IntStream.range(0, 2).allMatch(hosts);
         }
 
@@ -127,42 +134,46 @@ class RandomProtocolLivenessTest {
             return IntStream.range(0, 4);
         }
 
-        private Wandering.Leads leading(int state, int pair) {
-            return new Wandering.Leads(at(state, pair / 2), at(state, pair % 2), bounds);
+        private RandomTokenProtocol.Leads leadsToClaim(int state, int pair) {
+            return new RandomTokenProtocol.Leads(at(state, pair / 2), at(state, pair % 2), bounds);
         }
 
-        private boolean arrives(Packet<Wandering.Token> token) {
-            return leads(
+        private boolean arrives(Packet<RandomTokenProtocol.Token> token) {
+            return leadsTo(
                     s -> graph.states().get(s).network().contains(token),
-                    s -> new Wandering.Arrives(token, all(s), bounds).to());
+                    s -> new RandomTokenProtocol.Arrives(token, hostsIn(s), bounds).to());
         }
 
         private boolean settles(int host) {
-            return !graph.evaded(
-                    _ -> true, _ -> true, s -> !new Wandering.Settles(at(s, host), bounds).holds());
+            return !graph.hasFairBehaviour(
+                    _ -> true,
+                    _ -> true,
+                    s -> !new RandomTokenProtocol.Settles(at(s, host), bounds).holds());
         }
 
-        private boolean leads(IntPredicate from, IntPredicate to) {
-            return !evades(from, to);
+        private boolean leadsTo(IntPredicate from, IntPredicate to) {
+            return !violatesLeadsTo(from, to);
         }
 
-        private boolean evades(IntPredicate from, IntPredicate to) {
-            return graph.evaded(s -> from.test(s) && !to.test(s), to.negate(), to.negate());
+        private boolean violatesLeadsTo(IntPredicate from, IntPredicate to) {
+            return graph.hasFairBehaviour(
+                    s -> from.test(s) && !to.test(s), to.negate(), to.negate());
         }
 
         private void compare(ChainReport report) {
-            int host = ((Wandering.Goes) report.tuple()).host().id().index();
+            int host = ((RandomTokenProtocol.Goes) report.tuple()).host().id().index();
             for (int link = 0; link < report.links().size(); link++) {
                 var kinds = EnumSet.noneOf(Kind.class);
                 report.links().get(link).flaws().forEach(flaw -> kinds.add(flaw.kind()));
                 kinds.forEach(kind -> seen.add(kind.name().toLowerCase(Locale.ROOT)));
-                int place = link;
+                int linkIndex = link;
                 assertEquals(
-                        flaws(link, host), kinds, () -> "link=%d of %s".formatted(place, this));
+                        flaws(link, host), kinds, () -> "link=%d of %s".formatted(linkIndex, this));
             }
             if (report.sound()) {
                 seen.add("sound");
-                assertTrue(leads(s -> rank(s, host) >= 0, s -> rank(s, host) == 2), this::toString);
+                assertTrue(
+                        leadsTo(s -> rank(s, host) >= 0, s -> rank(s, host) == 2), this::toString);
             }
         }
 
@@ -171,11 +182,11 @@ class RandomProtocolLivenessTest {
             for (int state = 0; state < graph.states().size(); state++) {
                 if (rank(state, host) == link) {
                     var helper = chain(state, host).links().get(link).helper();
-                    kinds.addAll(waiting(helper, state, link, host));
+                    kinds.addAll(enablingFlaws(helper, state, link, host));
                     for (var edge : graph.edges(state)) {
                         if (edge.to() >= 0) {
                             boolean helps = helps(helper, edge.step());
-                            kinds.addAll(after(helps, rank(edge.to(), host), link));
+                            kinds.addAll(transitionFlaws(helps, rank(edge.to(), host), link));
                         }
                     }
                 }
@@ -183,19 +194,20 @@ class RandomProtocolLivenessTest {
             return kinds;
         }
 
-        private static Set<Kind> after(boolean helps, int rank, int link) {
+        private static Set<Kind> transitionFlaws(boolean helps, int rank, int link) {
             if (rank < 0) return EnumSet.of(Kind.GAP);
             if (rank < link) return EnumSet.of(Kind.BACK);
             return helps && rank == link ? EnumSet.of(Kind.NO_HELP) : EnumSet.noneOf(Kind.class);
         }
 
-        /// What is wrong with the helpful step in a state of the link.
-        private Set<Kind> waiting(Helper helper, int state, int link, int host) {
+        /// Returns the flaws in the fairness and enabledness of a link's helpful action in
+        /// one state.
+        private Set<Kind> enablingFlaws(Helper helper, int state, int link, int host) {
             IntPredicate waits = s -> rank(s, host) == link && !enabled(helper, s);
-            if (fair(helper).isEmpty()) return EnumSet.of(Kind.UNFAIR);
+            if (isStronglyFair(helper).isEmpty()) return EnumSet.of(Kind.UNFAIR);
             if (!waits.test(state)) return EnumSet.noneOf(Kind.class);
-            if (!fair(helper).get()) return EnumSet.of(Kind.DISABLED);
-            return graph.evaded(waits, waits, waits)
+            if (!isStronglyFair(helper).get()) return EnumSet.of(Kind.DISABLED);
+            return graph.hasFairBehaviour(waits, waits, waits)
                     ? EnumSet.of(Kind.STARVED)
                     : EnumSet.noneOf(Kind.class);
         }
@@ -216,8 +228,9 @@ class RandomProtocolLivenessTest {
             };
         }
 
-        /// Whether something makes the helper be taken, and whether that is strong.
-        private Optional<Boolean> fair(Helper helper) {
+        /// Returns true if the helpful action is strongly fair, false if it is only weakly
+        /// fair, and empty if no fairness condition covers it.
+        private Optional<Boolean> isStronglyFair(Helper helper) {
             return instance.setup().fairness().stream()
                     .filter(each ->
                             switch (helper) {
@@ -234,7 +247,7 @@ class RandomProtocolLivenessTest {
         }
 
         private Chain chain(int state, int host) {
-            return new Wandering.Goes(at(state, host), all(state), bounds);
+            return new RandomTokenProtocol.Goes(at(state, host), hostsIn(state), bounds);
         }
 
         private int rank(int state, int host) {
@@ -245,25 +258,25 @@ class RandomProtocolLivenessTest {
         }
 
         @SuppressWarnings("unchecked")
-        private At<Wandering.Host> at(int state, int host) {
-            return (At<Wandering.Host>) graph.states().get(state).hosts().get(host);
+        private At<RandomTokenProtocol.Host> at(int state, int host) {
+            return (At<RandomTokenProtocol.Host>) graph.states().get(state).hosts().get(host);
         }
 
-        private Hosts<Wandering.Host> all(int state) {
-            return all(graph.states().get(state));
-        }
-
-        @SuppressWarnings("unchecked")
-        private static Hosts<Wandering.Host> all(GlobalState state) {
-            return new Hosts<>((List<At<Wandering.Host>>) (List<?>) state.hosts());
+        private Hosts<RandomTokenProtocol.Host> hostsIn(int state) {
+            return hostsIn(graph.states().get(state));
         }
 
         @SuppressWarnings("unchecked")
-        private List<Packet<Wandering.Token>> packets() {
+        private static Hosts<RandomTokenProtocol.Host> hostsIn(GlobalState state) {
+            return new Hosts<>((List<At<RandomTokenProtocol.Host>>) (List<?>) state.hosts());
+        }
+
+        @SuppressWarnings("unchecked")
+        private List<Packet<RandomTokenProtocol.Token>> packets() {
             return graph.states().stream()
                     .flatMap(state -> state.network().stream())
                     .distinct()
-                    .map(packet -> (Packet<Wandering.Token>) packet)
+                    .map(packet -> (Packet<RandomTokenProtocol.Token>) packet)
                     .toList();
         }
 

@@ -24,11 +24,12 @@ final class ReferenceLivenessGraph {
     private final List<GlobalState> states = new ArrayList<>();
     private final List<List<NumberedStep>> edges = new ArrayList<>();
 
-    /// A step that changes something; to -1 where the constraint keeps out.
+    /// A non-stuttering step. Its target is -1 if the constraint prunes the next state.
     record NumberedStep(Step step, int to, GlobalState from) {}
 
-    /// A fairness condition: the place of its declaration, and what it is about.
-    private record Duty(int declared, boolean strong, List<Object> about) {}
+    /// A fairness condition: the index of its declaration, and the host, action or packet
+    /// that it covers.
+    private record FairnessCondition(int declarationIndex, boolean strong, List<Object> subject) {}
 
     ReferenceLivenessGraph(Instance instance, Predicate<GlobalState> admitted) {
         fairness = instance.setup().fairness();
@@ -39,14 +40,16 @@ final class ReferenceLivenessGraph {
             var steps = new ArrayList<NumberedStep>();
             for (var next : stepper.successors(state)) {
                 if (!next.after().equals(state)) {
-                    steps.add(new NumberedStep(next.step(), number(next.after(), admitted), state));
+                    steps.add(
+                            new NumberedStep(
+                                    next.step(), indexOrAdd(next.after(), admitted), state));
                 }
             }
             edges.add(steps);
         }
     }
 
-    private int number(GlobalState state, Predicate<GlobalState> admitted) {
+    private int indexOrAdd(GlobalState state, Predicate<GlobalState> admitted) {
         if (!admitted.test(state)) {
             return -1;
         }
@@ -64,96 +67,97 @@ final class ReferenceLivenessGraph {
         return edges.get(state);
     }
 
-    /// True when some fair behaviour comes to a state where it begins, stays within from there on,
-    /// and is in a wanted state again and again.
-    boolean evaded(IntPredicate begins, IntPredicate within, IntPredicate wanted) {
+    /// Returns whether a fair behaviour reaches a state that satisfies `startCondition`, then
+    /// stays `within`, and satisfies `recurring` infinitely often.
+    boolean hasFairBehaviour(
+            IntPredicate startCondition, IntPredicate within, IntPredicate recurring) {
         var from = new BitSet();
         for (int state = 0; state < states.size(); state++) {
-            from.set(state, begins.test(state));
+            from.set(state, startCondition.test(state));
         }
         var reached = new BitSet();
-        from.stream().forEach(state -> reached.or(forward(state, within)));
-        return fairWithin(reached, wanted);
+        from.stream().forEach(state -> reached.or(reachableFrom(state, within)));
+        return hasFairCycleWithin(reached, recurring);
     }
 
-    private BitSet forward(int from, IntPredicate within) {
+    private BitSet reachableFrom(int from, IntPredicate within) {
         var reached = new BitSet();
-        var open = new ArrayList<>(List.of(from));
+        var stack = new ArrayList<>(List.of(from));
         reached.set(from);
-        while (!open.isEmpty()) {
-            for (var edge : edges(open.removeLast())) {
+        while (!stack.isEmpty()) {
+            for (var edge : edges(stack.removeLast())) {
                 if (edge.to >= 0 && within.test(edge.to) && !reached.get(edge.to)) {
                     reached.set(edge.to);
-                    open.add(edge.to);
+                    stack.add(edge.to);
                 }
             }
         }
         return reached;
     }
 
-    private boolean fairWithin(BitSet within, IntPredicate wanted) {
-        var left = (BitSet) within.clone();
-        while (!left.isEmpty()) {
-            int one = left.nextSetBit(0);
+    private boolean hasFairCycleWithin(BitSet within, IntPredicate recurring) {
+        var remaining = (BitSet) within.clone();
+        while (!remaining.isEmpty()) {
+            int one = remaining.nextSetBit(0);
             var component = new BitSet();
-            forward(one, left::get).stream()
-                    .filter(other -> forward(other, left::get).get(one))
+            reachableFrom(one, remaining::get).stream()
+                    .filter(other -> reachableFrom(other, remaining::get).get(one))
                     .forEach(component::set);
-            if (component.stream().anyMatch(wanted) && isFair(component, wanted)) {
+            if (component.stream().anyMatch(recurring) && isFair(component, recurring)) {
                 return true;
             }
-            left.andNot(component);
+            remaining.andNot(component);
         }
         return false;
     }
 
-    /// Whether all of a component can recur, or else something in it that leaves out what is enabled
-    /// and never taken.
-    private boolean isFair(BitSet component, IntPredicate wanted) {
-        var taken = new HashSet<Duty>();
-        var everywhere = new HashSet<>(enabled(component.nextSetBit(0)));
-        var somewhere = new HashSet<Duty>();
+    /// Returns whether the strongly connected component contains a fair cycle. If a strongly
+    /// fair action is enabled in it but never taken, searches the states that disable it.
+    private boolean isFair(BitSet component, IntPredicate recurring) {
+        var taken = new HashSet<FairnessCondition>();
+        var alwaysEnabled = new HashSet<>(enabled(component.nextSetBit(0)));
+        var sometimesEnabled = new HashSet<FairnessCondition>();
         component.stream()
                 .forEach(state -> {
-                    everywhere.retainAll(enabled(state));
-                    somewhere.addAll(enabled(state));
+                    alwaysEnabled.retainAll(enabled(state));
+                    sometimesEnabled.addAll(enabled(state));
                     edges(state).stream()
                             .filter(edge -> edge.to >= 0 && component.get(edge.to))
-                            .forEach(edge -> taken.addAll(duties(edge)));
+                            .forEach(edge -> taken.addAll(conditions(edge)));
                 });
-        everywhere.removeAll(taken);
-        somewhere.removeAll(taken);
-        somewhere.removeIf(duty -> !duty.strong);
-        if (!everywhere.isEmpty() || somewhere.isEmpty()) {
-            return everywhere.isEmpty();
+        alwaysEnabled.removeAll(taken);
+        sometimesEnabled.removeAll(taken);
+        sometimesEnabled.removeIf(condition -> !condition.strong);
+        if (!alwaysEnabled.isEmpty() || sometimesEnabled.isEmpty()) {
+            return alwaysEnabled.isEmpty();
         }
         var rest = (BitSet) component.clone();
         component.stream()
-                .filter(state -> enabled(state).stream().anyMatch(somewhere::contains))
+                .filter(state -> enabled(state).stream().anyMatch(sometimesEnabled::contains))
                 .forEach(rest::clear);
-        return fairWithin(rest, wanted);
+        return hasFairCycleWithin(rest, recurring);
     }
 
-    private Set<Duty> enabled(int state) {
-        var enabled = new HashSet<Duty>();
-        edges(state).forEach(edge -> enabled.addAll(duties(edge)));
+    private Set<FairnessCondition> enabled(int state) {
+        var enabled = new HashSet<FairnessCondition>();
+        edges(state).forEach(edge -> enabled.addAll(conditions(edge)));
         return enabled;
     }
 
-    private Set<Duty> duties(NumberedStep edge) {
-        var duties = new HashSet<Duty>();
+    private Set<FairnessCondition> conditions(NumberedStep edge) {
+        var conditions = new HashSet<FairnessCondition>();
         if (edge.step instanceof Step.Taken(var host, var action, var received, var _)) {
             var type = action.getClass();
             for (int i = 0; i < fairness.size(); i++) {
-                if (fairness.get(i) instanceof Fairness.OneOf some
-                        && some.includes(action, stateOf(edge.from, host))) {
-                    duties.add(new Duty(i, some.strong(), List.of(host)));
+                if (fairness.get(i) instanceof Fairness.OneOf group
+                        && group.includes(action, stateOf(edge.from, host))) {
+                    conditions.add(new FairnessCondition(i, group.strong(), List.of(host)));
                 }
-                duty(i, type, List.of(host, type), received.map(List::<Object>of))
-                        .ifPresent(duties::add);
+                condition(i, type, List.of(host, type), received.map(List::<Object>of))
+                        .ifPresent(conditions::add);
             }
         }
-        return duties;
+        return conditions;
     }
 
     private static Object stateOf(GlobalState state, HostId host) {
@@ -164,17 +168,22 @@ final class ReferenceLivenessGraph {
                 .state();
     }
 
-    private Optional<Duty> duty(
+    private Optional<FairnessCondition> condition(
             int i, Class<?> type, List<Object> actor, Optional<List<Object>> received) {
         return switch (fairness.get(i)) {
             case Fairness.Weak(var fair) ->
-                    fair == type ? Optional.of(new Duty(i, false, actor)) : Optional.empty();
+                    fair == type
+                            ? Optional.of(new FairnessCondition(i, false, actor))
+                            : Optional.empty();
             case Fairness.Strong(var fair) ->
-                    fair == type ? Optional.of(new Duty(i, true, actor)) : Optional.empty();
-            case Fairness.RoundRobin() -> Optional.of(new Duty(i, false, actor));
+                    fair == type
+                            ? Optional.of(new FairnessCondition(i, true, actor))
+                            : Optional.empty();
+            case Fairness.RoundRobin() -> Optional.of(new FairnessCondition(i, false, actor));
             case Fairness.Clocks(), Fairness.Restart(), Fairness.Healing(), Fairness.OneOf _ ->
                     Optional.empty();
-            case Fairness.Delivery() -> received.map(packet -> new Duty(i, true, packet));
+            case Fairness.Delivery() ->
+                    received.map(packet -> new FairnessCondition(i, true, packet));
         };
     }
 }

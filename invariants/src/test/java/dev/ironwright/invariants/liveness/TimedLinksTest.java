@@ -8,6 +8,7 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.invariants.liveness.LinkReport.Kind;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
-import java.util.stream.LongStream;
 
 /// Compares the tick bounds of proof chain links with exhaustive traversal, on random
 /// protocols.
@@ -30,18 +30,18 @@ class TimedLinksTest {
 
     private static final Plan PLAN = Plan.DEFAULT.withWorkers(1).withDeadlock(false);
 
-    /// Two hosts that change with the time.
+    /// Two hosts whose steps depend pseudo-randomly on their clocks.
     public static final class Changing implements Protocol<Changing.Bounds> {
 
         public record Bounds(@Default("0") long seed) {
 
-            int thrown(int sides, Object... question) {
-                return new SplittableRandom(31 * seed + Arrays.toString(question).hashCode())
-                        .nextInt(sides);
+            int pick(int choices, Object... key) {
+                return new SplittableRandom(31 * seed + Arrays.toString(key).hashCode())
+                        .nextInt(choices);
             }
 
-            int most() {
-                return thrown(4, "most");
+            int maxTicks() {
+                return pick(4, "most");
             }
         }
 
@@ -54,14 +54,14 @@ class TimedLinksTest {
                             .hosts(Host.class, 2, _ -> Outcome.to(new Host(0)))
                             .clocks(3, 2)
                             .assumeLastTick("time ends");
-            return bounds.thrown(4, "fair") == 0 ? setup : setup.fairClocks();
+            return bounds.pick(4, "fair") == 0 ? setup : setup.fairClocks();
         }
 
         record Move(Clock now, Bounds bounds) implements HostAction<Host> {
             @Override
             public Outcome<Host> step(Host self, Local at) {
-                if (bounds.thrown(3, now, self, at.self()) == 0) return skip("thrown");
-                return to(new Host(bounds.thrown(3, now, self)));
+                if (bounds.pick(3, now, self, at.self()) == 0) return skip("thrown");
+                return to(new Host(bounds.pick(3, now, self)));
             }
         }
 
@@ -70,27 +70,28 @@ class TimedLinksTest {
             @Override
             public List<Link> links() {
                 var clock = hosts.all().get(1 - host.id().index()).id();
-                return List.of(link("passing", in()).within(bounds.most(), clock));
+                return List.of(link("passing", in()).within(bounds.maxTicks(), clock));
             }
 
             boolean in() {
-                return !reached() && bounds.thrown(3, "in", hosts.all(), now.clocks()) > 0;
+                return !reached() && bounds.pick(3, "in", hosts.all(), now.clocks()) > 0;
             }
 
             @Override
             public boolean reached() {
-                return bounds.thrown(5, "reached", hosts.all()) == 0;
+                return bounds.pick(5, "reached", hosts.all()) == 0;
             }
         }
     }
 
-    private record Stay(GlobalState state, int since) {}
+    private record Stay(GlobalState state, int entryTick) {}
 
     @Test
-    void theLongestStayIsTheOneThatAWalkFinds() {
+    void maximumTicksInProofLinkMatchExhaustiveTraversal() {
         var seen = new TreeSet<Kind>();
-        LongStream.range(0, 60)
-                .forEach(seed -> {
+        Sweeps.forEach(
+                Sweeps.anchoredRange(0, 60),
+                seed -> {
                     var bounds = new Changing.Bounds(seed);
                     var instance = Model.of(Changing.class).within(bounds);
                     var found =
@@ -99,7 +100,7 @@ class TimedLinksTest {
                         int host = ((Changing.Passes) chain.tuple()).host().id().index();
                         var link = chain.links().getFirst();
                         link.flaws().forEach(flaw -> seen.add(flaw.kind()));
-                        compare(bounds, link, longest(instance, bounds, host));
+                        compare(bounds, link, maxTicksInLink(instance, bounds, host));
                     }
                 });
         assertTrue(seen.contains(Kind.LATE), seen::toString);
@@ -117,11 +118,13 @@ class TimedLinksTest {
                 link.timing(),
                 bounds::toString);
         boolean late = link.flaws().stream().anyMatch(flaw -> flaw.kind() == Kind.LATE);
-        assertEquals(ticks.orElse(0) > bounds.most(), late, bounds::toString);
+        assertEquals(ticks.orElse(0) > bounds.maxTicks(), late, bounds::toString);
     }
 
-    /// Every state of a stay together with what the clock showed when it began.
-    private static Optional<Integer> longest(Instance instance, Changing.Bounds bounds, int host) {
+    /// Returns the most clock ticks that can pass while the link's condition holds. Traverses
+    /// all pairs of a state and the tick at which the condition became true.
+    private static Optional<Integer> maxTicksInLink(
+            Instance instance, Changing.Bounds bounds, int host) {
         var stepper = new Stepper(instance);
         var states = new ArrayList<>(stepper.initial());
         var stays = new HashSet<Stay>();
@@ -137,20 +140,20 @@ class TimedLinksTest {
                 if (enters) stays.add(new Stay(step.after(), tick(step.after(), host)));
             }
         }
-        Optional<Integer> longest = Optional.empty();
-        var open = new ArrayList<>(stays);
-        while (!open.isEmpty()) {
-            var stay = open.removeLast();
+        Optional<Integer> maxTicksInLink = Optional.empty();
+        var stack = new ArrayList<>(stays);
+        while (!stack.isEmpty()) {
+            var stay = stack.removeLast();
             for (var step : stepper.successors(stay.state)) {
                 if (!step.after().equals(stay.state)) {
-                    int span = tick(step.after(), host) - stay.since;
-                    longest = Optional.of(Math.max(span, longest.orElse(0)));
-                    var next = new Stay(step.after(), stay.since);
-                    if (claim(step.after(), bounds, host).in() && stays.add(next)) open.add(next);
+                    int span = tick(step.after(), host) - stay.entryTick;
+                    maxTicksInLink = Optional.of(Math.max(span, maxTicksInLink.orElse(0)));
+                    var next = new Stay(step.after(), stay.entryTick);
+                    if (claim(step.after(), bounds, host).in() && stays.add(next)) stack.add(next);
                 }
             }
         }
-        return longest;
+        return maxTicksInLink;
     }
 
     private static int tick(GlobalState state, int host) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.invariants.reduction.IoEvent.FoundNothing;
 import dev.ironwright.invariants.reduction.IoEvent.Parcel;
 import dev.ironwright.invariants.reduction.IoEvent.ReadClock;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /// Tests that every interleaving of sends and receives reduces to an equivalent atomic
 /// execution.
@@ -39,59 +39,63 @@ class ReductionTest {
     @ParameterizedTest
     @EnumSource
     void everyInterleavingIsEquivalentToAtomicSteps(Network network) {
-        assertTrue(IntStream.range(0, 120).filter(seed -> reduces(seed, network)).count() > 10);
+        assertTrue(
+                Sweeps.count(Sweeps.anchoredRange(0, 120), seed -> checkReduction(seed, network))
+                        > 10);
     }
 
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void thousandsOfInterleavingsAre(Network network) {
-        IntStream.range(120, 5_000).forEach(seed -> reduces(seed, network));
+    void everyInterleavingIsEquivalentToAtomicStepsOnManySeeds(Network network) {
+        Sweeps.forEach(Sweeps.range(120, 5_000), seed -> checkReduction(seed, network));
     }
 
-    /// False when the trace cannot be told in single receives and sends.
-    private static boolean reduces(int seed, Network network) {
+    /// Reduces a random interleaving of a random trace and checks the result. Returns false
+    /// if the trace cannot be split into single receives and sends.
+    private static boolean checkReduction(long seed, Network network) {
         var instance = RandomProtocols.instance(seed, network);
-        var dice = new Random(seed);
-        var trace = walk(instance, dice);
+        var random = new Random(seed);
+        var trace = walk(instance, random);
         if (Interleaving.refusal(trace, network).isPresent()) {
             return false;
         }
-        var log = Interleaving.of(trace, network, dice);
+        var log = Interleaving.of(trace, network, random);
         assertEquals(Optional.empty(), Obligation.breach(log));
         var reduced = LiptonReduction.of(log);
-        assertPieces(log, reduced);
+        assertStepsAreAtomic(log, reduced);
         reduced.moves().forEach(ReductionTest::assertCommutes);
-        assertTrue(
-                new ReductionReplay(instance).of(trace, reduced.steps()).isPresent(),
-                () -> "seed=%d network=%s".formatted(seed, network));
+        assertTrue(new ReductionReplay(instance).of(trace, reduced.steps()).isPresent());
         return true;
     }
 
-    /// Some way through a protocol; of steps that cannot be told singly as few as possible.
-    private static Trace walk(Instance instance, Random dice) {
+    /// Returns a random trace of up to 12 steps, each of which can be split into single
+    /// receives and sends.
+    private static Trace walk(Instance instance, Random random) {
         var stepper = new Stepper(instance);
         var trace = new Trace(stepper.initial().getFirst(), List.of());
         for (int i = 0; i < 12; i++) {
-            var here = trace;
+            var prefix = trace;
             var network = instance.setup().network();
             var next =
                     stepper.successors(trace.last()).stream()
                             .filter(it ->
                                     Interleaving.refusal(
-                                                    new Trace(here.initial(), List.of(it)), network)
+                                                    new Trace(prefix.initial(), List.of(it)),
+                                                    network)
                                             .isEmpty())
                             .toList();
             if (next.isEmpty()) {
                 return trace;
             }
-            trace = trace.then(next.get(dice.nextInt(next.size())));
+            trace = trace.then(next.get(random.nextInt(next.size())));
         }
         return trace;
     }
 
-    /// Every step is in one piece, and each host does what it did.
-    private static void assertPieces(EventLog log, LiptonReduction.Reduced reduced) {
+    /// Asserts that the events of each step are contiguous after the reduction, and that each
+    /// host keeps its events in their original order.
+    private static void assertStepsAreAtomic(EventLog log, LiptonReduction.Reduced reduced) {
         var hosts = log.events().stream().map(IoEvent::host).distinct().toList();
         for (var host : hosts) {
             assertEquals(
@@ -113,7 +117,7 @@ class ReductionTest {
     }
 
     @Test
-    void receivesMoveRightAndSendsMoveLeftToTheClock() {
+    void reductionMovesReceivesRightAndSendsLeftToTheClockRead() {
         var in = new Received("b", 1, TO_B);
         var clock = new ReadClock("b", 1);
         var out = new Sent("b", 1, TO_A);
@@ -132,40 +136,42 @@ class ReductionTest {
     }
 
     @Test
-    void aSendBeforeAReceiveOfItsStepIsRefused() {
-        refused(
+    void sendBeforeReceiveInOneStepIsRejected() {
+        assertRejected(
                 Rule.RECEIVES_THEN_CLOCK_THEN_SENDS,
                 new Sent("b", 1, TO_A),
                 new Received("b", 1, TO_B));
     }
 
     @Test
-    void aSecondLookAtTheTimeIsRefused() {
-        refused(
+    void secondTimeDependentOperationInOneStepIsRejected() {
+        assertRejected(
                 Rule.RECEIVES_THEN_CLOCK_THEN_SENDS,
                 new ReadClock("b", 1),
                 new FoundNothing("b", 1));
     }
 
     @Test
-    void aStepThatGoesOnInsideTheNextIsRefused() {
-        refused(Rule.ONE_STEP_AFTER_THE_OTHER, new Sent("b", 2, TO_A), new Sent("b", 1, TO_A));
+    void overlappingStepsOfOneHostAreRejected() {
+        assertRejected(
+                Rule.ONE_STEP_AFTER_THE_OTHER, new Sent("b", 2, TO_A), new Sent("b", 1, TO_A));
     }
 
     @Test
-    void aPacketThatIsReceivedBeforeItIsSentIsRefused() {
-        refused(Rule.SENT_BEFORE_RECEIVED, new Received("a", 1, TO_A), new Sent("b", 1, TO_A));
+    void receiveBeforeMatchingSendIsRejected() {
+        assertRejected(
+                Rule.SENT_BEFORE_RECEIVED, new Received("a", 1, TO_A), new Sent("b", 1, TO_A));
     }
 
     @Test
-    void aForgedSourceIsRefused() {
+    void sendWithForgedSourceIsRejected() {
         var forged = new Sent("a", 1, TO_A);
         assertEquals(
                 Rule.OWN_PACKETS,
                 Obligation.breach(new EventLog(Set.of(), List.of(forged))).orElseThrow().rule());
     }
 
-    private static void refused(Rule rule, IoEvent first, IoEvent second) {
+    private static void assertRejected(Rule rule, IoEvent first, IoEvent second) {
         var between = new ReadClock("c", 1);
         var log = new EventLog(Set.of(TO_B), List.of(first, between, second));
         assertEquals(
@@ -176,26 +182,36 @@ class ReductionTest {
 
     @ParameterizedTest
     @EnumSource
-    void aStepThatSendsFirstIsFoundInEveryLog(Network network) {
-        int found = 0;
-        for (int seed = 0; seed < 60; seed++) {
-            var instance = RandomProtocols.instance(seed, network);
-            var dice = new Random(seed);
-            var events =
-                    new ArrayList<>(Interleaving.of(walk(instance, dice), network, dice).events());
-            for (int i = 0; i < events.size(); i++) {
-                var receive = events.get(i);
-                for (int j = i + 1; j < events.size(); j++) {
-                    if (receive.movesRight() && events.get(j).isOfSameStep(receive)) {
-                        var wrong = new ArrayList<>(events);
-                        wrong.set(i, events.get(j));
-                        wrong.set(j, receive);
-                        assertTrue(Obligation.breach(new EventLog(Set.of(), wrong)).isPresent());
-                        found++;
-                    }
-                }
-            }
-        }
-        assertTrue(found > 0);
+    void movingReceiveAfterLaterEventOfItsStepIsAlwaysDetected(Network network) {
+        long logs =
+                Sweeps.count(
+                        Sweeps.anchoredRange(0, 60),
+                        seed -> {
+                            int found = 0;
+                            var instance = RandomProtocols.instance(seed, network);
+                            var random = new Random(seed);
+                            var events =
+                                    new ArrayList<>(
+                                            Interleaving.of(walk(instance, random), network, random)
+                                                    .events());
+                            for (int i = 0; i < events.size(); i++) {
+                                var receive = events.get(i);
+                                for (int j = i + 1; j < events.size(); j++) {
+                                    if (receive.movesRight()
+                                            && events.get(j).isOfSameStep(receive)) {
+                                        var swapped = new ArrayList<>(events);
+                                        swapped.set(i, events.get(j));
+                                        swapped.set(j, receive);
+                                        assertTrue(
+                                                Obligation.breach(new EventLog(Set.of(), swapped))
+                                                        .isPresent());
+                                        found++;
+                                    }
+                                }
+                            }
+                            return found > 0;
+                        });
+
+        assertTrue(logs > 0);
     }
 }

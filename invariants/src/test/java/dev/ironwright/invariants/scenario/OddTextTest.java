@@ -112,7 +112,7 @@ class OddTextTest {
     }
 
     @Test
-    void whatHostsSayComesBack() {
+    void unusualStringsInMessagesSurviveRoundTrip() {
         var instance = instance("x");
         var stepper = new Stepper(instance);
         var trace = new Trace(stepper.initial().getFirst(), List.of());
@@ -120,11 +120,13 @@ class OddTextTest {
             trace = trace.then(step(stepper, trace, "Speak[text=" + text + "]"));
         }
         for (var text : TEXTS) {
-            trace = trace.then(heard(stepper, trace, text));
+            trace = trace.then(stepThatReceives(stepper, trace, text));
         }
-        var told = Scenario.of("Talk", "", "speaker", instance, trace);
-        assertEquals(4 + 2 * TEXTS.size(), told.text().split("\\R", -1).length - 1, told.text());
-        var replayed = new ScenarioReplayer(instance).follow(Scenario.parse("talk", told.text()));
+        var written = Scenario.of("Talk", "", "speaker", instance, trace);
+        assertEquals(
+                4 + 2 * TEXTS.size(), written.text().split("\\R", -1).length - 1, written.text());
+        var replayed =
+                new ScenarioReplayer(instance).follow(Scenario.parse("talk", written.text()));
         assertEquals(Optional.empty(), replayed.stop());
         assertEquals(trace, replayed.trace().orElseThrow());
     }
@@ -136,7 +138,7 @@ class OddTextTest {
                 .orElseThrow();
     }
 
-    private static Trace.Transition heard(Stepper stepper, Trace trace, String text) {
+    private static Trace.Transition stepThatReceives(Stepper stepper, Trace trace, String text) {
         return stepper.successors(trace.last()).stream()
                 .filter(each ->
                         each.after()
@@ -149,21 +151,21 @@ class OddTextTest {
     }
 
     @Test
-    void boundsComeBack() {
+    void unusualStringsInBoundsSurviveRoundTrip() {
         for (var text : TEXTS) {
             var label = text.strip();
             var instance = instance(label);
             var trace = new Trace(new Stepper(instance).initial().getFirst(), List.of());
-            var told = Scenario.of("Talk", "", "speaker", instance, trace);
-            var read = Scenario.parse("talk", told.text());
+            var written = Scenario.of("Talk", "", "speaker", instance, trace);
+            var read = Scenario.parse("talk", written.text());
             assertEquals(label, read.settings().get("label"));
         }
-        var released = Scenario.parse("talk", "Talk\n\nmodel: speaker\nset: label=\"x\"\n");
-        assertEquals("\"x\"", released.settings().get("label"));
+        var olderFormat = Scenario.parse("talk", "Talk\n\nmodel: speaker\nset: label=\"x\"\n");
+        assertEquals("\"x\"", olderFormat.settings().get("label"));
     }
 
     @Test
-    void aStoryAndNotesOfSeveralParagraphsComeBack() {
+    void multiParagraphDescriptionAndNotesSurviveRoundTrip() {
         var notes = new ArrayList<Line>();
         notes.add(new Line.Note(0, "One.\n\nTwo: model: x"));
         var none = Map.<String, String>of();
@@ -185,7 +187,7 @@ class OddTextTest {
     }
 
     @Test
-    void aTextIsNotTheAbsenceOfOne() {
+    void stringNoneDoesNotMatchEmptyOptional() {
         assertFalse(ValuePattern.of("none").matches(Optional.empty()));
         assertTrue(ValuePattern.of(Optional.empty()).matches(Optional.empty()));
         assertTrue(ValuePattern.of("none").matches(Optional.of("none")));

@@ -99,8 +99,8 @@ public final class Parcels implements Protocol<Parcels.Bounds> {
         return Model.of(Parcels.class).within(all, Optional.empty());
     }
 
-    /// What a scenario with these lines comes to.
-    static ReplayResult replayed(String... lines) {
+    /// Replays a scenario that consists of the given lines.
+    static ReplayResult replay(String... lines) {
         var text = "Parcels\nAbout them.\n\nmodel: parcels\n\n" + String.join("\n", lines) + "\n";
         var scenario = Scenario.parse("parcels.scenario", text);
         return new ScenarioReplayer(scenario.instance(Model.of(Parcels.class), Map.of()))

@@ -13,6 +13,7 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.invariants.Checker;
+import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.invariants.scenario.PathFinder.Way;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
@@ -29,9 +30,9 @@ class PathFinderTest {
     private static final Instance PARCELS = Parcels.within("weights=2");
     private static final Plan PLAN =
             Plan.DEFAULT.withWorkers(1).withDeadlock(false).withMaxStates(5_000);
-    private static final PathFinder WAYS = new PathFinder(PARCELS, PLAN);
+    private static final PathFinder FINDER = new PathFinder(PARCELS, PLAN);
 
-    private static Trace after(String... lines) {
+    private static Trace traceAfter(String... lines) {
         var text = "T\n\nmodel: parcels\nset: weights=2\n\n" + String.join("\n", lines) + "\n";
         return new ScenarioReplayer(PARCELS)
                 .follow(Scenario.parse("t", text))
@@ -44,53 +45,59 @@ class PathFinderTest {
     };
 
     @Test
-    void aGoalIsReachedByAShortestWay() {
-        var from = after(ONE_TAKEN).last();
+    void findsShortestPathToGoal() {
+        var from = traceAfter(ONE_TAKEN).last();
         var found =
                 assertInstanceOf(
-                        Way.Found.class, WAYS.toGoal(from, "Full", new Control(), Listener.SILENT));
+                        Way.Found.class,
+                        FINDER.toGoal(from, "Full", new Control(), Listener.SILENT));
         assertEquals(from, found.trace().initial());
         assertEquals(1, found.trace().transitions().size());
         assertEquals(
                 4,
                 assertInstanceOf(
                                 Way.Found.class,
-                                WAYS.toGoal(after().last(), "Full", new Control(), Listener.SILENT))
+                                FINDER.toGoal(
+                                        traceAfter().last(),
+                                        "Full",
+                                        new Control(),
+                                        Listener.SILENT))
                         .trace()
                         .transitions()
                         .size());
     }
 
     @Test
-    void aClaimsFailureIsReachedByAShortestWay() {
-        var way =
-                WAYS.toViolation(
-                        after(ONE_TAKEN).last(), List.of(), new Control(), Listener.SILENT);
-        var found = assertInstanceOf(Way.Found.class, way);
+    void findsShortestPathToViolation() {
+        var result =
+                FINDER.toViolation(
+                        traceAfter(ONE_TAKEN).last(), List.of(), new Control(), Listener.SILENT);
+        var found = assertInstanceOf(Way.Found.class, result);
         assertEquals("NotTooHeavy", found.violated().orElseThrow().property());
         assertEquals(1, found.trace().transitions().size());
     }
 
     @Test
-    void aConditionIsReachedByAShortestWay() {
+    void findsShortestPathToCondition() {
         var check = (Line.Check) Line.parse("check: sender1.sent == 2 and porter0.weight == 2");
-        var wanted = (Assertion.OfState) check.assertion();
-        var way = WAYS.to(after(ONE_TAKEN).last(), wanted, new Control(), Listener.SILENT);
-        assertEquals(2, assertInstanceOf(Way.Found.class, way).trace().transitions().size());
+        var condition = (Assertion.OfState) check.assertion();
+        var result =
+                FINDER.to(traceAfter(ONE_TAKEN).last(), condition, new Control(), Listener.SILENT);
+        assertEquals(2, assertInstanceOf(Way.Found.class, result).trace().transitions().size());
     }
 
     @Test
-    void whatIsHereAlreadyTakesNoStep() {
+    void conditionThatAlreadyHoldsGivesEmptyPath() {
         var check = (Line.Check) Line.parse("check: porter0.weight == 0");
-        var wanted = (Assertion.OfState) check.assertion();
-        var way = WAYS.to(after().last(), wanted, new Control(), Listener.SILENT);
-        assertEquals(0, assertInstanceOf(Way.Found.class, way).trace().transitions().size());
+        var condition = (Assertion.OfState) check.assertion();
+        var result = FINDER.to(traceAfter().last(), condition, new Control(), Listener.SILENT);
+        assertEquals(0, assertInstanceOf(Way.Found.class, result).trace().transitions().size());
     }
 
     @Test
-    void whatCannotComeAnyMoreHasNoWay() {
+    void unreachableGoalHasNoPath() {
         var from =
-                after(
+                traceAfter(
                                 "sender0: Hand",
                                 "lose: sender0 -> porter0 Parcel",
                                 "sender0: Hand",
@@ -98,46 +105,52 @@ class PathFinderTest {
                                 "sender1: Hand",
                                 "lose: sender1 -> porter0 Parcel")
                         .last();
-        assertInstanceOf(Way.None.class, WAYS.toGoal(from, "Full", new Control(), Listener.SILENT));
+        assertInstanceOf(
+                Way.None.class, FINDER.toGoal(from, "Full", new Control(), Listener.SILENT));
     }
 
     @Test
-    void aLimitIsNoAnswer() {
-        var short1 = new PathFinder(PARCELS, Plan.DEFAULT.withWorkers(1).withMaxDepth(2));
+    void depthLimitGivesUnknownResult() {
+        var depthLimited = new PathFinder(PARCELS, Plan.DEFAULT.withWorkers(1).withMaxDepth(2));
         assertInstanceOf(
                 Way.Unknown.class,
-                short1.toGoal(after().last(), "Full", new Control(), Listener.SILENT));
+                depthLimited.toGoal(traceAfter().last(), "Full", new Control(), Listener.SILENT));
     }
 
-    /// From an initial state, whatever the protocol, it is as long as the check's counterexample.
+    /// Compares the path length with the checker's counterexample on random protocols.
     @ParameterizedTest
     @EnumSource
-    void aWayFromTheStartIsAsShortAsTheChecks(Network network) {
-        int compared = 0;
-        for (long seed = 0; seed < 30; seed++) {
-            var instance = RandomProtocols.instance(seed, network);
-            var starts = new Stepper(instance).initial();
-            var report = Checker.check(instance, PLAN, new Control(), Listener.SILENT);
-            if (report.verdict() instanceof Verdict.Violated violated && starts.size() == 1) {
-                var way =
-                        new PathFinder(instance, PLAN)
-                                .toViolation(
-                                        starts.getFirst(),
-                                        List.of(),
-                                        new Control(),
-                                        Listener.SILENT);
-                var found = assertInstanceOf(Way.Found.class, way);
-                assertEquals(violated.trace().length(), found.trace().length());
-                compared++;
-            }
-        }
+    void pathFromInitialStateIsAsShortAsCounterexample(Network network) {
+        long compared =
+                Sweeps.count(
+                        Sweeps.anchoredRange(0, 30),
+                        seed -> {
+                            var instance = RandomProtocols.instance(seed, network);
+                            var starts = new Stepper(instance).initial();
+                            var report =
+                                    Checker.check(instance, PLAN, new Control(), Listener.SILENT);
+                            if (report.verdict() instanceof Verdict.Violated violated
+                                    && starts.size() == 1) {
+                                var result =
+                                        new PathFinder(instance, PLAN)
+                                                .toViolation(
+                                                        starts.getFirst(),
+                                                        List.of(),
+                                                        new Control(),
+                                                        Listener.SILENT);
+                                var found = assertInstanceOf(Way.Found.class, result);
+                                assertEquals(violated.trace().length(), found.trace().length());
+                                return true;
+                            }
+                            return false;
+                        });
         assertTrue(compared > 0, "no protocol of one start was violated");
     }
 
     @Test
-    void aGoalThatThereIsNotIsRefused() {
+    void unknownGoalIsRejected() {
         assertThrows(
                 IllegalArgumentException.class,
-                () -> WAYS.toGoal(after().last(), "Empty", new Control(), Listener.SILENT));
+                () -> FINDER.toGoal(traceAfter().last(), "Empty", new Control(), Listener.SILENT));
     }
 }

@@ -13,21 +13,21 @@ import java.util.List;
 /// Tests that `ask:` questions are graded, and that their answers stay hidden until solved.
 class QuestionsTest {
 
-    private static ReplayResult taken(String... questions) {
+    private static ReplayResult replayDeliveryThen(String... questions) {
         var lines =
                 new java.util.ArrayList<>(
                         List.of(
                                 "sender0: Hand(weight=2)",
                                 "porter0: Take <- sender0 => porter0.weight == 2"));
         lines.addAll(List.of(questions));
-        return Parcels.replayed(lines.toArray(String[]::new));
+        return Parcels.replay(lines.toArray(String[]::new));
     }
 
     private static List<AnswerGrade> answers(ReplayResult replayed) {
         return replayed.questions().stream().map(ReplayResult.Question::answer).toList();
     }
 
-    private static int told(ReplayResult replayed) {
+    private static int revealedSteps(ReplayResult replayed) {
         return replayed.trace().orElseThrow().transitions().size();
     }
 
@@ -52,26 +52,28 @@ class QuestionsTest {
                     porter0.taken[1]                                    | NO_SUCH_PLACE
                     sender0.size == 1                                   | NO_SUCH_PLACE
                     """)
-    void anAnswerIsTheWholeValueAndNoOtherPlace(String question, AnswerGrade answer) {
-        assertEquals(List.of(answer), answers(taken("ask: " + question)));
+    void answerIsRightOnlyIfItIsTheCompleteLiteralValue(String question, AnswerGrade answer) {
+        assertEquals(List.of(answer), answers(replayDeliveryThen("ask: " + question)));
     }
 
     @Test
-    void statesAreToldUpToTheQuestionBeforeTheFirstWithoutARightAnswer() {
+    void traceIsRevealedOnlyUpToLastCorrectlyAnsweredQuestion() {
         var last = "ask: porter0.taken.size";
-        assertEquals(0, told(Parcels.replayed("sender0: Hand(weight=2)", "ask: sender0.sent")));
-        assertEquals(0, told(taken("ask: porter0.weight == 2", last)));
-        assertEquals(2, told(taken("ask: porter0.weight == 2", last + " == 1")));
-        var later = Parcels.replayed("ask: sender0.sent == 0", "sender0: Hand(weight=2)", last);
-        assertEquals(0, told(later));
-        var start = Parcels.replayed("ask: sender0.sent", "sender0: Hand(weight=2)");
+        assertEquals(
+                0, revealedSteps(Parcels.replay("sender0: Hand(weight=2)", "ask: sender0.sent")));
+        assertEquals(0, revealedSteps(replayDeliveryThen("ask: porter0.weight == 2", last)));
+        assertEquals(
+                2, revealedSteps(replayDeliveryThen("ask: porter0.weight == 2", last + " == 1")));
+        var later = Parcels.replay("ask: sender0.sent == 0", "sender0: Hand(weight=2)", last);
+        assertEquals(0, revealedSteps(later));
+        var start = Parcels.replay("ask: sender0.sent", "sender0: Hand(weight=2)");
         assertTrue(start.trace().isEmpty());
     }
 
     @Test
-    void whatIsFoundBehindAnOpenQuestionIsNotTold() {
+    void errorsDoNotRevealAnswerToOpenQuestion() {
         var replayed =
-                taken(
+                replayDeliveryThen(
                         "check: porter0.weight == 1",
                         "ask: porter0.weight",
                         "porter0: Take <- sender1");
@@ -84,18 +86,18 @@ class QuestionsTest {
     }
 
     @Test
-    void aQuestionThatWasNotComeToIsOpen() {
-        var replayed = taken("porter0: Take <- sender1", "ask: porter0.weight == 2");
+    void questionAfterFailedStepStaysOpen() {
+        var replayed = replayDeliveryThen("porter0: Take <- sender1", "ask: porter0.weight == 2");
         assertEquals(List.of(AnswerGrade.OPEN), answers(replayed));
-        assertEquals(0, told(replayed));
+        assertEquals(0, revealedSteps(replayed));
     }
 
     @Test
-    void anOpenQuestionIsNoProblemAndAWrongAnswerIs() {
-        assertTrue(taken("ask: porter0.weight").passed());
+    void openQuestionPassesButWrongAnswerFails() {
+        assertTrue(replayDeliveryThen("ask: porter0.weight").passed());
         assertEquals(
                 List.of("parcels.scenario:8: ask: porter0.weight == 3 is wrong"),
-                taken("ask: porter0.weight == 3").problems());
+                replayDeliveryThen("ask: porter0.weight == 3").problems());
     }
 
     @ParameterizedTest
@@ -107,15 +109,15 @@ class QuestionsTest {
                     ask:                         | expected a host and its field
                     ask: porter0.weight == ???   | expected a value, but found ???
                     """)
-    void whatIsNoQuestionIsRefused(String line, String why) {
+    void malformedQuestionIsRejected(String line, String expectedMessage) {
         var thrown =
                 org.junit.jupiter.api.Assertions.assertThrows(
                         ScenarioException.class, () -> Line.parse(line));
-        assertTrue(thrown.rule().contains(why), thrown.rule());
+        assertTrue(thrown.rule().contains(expectedMessage), thrown.rule());
     }
 
     @Test
-    void aQuestionIsWrittenAsItIsRead() {
+    void questionSurvivesParseAndFormat() {
         for (var text : List.of("ask: porter0.taken[0]", "ask: sender0 == (sent=1, eager=true)")) {
             assertEquals(text, Line.parse(text).toString());
         }

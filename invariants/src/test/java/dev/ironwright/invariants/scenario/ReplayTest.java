@@ -17,9 +17,9 @@ import java.util.Map;
 class ReplayTest {
 
     @Test
-    void stepsNotesAndChecksAreFollowed() {
+    void replayExecutesStepsAndRecordsNotesAndChecks() {
         var replayed =
-                Parcels.replayed(
+                Parcels.replay(
                         "sender0: Hand(weight=2)",
                         "note: It is under way.",
                         "porter0: Take <- sender0 => porter0.weight == 2",
@@ -45,22 +45,22 @@ class ReplayTest {
                     porter0: Take <- sender0                 | the step is not enabled: there is no Parcel to receive
                     lose: sender0 -> porter0 Parcel          | the step is not enabled: no matching packet can be lost in this state
                     """)
-    void aStepThatIsNotPossibleSaysWhy(String line, String why) {
-        var stop = Parcels.replayed(line).stop().orElseThrow();
+    void impossibleStepStopsReplayWithReason(String line, String why) {
+        var stop = Parcels.replay(line).stop().orElseThrow();
         assertTrue(stop.why().startsWith(why), stop::why);
         assertEquals(6, stop.line().number());
     }
 
     @Test
-    void anAmbiguousStepListsWhatItCouldBe() {
-        var stop = Parcels.replayed("sender0: Hand").stop().orElseThrow();
+    void ambiguousStepListsMatchingSteps() {
+        var stop = Parcels.replay("sender0: Hand").stop().orElseThrow();
         assertEquals(List.of("sender0: Hand(weight=1)", "sender0: Hand(weight=2)"), stop.instead());
     }
 
     @Test
-    void anAnswerThatIsNotChosenIsAmbiguousToo() {
+    void stepWithSeveralOutcomesIsAmbiguousUnlessOneIsSelected() {
         var stop =
-                Parcels.replayed("sender0: Hand(weight=1)", "porter0: Take <- sender0")
+                Parcels.replay("sender0: Hand(weight=1)", "porter0: Take <- sender0")
                         .stop()
                         .orElseThrow();
         assertEquals(
@@ -74,7 +74,7 @@ class ReplayTest {
     @Test
     void aDisabledStepGivesTheModelsReason() {
         var stop =
-                Parcels.replayed(
+                Parcels.replay(
                                 "sender0: Hand(weight=1)",
                                 "sender0: Hand(weight=1)",
                                 "sender0: Hand(weight=1)")
@@ -107,8 +107,8 @@ class ReplayTest {
                     stuck                                 | 6 steps are enabled
                     final                                 | the state is not final
                     """)
-    void aFailedAssertionSaysWhatWasFound(String check, String found) {
-        var replayed = Parcels.replayed("sender0: Hand(weight=1)", "check: " + check);
+    void failedAssertionReportsActualValue(String check, String found) {
+        var replayed = Parcels.replay("sender0: Hand(weight=1)", "check: " + check);
         var failure = replayed.checks().getFirst().found().orElse("nothing");
         assertTrue(failure.startsWith(found), failure);
         assertFalse(replayed.passed());
@@ -134,11 +134,11 @@ class ReplayTest {
                     holds NotTooHeavy
                     """)
     void anAssertionThatIsTruePasses(String check) {
-        var replayed = Parcels.replayed("sender0: Hand(weight=1)", "check: " + check);
+        var replayed = Parcels.replay("sender0: Hand(weight=1)", "check: " + check);
         assertEquals(List.of(), replayed.problems());
     }
 
-    private static final String[] HEAVY = {
+    private static final String[] OVERWEIGHT_STEPS = {
         "sender0: Hand(weight=2)",
         "porter0: Take <- sender0 => porter0.taken.size == 1",
         "sender1: Hand(weight=2)",
@@ -146,29 +146,31 @@ class ReplayTest {
     };
 
     @Test
-    void aClaimThatIsFalseIsAProblemUnlessItIsThePoint() {
-        var silent = Parcels.replayed(HEAVY);
+    void violatedClaimFailsReplayUnlessScenarioExpectsIt() {
+        var undeclared = Parcels.replay(OVERWEIGHT_STEPS);
         assertEquals(
                 List.of("NotTooHeavy"),
-                silent.broken().stream().map(ReplayResult.Broken::claim).toList());
+                undeclared.broken().stream().map(ReplayResult.Broken::claim).toList());
         assertTrue(
-                silent.problems().getFirst().startsWith("parcels.scenario:9: claim NotTooHeavy"));
+                undeclared
+                        .problems()
+                        .getFirst()
+                        .startsWith("parcels.scenario:9: claim NotTooHeavy"));
 
-        var lines = new java.util.ArrayList<>(List.of(HEAVY));
+        var lines = new java.util.ArrayList<>(List.of(OVERWEIGHT_STEPS));
         lines.add("check: violates NotTooHeavy");
         lines.add("check: reaches Full");
-        assertEquals(List.of(), Parcels.replayed(lines.toArray(String[]::new)).problems());
+        assertEquals(List.of(), Parcels.replay(lines.toArray(String[]::new)).problems());
     }
 
     @Test
-    void aPacketIsLost() {
-        var replayed =
-                Parcels.replayed("sender0: Hand(weight=1)", "lose: sender0 -> porter0 Parcel");
+    void loseLineRemovesPacketFromNetwork() {
+        var replayed = Parcels.replay("sender0: Hand(weight=1)", "lose: sender0 -> porter0 Parcel");
         assertEquals(List.of(), replayed.trace().orElseThrow().last().network());
     }
 
     @Test
-    void oneOfSeveralStartsIsSaid() {
+    void startLineSelectsOneOfSeveralInitialStates() {
         var text =
                 """
                 Parcels
@@ -179,15 +181,18 @@ class ReplayTest {
 
                 start: sender0.eager == false
                 """;
-        var told = Scenario.parse("p", text);
+        var withStartLine = Scenario.parse("p", text);
         var model = Model.of(Parcels.class);
-        var trace = new ScenarioReplayer(told.instance(model, Map.of())).follow(told).trace();
+        var trace =
+                new ScenarioReplayer(withStartLine.instance(model, Map.of()))
+                        .follow(withStartLine)
+                        .trace();
         assertTrue(trace.orElseThrow().initial().toString().contains("eager=false"));
 
-        var silent = Scenario.parse("p", text.replaceFirst("start:.*\n", ""));
+        var withoutStartLine = Scenario.parse("p", text.replaceFirst("start:.*\n", ""));
         var stop =
-                new ScenarioReplayer(silent.instance(model, Map.of()))
-                        .follow(silent)
+                new ScenarioReplayer(withoutStartLine.instance(model, Map.of()))
+                        .follow(withoutStartLine)
                         .stop()
                         .orElseThrow();
         assertEquals("2 of 2 initial states match; select one with `start:` lines", stop.why());

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.invariants.fixtures.Sweeps;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,7 +68,7 @@ class ScenarioPropertiesTest {
             return choices[random.nextInt(choices.length)];
         }
 
-        String some(Supplier<String> element) {
+        String commaSeparated(Supplier<String> element) {
             return Stream.generate(element)
                     .limit(random.nextInt(1, 4))
                     .collect(Collectors.joining(", "));
@@ -78,15 +80,15 @@ class ScenarioPropertiesTest {
                 case 1 ->
                         QuotedText.quote(
                                 oneOf("", "a b") + TOKENS.get(random.nextInt(TOKENS.size())));
-                case 2 -> "[" + some(() -> value(depth - 1)) + "]";
-                case 3 -> "{" + some(() -> value(depth - 1)) + "}";
-                case 4 -> "{" + some(() -> value(0) + ": " + value(depth - 1)) + "}";
+                case 2 -> "[" + commaSeparated(() -> value(depth - 1)) + "]";
+                case 3 -> "{" + commaSeparated(() -> value(depth - 1)) + "}";
+                case 4 -> "{" + commaSeparated(() -> value(0) + ": " + value(depth - 1)) + "}";
                 default -> "Vote[" + fields(depth - 1) + "]";
             };
         }
 
         String fields(int depth) {
-            return some(() -> oneOf("a", "ballot") + "=" + value(depth));
+            return commaSeparated(() -> oneOf("a", "ballot") + "=" + value(depth));
         }
 
         String condition() {
@@ -125,41 +127,48 @@ class ScenarioPropertiesTest {
     }
 
     @Test
-    void aScenarioPrintsAsItWasWritten() {
-        for (int seed = 0; seed < SEEDS; seed++) {
-            var text = new Generator(new Random(seed)).scenario();
-            var scenario = Scenario.parse("file", text);
-            assertEquals(text, scenario.text(), "seed " + seed);
-            assertEquals(
-                    scenario, Scenario.parse("file", text.replace("\n", " \r\n")), "seed " + seed);
-        }
+    void randomScenarioSurvivesParseAndFormat() {
+        Sweeps.forEach(
+                Sweeps.range(0, SEEDS),
+                seed -> {
+                    var text = new Generator(new Random(seed)).scenario();
+                    var scenario = Scenario.parse("file", text);
+
+                    assertEquals(text, scenario.text());
+                    assertEquals(scenario, Scenario.parse("file", text.replace("\n", " \r\n")));
+                });
     }
 
     @Test
     void aDamagedScenarioIsParsedOrRejectedAtOneOfItsLines() {
-        int rejected = 0;
-        for (int seed = 0; seed < 5 * SEEDS; seed++) {
-            var random = new Random(seed);
-            var damaged = new StringBuilder(new Generator(random).scenario());
-            for (int edits = random.nextInt(1, 4); edits > 0; edits--) {
-                int at = random.nextInt(damaged.length());
-                damaged.replace(
-                        at, at + random.nextInt(4), TOKENS.get(random.nextInt(TOKENS.size())));
-            }
-            var text = damaged.toString();
-            try {
-                assertFalse(Scenario.parse("file", text).model().isBlank(), text);
-            } catch (ScenarioException e) {
-                rejected++;
-                assertTrue(e.line() >= 1 && e.line() <= text.lines().count(), text);
-            }
-        }
+        long rejected =
+                Sweeps.count(
+                        Sweeps.range(0, 5 * SEEDS),
+                        seed -> {
+                            var random = new Random(seed);
+                            var damaged = new StringBuilder(new Generator(random).scenario());
+                            for (int edits = random.nextInt(1, 4); edits > 0; edits--) {
+                                int at = random.nextInt(damaged.length());
+                                damaged.replace(
+                                        at,
+                                        at + random.nextInt(4),
+                                        TOKENS.get(random.nextInt(TOKENS.size())));
+                            }
+                            var text = damaged.toString();
+                            try {
+                                assertFalse(Scenario.parse("file", text).model().isBlank(), text);
+                                return false;
+                            } catch (ScenarioException e) {
+                                assertTrue(e.line() >= 1 && e.line() <= text.lines().count(), text);
+                                return true;
+                            }
+                        });
         assertTrue(rejected > SEEDS && rejected < 5 * SEEDS, "rejected " + rejected);
     }
 
     @ParameterizedTest
     @CsvSource({"[, ]", "{, }", "(a=, )", "Vote[a=, ]", "'{1: ', }"})
-    void nestingIsLimited(String open, String close) {
+    void valuesNestedDeeperThanLimitAreRejected(String open, String close) {
         var deepest =
                 HEAD + "\ncheck: host0.a == " + open.repeat(255) + 1 + close.repeat(255) + "\n";
         assertEquals(deepest, Scenario.parse("file", deepest).text());
@@ -174,7 +183,7 @@ class ScenarioPropertiesTest {
     @ParameterizedTest
     @Timeout(30)
     @ValueSource(strings = {"a", "-a", ".a", "[0]", " and host0.a == 1", "\nnote: a\n", "\n"})
-    void longInputNeedsNoStackAndLinearTime(String repeated) {
+    void veryLongInputParsesWithoutStackOverflowOrTimeout(String repeated) {
         var start = repeated.equals("\n") ? "note: a" : "check: host0.a == a";
         var text = HEAD + start + repeated.repeat(100_000) + (repeated.equals("\n") ? " b" : "");
         assertTrue(Scenario.parse("file", text).text().length() > 100_000);

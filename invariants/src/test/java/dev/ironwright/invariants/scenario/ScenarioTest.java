@@ -44,14 +44,14 @@ class ScenarioTest {
             """;
 
     @Test
-    void whatIsReadIsWrittenBack() {
+    void scenarioSurvivesParseAndFormat() {
         var scenario = Scenario.parse("a.scenario", TEXT);
         assertEquals(TEXT, scenario.text());
         assertEquals(scenario, Scenario.parse("a.scenario", scenario.text()));
     }
 
     @Test
-    void theHeadIsRead() {
+    void parserReadsHeaderFields() {
         var scenario = Scenario.parse("a.scenario", TEXT);
         assertEquals("A title", scenario.title());
         assertTrue(scenario.story().endsWith("And a second paragraph."));
@@ -61,7 +61,7 @@ class ScenarioTest {
     }
 
     @Test
-    void aLineKnowsItsPlaceInTheFile() {
+    void parsedLinesKeepTheirLineNumbers() {
         var lines = Scenario.parse("a.scenario", TEXT).lines();
         assertEquals(12, lines.getFirst().number());
         assertEquals("check: violates NotTooHeavy", lines.getLast().toString());
@@ -90,11 +90,11 @@ class ScenarioTest {
                 "check: network has M and host0.x == 1 and network has no host0 -> host1",
                 "note: Whatever: it <- says [here",
             })
-    void eachKindOfLineIsWrittenBack(String line) {
+    void eachKindOfLineSurvivesParseAndFormat(String line) {
         assertEquals(line, Line.parse(line).toString());
     }
 
-    /// As a trace shows it, or as one would rather type it.
+    /// A line may be written as a trace prints it, or in a shorter form.
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -105,7 +105,7 @@ class ScenarioTest {
                     lose: host0->host1 M               | lose: host0 -> host1 M
                     check: host0.x==1 and host0.y!= 2  | check: host0.x == 1 and host0.y != 2
                     """)
-    void spacesAndBracketsDoNotMatter(String typed, String written) {
+    void parserNormalizesSpacesAndBrackets(String typed, String written) {
         assertEquals(written, Line.parse(typed).toString());
     }
 
@@ -125,7 +125,7 @@ class ScenarioTest {
                     lose: host0 -> host1 M at x | expected a queue position (a non-negative integer), but found x
                     set: a=1                    | set: and network: are not allowed here; move the line directly below model:
                     """)
-    void aWrongLineSaysWhatIsWrongAndWhere(String line, String rule) {
+    void malformedLineIsReportedWithCauseAndLineNumber(String line, String rule) {
         var text = "T\n\nmodel: m\n\n# x\n" + line + "\n";
         var thrown =
                 assertThrows(ScenarioException.class, () -> Scenario.parse("f.scenario", text));
@@ -145,7 +145,7 @@ class ScenarioTest {
                     'T\nmodel: m\nnetwork: none'       | unknown network none
                     'T\nmodel:'                        | expected a value after model:
                     """)
-    void aWrongHeadSaysWhatIsWrong(String text, String rule) {
+    void malformedHeaderIsReportedWithCause(String text, String rule) {
         var thrown =
                 assertThrows(
                         ScenarioException.class,

@@ -35,22 +35,22 @@ class SharedFingerprintsTest {
     private static final Plan EXACT =
             PLAN.withStorage(Storage.DEFAULT.withIdentity(Identity.EXACT));
 
-    private record Unwatched() implements DefaultMonitor {}
+    private record NoClaims() implements DefaultMonitor {}
 
     @ParameterizedTest
     @EnumSource
-    void fewBitsMergeStates(Network network) {
+    void truncatedFingerprintsMergeStatesUnlessSearchIsExact(Network network) {
         var tables = new Tables(RandomProtocols.instance(103, network));
         long exact = distinct(tables, EXACT, StateReduction.of(context(tables, EXACT)));
-        long few = distinct(tables, PLAN, new Shared(tables, (1 << BITS) - 1));
+        long truncated = distinct(tables, PLAN, new MaskedFingerprints(tables, (1 << BITS) - 1));
         assertTrue(exact > 1 << BITS, () -> "exact=" + exact);
-        assertTrue(few <= 1 << BITS, () -> "few=" + few);
-        assertEquals(exact, distinct(tables, PLAN, new Shared(tables, -1)));
+        assertTrue(truncated <= 1 << BITS, () -> "few=" + truncated);
+        assertEquals(exact, distinct(tables, PLAN, new MaskedFingerprints(tables, -1)));
     }
 
     private static SearchContext context(Tables tables, Plan plan) {
         return new SearchContext(
-                tables, new Unwatched(), plan, new Control(), Progress.Listener.SILENT);
+                tables, new NoClaims(), plan, new Control(), Progress.Listener.SILENT);
     }
 
     private static long distinct(Tables tables, Plan plan, StateReduction reduction) {
@@ -60,7 +60,7 @@ class SharedFingerprintsTest {
     }
 
     /// Identifies states by the low bits of their fingerprints, which masking preserves in sums.
-    private record Shared(Tables tables, long bits) implements StateReduction {
+    private record MaskedFingerprints(Tables tables, long mask) implements StateReduction {
 
         @Override
         public Worker worker(
@@ -68,14 +68,14 @@ class SharedFingerprintsTest {
             return new Worker(tables, monitor, visited, findings, deadlock) {
                 @Override
                 protected long successor(int parent, Moves rows, int move, long fingerprint) {
-                    return super.successor(parent, rows, move, fingerprint) & bits;
+                    return super.successor(parent, rows, move, fingerprint) & mask;
                 }
             };
         }
 
         @Override
         public long key(int[] state, Tables read) {
-            return read.fingerprint(state) & bits;
+            return read.fingerprint(state) & mask;
         }
 
         @Override

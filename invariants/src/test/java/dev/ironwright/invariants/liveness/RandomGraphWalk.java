@@ -8,18 +8,19 @@ import java.util.SplittableRandom;
 
 /// A test model that walks a small random graph, with three optionally fair actions and one
 /// liveness claim of each kind.
-public final class Rambling implements Protocol<Rambling.Bounds> {
+public final class RandomGraphWalk implements Protocol<RandomGraphWalk.Bounds> {
 
     static final int ACTIONS = 3;
 
-    /// Everything follows from the seed.
+    /// The seed determines the graph, the fairness conditions and the claims.
     public record Bounds(@Default("0") long seed) {
 
         int nodes() {
             return 2 + Math.floorMod(seed, 5);
         }
 
-        /// Where an action may lead from a node; itself at times, which is no step.
+        /// Returns the successors of a node under an action. A self-loop counts as
+        /// stuttering.
         List<Integer> targets(int action, int node) {
             var random = random(31L * action + node + 1);
             var targets = new ArrayList<Integer>();
@@ -50,53 +51,54 @@ public final class Rambling implements Protocol<Rambling.Bounds> {
         }
     }
 
-    /// The place on the graph.
-    public record Place(int node) {}
+    /// The current node.
+    public record Position(int node) {}
 
     @Override
     public Setup setup(Bounds bounds) {
-        var setup = new Setup().shared(new Place(0));
-        setup = fair(setup, bounds.fairness(0), A.class);
-        setup = fair(setup, bounds.fairness(1), B.class);
-        return fair(setup, bounds.fairness(2), C.class);
+        var setup = new Setup().shared(new Position(0));
+        setup = withFairness(setup, bounds.fairness(0), A.class);
+        setup = withFairness(setup, bounds.fairness(1), B.class);
+        return withFairness(setup, bounds.fairness(2), C.class);
     }
 
-    private static Setup fair(Setup setup, int how, Class<? extends Action<?>> action) {
-        return switch (how) {
+    private static Setup withFairness(
+            Setup setup, int fairnessLevel, Class<? extends Action<?>> action) {
+        return switch (fairnessLevel) {
             case 0 -> setup;
             case 1 -> setup.weaklyFair(action);
             default -> setup.stronglyFair(action);
         };
     }
 
-    private static List<Outcome.Move<Place>> moves(Bounds bounds, int action, Place at) {
+    private static List<Outcome.Move<Position>> moves(Bounds bounds, int action, Position at) {
         return bounds.targets(action, at.node).stream()
-                .map(target -> Outcome.to(new Place(target)))
+                .map(target -> Outcome.to(new Position(target)))
                 .toList();
     }
 
-    record A(Bounds bounds) implements SharedAction<Place> {
+    record A(Bounds bounds) implements SharedAction<Position> {
         @Override
-        public Outcome<Place> step(Place shared) {
+        public Outcome<Position> step(Position shared) {
             return oneOf(moves(bounds, 0, shared));
         }
     }
 
-    record B(Bounds bounds) implements SharedAction<Place> {
+    record B(Bounds bounds) implements SharedAction<Position> {
         @Override
-        public Outcome<Place> step(Place shared) {
+        public Outcome<Position> step(Position shared) {
             return oneOf(moves(bounds, 1, shared));
         }
     }
 
-    record C(Bounds bounds) implements SharedAction<Place> {
+    record C(Bounds bounds) implements SharedAction<Position> {
         @Override
-        public Outcome<Place> step(Place shared) {
+        public Outcome<Position> step(Position shared) {
             return oneOf(moves(bounds, 2, shared));
         }
     }
 
-    record Leads(Place place, Bounds bounds) implements LeadsTo {
+    record Leads(Position place, Bounds bounds) implements LeadsTo {
         @Override
         public boolean from() {
             return bounds.from(place.node);
@@ -108,14 +110,14 @@ public final class Rambling implements Protocol<Rambling.Bounds> {
         }
     }
 
-    record Recurs(Place place, Bounds bounds) implements AlwaysEventually {
+    record Recurs(Position place, Bounds bounds) implements AlwaysEventually {
         @Override
         public boolean holds() {
             return bounds.to(place.node);
         }
     }
 
-    record Settles(Place place, Bounds bounds) implements EventuallyAlways {
+    record Settles(Position place, Bounds bounds) implements EventuallyAlways {
         @Override
         public boolean holds() {
             return bounds.from(place.node);

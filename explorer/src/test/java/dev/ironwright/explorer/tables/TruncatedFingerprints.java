@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /// Creates transition tables with truncated fingerprints, to force collisions in tests.
-public final class FewBits {
+public final class TruncatedFingerprints {
 
-    private FewBits() {}
+    private TruncatedFingerprints() {}
 
-    /// Tables of an instance.
+    /// Returns the transition tables of an instance.
     ///
-    /// @param bits how many bits of a fingerprint are told
+    /// @param bits the number of fingerprint bits to keep
     public static Tables of(Instance instance, int bits) {
         return new Tables(
                 instance,
@@ -24,24 +24,25 @@ public final class FewBits {
                 (tables, ghosts) -> new Shifted(tables, ghosts, Long.SIZE - bits));
     }
 
-    /// What is left of a sum modulo 2^64 after a shift is the sum of what is left of its parts.
+    /// Shifts fingerprints to the left. A shift distributes over addition modulo 2^64, so
+    /// incremental updates stay correct.
     private static final class Shifted extends Transitions {
 
-        private final int lost;
+        private final int droppedBits;
 
-        Shifted(Tables tables, Ghosts ghosts, int lost) {
+        Shifted(Tables tables, Ghosts ghosts, int droppedBits) {
             super(tables, ghosts);
-            this.lost = lost;
+            this.droppedBits = droppedBits;
         }
 
         @Override
         long change(int[] state, Row row, int transition) {
-            return super.change(state, row, transition) << lost;
+            return super.change(state, row, transition) << droppedBits;
         }
 
         @Override
         long fingerprint(int[] state) {
-            return super.fingerprint(state) << lost;
+            return super.fingerprint(state) << droppedBits;
         }
     }
 }
