@@ -19,7 +19,7 @@ class CheckProtocolTest {
     static final class OnMethods {
 
         @CheckProtocol(Ticket.class)
-        void holds() {}
+        void passesForCorrectProtocol() {}
 
         @CheckProtocol(value = Ticket.class, variant = "keeps-it", search = Order.SYMBOLIC)
         void findsTheSeededBugSymbolically() {}
@@ -31,18 +31,18 @@ class CheckProtocolTest {
                 value = Ticket.class,
                 set = "hosts=2",
                 network = Network.UNORDERED_DUPLICATING)
-        void fails() {}
+        void failsOnDuplicatingNetwork() {}
     }
 
     @CheckProtocol(value = Ticket.class, expect = "deadlock")
     static final class OnAClass {
 
         @Test
-        void isNotReached() {}
+        void isSkippedWhenClassLevelCheckFails() {}
     }
 
     @Test
-    void anAnnotatedMethodIsATest() {
+    void annotatedMethodsRunAsTests() {
         var summary = run(OnMethods.class);
         assertEquals(3, summary.getTestsSucceededCount());
         assertEquals(1, summary.getTestsFailedCount());

@@ -49,12 +49,12 @@ class ModelErrorsTest {
     }
 
     @Test
-    void aFailedAssertionFailsTheTest() {
+    void failedAssertionInModelFailsTheTest() {
         assertFails(new Asserting(), "AssertionError");
     }
 
     @Test
-    void aDiscardedResultFailsTheTest() {
+    void discardedSetupResultFailsTheTest() {
         assertFails(new Discarding(), "discarded");
     }
 

@@ -30,7 +30,7 @@ class ProtocolCheckTest {
     private static final String SOURCE = "src/test/java/dev/ironwright/junit/Ticket.java";
     private static final Pattern FILE = Pattern.compile("The trace is in (\\S+);");
 
-    /// Nested in a test, so that it has no file of its own. Counts on beyond what an int can hold.
+    /// A protocol without a source file of its own, whose counter overflows an `int`.
     static final class Counter implements Protocol<Counter.Bounds> {
 
         record Bounds(@Default("2147483640") int from) {}
@@ -95,13 +95,13 @@ class ProtocolCheckTest {
     }
 
     @Test
-    void whatHoldsPasses() {
+    void correctProtocolPasses() {
         assertHolds(new Ticket());
         assertHolds(new Ticket(), new Ticket.Bounds(2));
     }
 
     @Test
-    void theMessageIsTheCounterexample() throws IOException {
+    void failureMessageContainsTheCounterexample() throws IOException {
         var check =
                 ProtocolCheck.of(new Ticket(), new Ticket.Bounds(2))
                         .network(Network.UNORDERED_DUPLICATING);
@@ -128,7 +128,7 @@ class ProtocolCheckTest {
     }
 
     @Test
-    void aSeededBugIsFoundAsItsFileSays() throws IOException {
+    void variantDefaultsToTheVerdictItsFileExpects() throws IOException {
         ProtocolCheck.of(new Ticket()).variant("keeps-it").run();
         var message = messageOf(ProtocolCheck.of(new Ticket()).variant("keeps-it").expect("holds"));
         assertTrue(message.startsWith("Violated: OneTicket"), message);
@@ -145,13 +145,13 @@ class ProtocolCheckTest {
     }
 
     @Test
-    void theTraceOfANestedProtocolIsOnlyPrinted() {
+    void traceCommandForNestedProtocolDisablesReplay() {
         var message = messageOf(ProtocolCheck.of(new Counter()));
         assertTrue(message.endsWith(" --no-replay"), message);
     }
 
     @Test
-    void anotherVerdictThanTheExpectedOneFails() {
+    void unexpectedVerdictFailsTheTest() {
         var message = messageOf(ProtocolCheck.of(new Ticket()).expect("violated:OneTicket"));
         assertTrue(message.startsWith("Holds: "), message);
         assertTrue(message.contains("verdict violated:OneTicket, but found holds"), message);
@@ -166,7 +166,7 @@ class ProtocolCheckTest {
     }
 
     @Test
-    void aScenarioIsReplayed(@TempDir Path folder) throws IOException {
+    void scenarioReplayFailsOnlyIfAnAssertionIsFalse(@TempDir Path folder) throws IOException {
         var file = folder.resolve("round.scenario");
         var text =
                 """
@@ -190,7 +190,7 @@ class ProtocolCheckTest {
     }
 
     @Test
-    void whatIsMisspeltIsRefused() {
+    void misspeltVerdictBoundClaimOrVariantIsRejected() {
         var check = ProtocolCheck.of(new Ticket());
         assertThrows(IllegalArgumentException.class, () -> check.expect("holdz"));
         assertThrows(IllegalArgumentException.class, () -> check.set("hosts"));

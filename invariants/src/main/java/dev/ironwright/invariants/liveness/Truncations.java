@@ -114,14 +114,16 @@ final class Truncations {
     List<Event> removedFrom(Row row) {
         var removed = new ArrayList<Event>();
         for (var cell : row.cells) {
-            var known = byCell.get(cell.key());
+            var cached = byCell.get(cell.key());
             removed.addAll(
-                    known != null ? known : byCell.computeIfAbsent(cell.key(), _ -> examine(cell)));
+                    cached != null
+                            ? cached
+                            : byCell.computeIfAbsent(cell.key(), _ -> removedSteps(cell)));
         }
         return removed;
     }
 
-    private List<Event> examine(LocalCell cell) {
+    private List<Event> removedSteps(LocalCell cell) {
         var removed = new ArrayList<Event>();
         var action = cell.action().action();
         var moves = allowed(assumed, cell, action, cell.answer());
@@ -163,7 +165,7 @@ final class Truncations {
         };
     }
 
-    /// False only if the move certainly stutters.
+    /// Returns false only if the move certainly stutters.
     private boolean changesState(LocalCell cell, Outcome.Move<?> move) {
         var other = cell.read() instanceof At<?> at ? at.state() : cell.read();
         return !move.next().equals(cell.state())
@@ -192,8 +194,8 @@ final class Truncations {
         return new Event(NO_ID, type, step, Optional.of(cell.state()));
     }
 
-    /// True if the action has other outcomes at a later tick, or fails there. Ghost variables
-    /// see the action's clock, so they can tell equal outcomes apart.
+    /// Returns whether the action has other outcomes at a later tick, or fails there. Ghost
+    /// variables see the action's clock, so they can distinguish equal outcomes.
     private boolean differsLater(LocalCell cell, List<?> moves) {
         if (tables.hasGhost() && !moves.isEmpty()) {
             return true;

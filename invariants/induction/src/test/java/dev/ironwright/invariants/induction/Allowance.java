@@ -34,7 +34,7 @@ final class Allowance implements Protocol<Allowance.Bounds> {
         }
     }
 
-    /// Who has sent a grant that is under way has granted, and its neighbour has not used it.
+    /// The destination of a grant in flight has not used a grant yet.
     record GrantIsNew(Packet<Grant> grant, At<Host> host) implements Invariant {
         @Override
         public boolean holds() {

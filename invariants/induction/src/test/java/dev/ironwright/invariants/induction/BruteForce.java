@@ -69,30 +69,30 @@ final class BruteForce {
         return all;
     }
 
-    /// What a step can do from a state that satisfies the claims.
+    /// The effects of all steps from the states that satisfy the claims.
     ///
     /// @param broken each claim that a step of an action breaks, as `claim after action`
     /// @param copies true when some step leads to a second copy of a packet
     record Found(Set<String> broken, boolean copies) {}
 
-    /// Takes every step from every state.
+    /// Takes every step from every type-correct state.
     ///
-    /// @param packets those that there can be
-    /// @param most how many copies of each, where delivery consumes
-    Found steps(List<Packet<?>> packets, int most) {
+    /// @param packets all possible packets
+    /// @param maxCopies the maximum number of copies of each packet
+    Found steps(List<Packet<?>> packets, int maxCopies) {
         var broken = new TreeSet<String>();
         boolean copies = false;
         for (var slots : Lists.cartesianProduct(values)) {
-            for (var network : networks(packets, most)) {
+            for (var network : networks(packets, maxCopies)) {
                 for (var environment : environments) {
-                    copies |= look(state(slots, network, environment), broken);
+                    copies |= checkSuccessors(state(slots, network, environment), broken);
                 }
             }
         }
         return new Found(broken, copies);
     }
 
-    /// True when no reachable state has two copies of a packet.
+    /// Returns whether no reachable state has two copies of a packet.
     boolean reachesNoCopies() {
         var known = new HashSet<>(stepper.initial());
         var open = new ArrayDeque<>(known);
@@ -114,21 +114,22 @@ final class BruteForce {
         return Set.copyOf(state.network()).size() < state.network().size();
     }
 
-    /// Every set of packets, each of them so often at most; where order is kept, each of them first.
-    private List<List<Packet<?>>> networks(List<Packet<?>> packets, int most) {
+    /// Returns every multiset of the packets with at most `maxCopies` of each. On an ordered
+    /// network, each is also returned in reverse order.
+    private List<List<Packet<?>>> networks(List<Packet<?>> packets, int maxCopies) {
         var network = instance.setup().network();
-        var numbers = packets.stream().map(_ -> range(most)).toList();
+        var numbers = packets.stream().map(_ -> range(maxCopies)).toList();
         return Lists.cartesianProduct(numbers).stream()
-                .map(counts -> times(packets, counts))
+                .map(counts -> withCopies(packets, counts))
                 .flatMap(all -> network.ordered() ? Stream.of(all, all.reversed()) : Stream.of(all))
                 .toList();
     }
 
-    private static List<Integer> range(int most) {
-        return IntStream.rangeClosed(0, most).boxed().toList();
+    private static List<Integer> range(int maxCopies) {
+        return IntStream.rangeClosed(0, maxCopies).boxed().toList();
     }
 
-    private static List<Packet<?>> times(List<Packet<?>> packets, List<Integer> counts) {
+    private static List<Packet<?>> withCopies(List<Packet<?>> packets, List<Integer> counts) {
         var all = new ArrayList<Packet<?>>();
         for (int i = 0; i < counts.size(); i++) {
             for (int n = 0; n < counts.get(i); n++) {
@@ -152,13 +153,13 @@ final class BruteForce {
                 environment);
     }
 
-    private boolean look(GlobalState state, Set<String> broken) {
-        if (!falseAt(state).isEmpty()) {
+    private boolean checkSuccessors(GlobalState state, Set<String> broken) {
+        if (!violatedClaims(state).isEmpty()) {
             return false;
         }
         boolean copies = false;
         for (var next : stepper.successors(state)) {
-            falseAt(next.after())
+            violatedClaims(next.after())
                     .forEach(claim ->
                             broken.add(claim + " after " + TransitionSet.actionOf(next.step())));
             copies |= hasCopies(next.after());
@@ -166,13 +167,13 @@ final class BruteForce {
         return copies;
     }
 
-    private List<String> falseAt(GlobalState state) {
+    private List<String> violatedClaims(GlobalState state) {
         return claims.violations(new Trace(state, List.of())).stream()
                 .map(StateClaims.Violation::property)
                 .toList();
     }
 
-    /// The packets that can be sent: with these messages, along the routes that some step uses.
+    /// Returns the candidate packets whose source and destination some step uses.
     List<Packet<?>> sendable(Set<? extends Packet<?>> candidates) {
         Set<Packet<?>> known = new LinkedHashSet<>();
         while (true) {
@@ -191,7 +192,8 @@ final class BruteForce {
         }
     }
 
-    /// What is sent when none of these is there, or one.
+    /// Returns the packets that any step sends when the network is empty or holds one of the
+    /// given packets.
     private Set<Packet<?>> sentWith(List<Packet<?>> packets) {
         var networks = new ArrayList<List<Packet<?>>>(List.of(List.of()));
         packets.forEach(packet -> networks.add(List.of(packet)));

@@ -17,6 +17,7 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,50 +45,57 @@ class InductionAgreementTest {
 
     @ParameterizedTest
     @EnumSource
-    void theSolverAgreesWithListingEveryState(Network network) {
-        LongStream.range(0, 3).forEach(seed -> assertAgreement(seed, network));
+    void solverAgreesWithBruteForceOnRandomModels(Network network) {
+        seeds(0, 3).forEach(seed -> assertAgreement(seed, network));
     }
 
     @Test
-    void theSolverAgreesWhereAnInboxIsRead() {
-        LongStream.range(0, 6).forEach(InductionAgreementTest::assertInboxAgreement);
+    void solverAgreesWithBruteForceWhenActionsReadInboxes() {
+        seeds(0, 6).forEach(InductionAgreementTest::assertInboxAgreement);
     }
 
     @Tag("long")
     @Test
-    void theSolverAgreesWhereAnInboxIsReadInThousands() {
-        LongStream.range(6, 1_000).forEach(InductionAgreementTest::assertInboxAgreement);
+    void solverAgreesWithBruteForceOnManyInboxModels() {
+        seeds(6, 1_000).forEach(InductionAgreementTest::assertInboxAgreement);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED_DUPLICATING", "UNORDERED"})
-    void theSolverAgreesUnderFaults(Network network) {
-        LongStream.range(0, 5).forEach(seed -> assertFaultAgreement(seed, network));
+    void solverAgreesWithBruteForceUnderFaults(Network network) {
+        seeds(0, 5).forEach(seed -> assertFaultAgreement(seed, network));
     }
 
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void theSolverAgreesUnderFaultsInHundreds(Network network) {
-        LongStream.range(5, 200).forEach(seed -> assertFaultAgreement(seed, network));
+    void solverAgreesWithBruteForceOnManyModelsWithFaults(Network network) {
+        seeds(5, 200).forEach(seed -> assertFaultAgreement(seed, network));
+    }
+
+    private static LongStream seeds(int from, int to) {
+        return LongStream.range(from, to).map(Seeds::of);
     }
 
     private static void assertFaultAgreement(long seed, Network network) {
         assertAgreement(
                 TinyFaults.class,
-                namesOf(seed, List.of("All", "Sent", "Troubled", "Many")),
+                randomClaims(seed, List.of("All", "Sent", "Troubled", "Many")),
                 seed,
                 network);
     }
 
     private static void assertInboxAgreement(long seed) {
         assertAgreement(
-                TinyInbox.class, namesOf(seed, INBOX_CLAIMS), seed, Network.UNORDERED_DUPLICATING);
+                TinyInbox.class,
+                randomClaims(seed, INBOX_CLAIMS),
+                seed,
+                Network.UNORDERED_DUPLICATING);
     }
 
-    /// There a step that changes no more than a ghost variable breaks a claim.
+    /// With this seed, a step that changes only a ghost variable breaks a claim.
     @Test
-    void aStepThatOnlyGhostsSeeIsLookedAt() {
+    void solverFindsViolationByStepThatChangesOnlyGhostVariables() {
         var names = List.of("Pair", "Sent", "Watched", "Answered", "Kept");
         assertAgreement(TinyProtocol.class, names, 30, Network.UNORDERED_DUPLICATING);
     }
@@ -95,41 +103,42 @@ class InductionAgreementTest {
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void theSolverAgreesWithListingEveryStateOfThousands(Network network) {
-        LongStream.range(3, 500).forEach(seed -> assertAgreement(seed, network));
+    void solverAgreesWithBruteForceOnManyRandomModels(Network network) {
+        seeds(3, 500).forEach(seed -> assertAgreement(seed, network));
     }
 
     private static void assertAgreement(long seed, Network network) {
-        assertAgreement(TinyProtocol.class, namesOf(seed, CLAIMS), seed, network);
+        assertAgreement(TinyProtocol.class, randomClaims(seed, CLAIMS), seed, network);
     }
 
     private static void assertAgreement(
             Class<? extends Protocol<?>> type, List<String> names, long seed, Network network) {
-        var bounds = Map.of("seed", "" + seed, "rarity", "" + (3 + 4 * (seed % 4)));
+        var bounds = Map.of("seed", "" + seed, "rarity", "" + (3 + 4 * Math.floorMod(seed, 4)));
         var whole = Model.of(type).within(bounds, Optional.of(network));
-        var question =
+        var request =
                 new InductionRequest(
                         names,
                         List.of(),
                         InductionLimits.DEFAULT,
                         Plan.DEFAULT.withWorkers(1).withMaxStates(500));
-        var report = Induction.decide(whole, question, new Control(), Induction.Listener.SILENT);
+        var report = Induction.decide(whole, request, new Control(), Induction.Listener.SILENT);
         var found = new TreeSet<String>();
         for (var each : report.matrix()) {
-            assertLabel(each.answer(), report.instance(), names);
+            assertReachableTraceViolates(each.answer(), report.instance(), names);
             assertTrue(!each.answer().label().equals("unknown"), "undecided: " + each);
             if (each.answer() instanceof InductionAnswer.Broken) {
                 found.add(each.invariant() + " after " + each.action());
             }
         }
         assertEquals(
-                listed(report),
+                bruteForceViolations(report),
                 found,
                 "seed=%d network=%s claims=%s".formatted(seed, network, names));
         assertDependencies(whole, report);
     }
 
-    /// An invariant must still be preserved when only the invariants that it needs are assumed.
+    /// Asserts that each invariant is preserved when only its reported dependencies are
+    /// assumed.
     private static void assertDependencies(Instance whole, InductionReport report) {
         if (whole.setup().network().consumes()) {
             return; // With fewer invariants, second copies may appear.
@@ -149,8 +158,9 @@ class InductionAgreementTest {
                 });
     }
 
-    /// What is called reachable ends with an invariant that is false.
-    private static void assertLabel(InductionAnswer answer, Instance instance, List<String> names) {
+    /// Asserts that the trace of a reachable counterexample ends in a violation.
+    private static void assertReachableTraceViolates(
+            InductionAnswer answer, Instance instance, List<String> names) {
         if (answer instanceof InductionAnswer.Broken(var found)
                 && found.reach() instanceof Reach.Reachable(var trace)) {
             var end = new Trace(trace.last(), List.of());
@@ -161,11 +171,11 @@ class InductionAgreementTest {
         }
     }
 
-    private static List<String> namesOf(long seed, List<String> claims) {
-        var dice = new SplittableRandom(seed);
+    private static List<String> randomClaims(long seed, List<String> claims) {
+        var random = new SplittableRandom(seed);
         var names = new ArrayList<>(claims);
-        while (names.size() > 1 && dice.nextInt(4) > 0) {
-            names.remove(dice.nextInt(names.size()));
+        while (names.size() > 1 && random.nextInt(4) > 0) {
+            names.remove(random.nextInt(names.size()));
         }
         return names;
     }
@@ -185,7 +195,7 @@ class InductionAgreementTest {
         return new BruteForce(instance, values);
     }
 
-    private static Set<String> listed(InductionReport report) {
+    private static Set<String> bruteForceViolations(InductionReport report) {
         var instance = report.instance();
         var brute = bruteForce(instance);
         var packets = brute.sendable(notes());

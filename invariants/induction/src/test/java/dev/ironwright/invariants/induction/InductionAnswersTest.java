@@ -61,15 +61,16 @@ class InductionAnswersTest {
                 Induction.Listener.SILENT);
     }
 
-    private static Counterexample only(InductionReport report) {
+    private static Counterexample onlyCounterexample(InductionReport report) {
         var all = report.answers().filter(InductionAnswer.Broken.class::isInstance).toList();
         assertEquals(1, all.size(), all::toString);
         return ((InductionAnswer.Broken) all.getFirst()).counterexample();
     }
 
     @Test
-    void aBugIsReachableAndItsExecutionEndsWithIt() {
-        var found = only(decide(Ring.class, InductionLimits.DEFAULT, PLAN, "OneHolder"));
+    void reachableCounterexampleHasTraceEndingInViolation() {
+        var found =
+                onlyCounterexample(decide(Ring.class, InductionLimits.DEFAULT, PLAN, "OneHolder"));
         var trace = assertInstanceOf(Reach.Reachable.class, found.reach()).trace();
         assertEquals(
                 2,
@@ -79,8 +80,9 @@ class InductionAnswersTest {
     }
 
     @Test
-    void whatDoesNotMatterIsLeftOut() {
-        var found = only(decide(Ring.class, InductionLimits.DEFAULT, PLAN, "OneHolder"));
+    void counterexampleMarksUnreadFieldAsIrrelevant() {
+        var found =
+                onlyCounterexample(decide(Ring.class, InductionLimits.DEFAULT, PLAN, "OneHolder"));
         for (var part : found.pattern()) {
             if (part instanceof RelevantPart.Part(var _, var _, var any)) {
                 assertTrue(any.contains("idle"), part::toString);
@@ -89,8 +91,9 @@ class InductionAnswersTest {
     }
 
     @Test
-    void onlyTheHostThatStepsIsRelevant() {
-        var found = only(decide(Switches.class, InductionLimits.DEFAULT, PLAN, "Off"));
+    void counterexamplePatternContainsOnlyTheActingHost() {
+        var found =
+                onlyCounterexample(decide(Switches.class, InductionLimits.DEFAULT, PLAN, "Off"));
         assertEquals(1, found.pattern().size(), found::toString);
         var part = assertInstanceOf(RelevantPart.Part.class, found.pattern().getFirst());
         var step = assertInstanceOf(Step.Taken.class, found.step().orElseThrow().step());
@@ -100,7 +103,7 @@ class InductionAnswersTest {
 
     /// Of the 12^3 tuples, only 684 give each host a single state.
     @Test
-    void theSizeOfAClaimCountsOnlyTuplesThatCanOccur() {
+    void claimSizeLimitCountsOnlyFeasibleTuples() {
         var instance = Model.of(Switches.class).within(Map.of(), Optional.empty());
         var space = new StateSpace(instance, new ObservedValues(() -> new Sample(instance)), 100);
         var claim = instance.model().claim("AnyThree").orElseThrow();
@@ -109,9 +112,9 @@ class InductionAnswersTest {
     }
 
     @Test
-    void aCutExplorationLeavesItOpenWhetherItIsReachable() {
+    void reachabilityIsUnknownWhenSearchHitsDepthLimit() {
         var found =
-                only(
+                onlyCounterexample(
                         decide(
                                 Ring.class,
                                 InductionLimits.DEFAULT,
@@ -121,15 +124,15 @@ class InductionAnswersTest {
     }
 
     @Test
-    void withoutTimeNothingIsYes() {
-        var hurried = InductionLimits.DEFAULT.withTime(java.time.Duration.ofNanos(1));
-        var report = decide(Ring.class, hurried, PLAN, "Idle");
+    void expiredTimeLimitLeavesEveryObligationUnknown() {
+        var expiredLimits = InductionLimits.DEFAULT.withTime(java.time.Duration.ofNanos(1));
+        var report = decide(Ring.class, expiredLimits, PLAN, "Idle");
         assertEquals("unknown", report.verdict());
         assertTrue(report.answers().allMatch(InductionAnswer.Unknown.class::isInstance));
     }
 
     @Test
-    void whatWasStoppedIsNoYes() {
+    void cancelledCheckLeavesEveryObligationUnknown() {
         var control = new Control();
         control.stop();
         var report =
@@ -151,20 +154,24 @@ class InductionAnswersTest {
     }
 
     @Test
-    void whatEveryStepKeepsIsInductive() {
+    void invariantPreservedByEveryStepIsInductive() {
         assertEquals(
                 "inductive", decide(Ring.class, InductionLimits.DEFAULT, PLAN, "Idle").verdict());
     }
 
     @Test
-    void aStepThatLeavesTheTypesIsBroken() {
+    void stepLeavingDeclaredRangeBreaksTypeCorrectness() {
         var report = decide(Leaving.class, InductionLimits.DEFAULT, PLAN, "Small");
         assertEquals(Set.of(InductionReport.TYPES), report.broken());
-        assertTrue(only(report).explanation().orElseThrow().contains("Counter[count=7]"));
+        assertTrue(
+                onlyCounterexample(report)
+                        .explanation()
+                        .orElseThrow()
+                        .contains("Counter[count=7]"));
     }
 
     @Test
-    void unlessAnInvariantExcludesIt() {
+    void invariantExcludingOutOfRangeStepIsInductive() {
         assertEquals(
                 "inductive",
                 decide(Leaving.class, InductionLimits.DEFAULT, PLAN, "Even").verdict());
@@ -193,7 +200,7 @@ class InductionAnswersTest {
     void aViolationOutsideTheExploredValuesIsFound() {
         var report = decide(Derived.class, InductionLimits.DEFAULT, PLAN, "AtMostTwo");
         assertEquals(Set.of("AtMostTwo"), report.broken());
-        assertInstanceOf(Reach.Unreachable.class, only(report).reach());
+        assertInstanceOf(Reach.Unreachable.class, onlyCounterexample(report).reach());
     }
 
     static final class Unrequested implements Protocol<Unrequested.Bounds> {
@@ -226,13 +233,15 @@ class InductionAnswersTest {
     }
 
     @Test
-    void anAbsentPacketIsPartOfTheCause() {
-        var found = only(decide(Unrequested.class, InductionLimits.DEFAULT, PLAN, "Requested"));
+    void counterexamplePatternIncludesMissingPacket() {
+        var found =
+                onlyCounterexample(
+                        decide(Unrequested.class, InductionLimits.DEFAULT, PLAN, "Requested"));
         assertTrue(found.pattern().contains(new RelevantPart.Missing(1)), found::toString);
     }
 
     @Test
-    void aRestrictedDomainIsReported() {
+    void domainRestrictedByValueLimitIsReported() {
         var report =
                 Induction.decide(
                         Model.of(Derived.class).within(Map.of("counters", "2"), Optional.empty()),
@@ -248,29 +257,31 @@ class InductionAnswersTest {
     }
 
     @Test
-    void aClaimAboutAllPacketsIsAskedAboutEverySetOfThem() {
-        var found = only(decide(Ring.class, InductionLimits.DEFAULT, PLAN, "OneIsPassed"));
+    void claimOverAllPacketsIsCheckedOnEverySubset() {
+        var found =
+                onlyCounterexample(
+                        decide(Ring.class, InductionLimits.DEFAULT, PLAN, "OneIsPassed"));
         assertEquals(1, found.before().network().size());
         assertEquals(2, found.step().orElseThrow().after().network().size());
         assertInstanceOf(Reach.Reachable.class, found.reach());
     }
 
     @Test
-    void tooManyPacketsAtOnceAreRefusedWithTheirNumber() {
+    void claimOverTooManyPacketsIsRejectedWithTheCount() {
         var instance = Model.of(Ring.class).within(Map.of("hosts", "17"), Optional.empty());
-        var question =
+        var request =
                 new InductionRequest(
                         List.of("OneIsPassed"), List.of(), InductionLimits.DEFAULT, PLAN);
-        var refused =
+        var rejection =
                 assertThrows(
                         InductionException.class,
                         () ->
                                 Induction.decide(
                                         instance,
-                                        question,
+                                        request,
                                         new Control(),
                                         Induction.Listener.SILENT));
-        var message = String.valueOf(refused.getMessage());
+        var message = String.valueOf(rejection.getMessage());
         assertTrue(
                 message.contains(
                         "claim OneIsPassed reads a set of 17 possible packets, but induction can"
@@ -279,7 +290,7 @@ class InductionAnswersTest {
     }
 
     @Test
-    void whatIsSentOnceIsNotThereASecondTimeAfterDelivery() {
+    void singleCopyIsProvedForPacketSentOnce() {
         var report =
                 decide(
                         Permit.class,
@@ -296,16 +307,16 @@ class InductionAnswersTest {
                 () -> report.copies().toString());
     }
 
-    /// Nothing says that who has granted does not grant again; the reachable states do.
+    /// No invariant forbids a second grant, but no reachable state contains one.
     @Test
-    void thatThereIsOneCopyIsAssumedWhereEveryReachableStateHasOne() {
+    void singleCopyIsAssumedWhenNoReachableStateHasDuplicates() {
         var report = decide(Allowance.class, InductionLimits.DEFAULT, PLAN, "GrantIsNew");
         assertEquals(1, report.assumptions().size());
         assertEquals(List.of("Send"), actionsThatBreak(report));
     }
 
     @Test
-    void whatIsSentAgainMayBeThereTwice() {
+    void resentPacketMayHaveSeveralCopiesInFlight() {
         var report =
                 Induction.decide(
                         Model.of(Allowance.class).within(Map.of("often", "true"), Optional.empty()),
@@ -328,7 +339,7 @@ class InductionAnswersTest {
     }
 
     @Test
-    void whatCannotBeDecidedIsNamedAndTheRestDecided() {
+    void unsupportedClaimIsReportedWhileOthersAreDecided() {
         var report =
                 Induction.decide(
                         Model.of(Ring.class).within(Map.of("hosts", "17"), Optional.empty()),
@@ -346,8 +357,10 @@ class InductionAnswersTest {
     }
 
     @Test
-    void theSkeletonCompiles(@TempDir Path folder) throws IOException {
-        var found = only(decide(Allowance.class, InductionLimits.DEFAULT, PLAN, "GrantIsNew"));
+    void suggestedInvariantCompiles(@TempDir Path folder) throws IOException {
+        var found =
+                onlyCounterexample(
+                        decide(Allowance.class, InductionLimits.DEFAULT, PLAN, "GrantIsNew"));
         var source = folder.resolve("Holder.java");
         Files.writeString(
                 source,

@@ -40,7 +40,7 @@ class InferenceTest {
     }
 
     @Test
-    void findsTheLemmasOfAPermitAndKnowsWhyEachIsNeeded() {
+    void infersLemmasWithACounterexampleJustifyingEach() {
         var found =
                 assertInstanceOf(
                         InferenceOutcome.Inductive.class,
@@ -74,7 +74,7 @@ class InferenceTest {
     }
 
     @Test
-    void aViolatedPropertyGetsItsTrace() {
+    void violatedPropertyIsReportedWithTrace() {
         var instance = instance(Ring.class);
         var found =
                 assertInstanceOf(
@@ -88,7 +88,7 @@ class InferenceTest {
     }
 
     @Test
-    void anUnboundedCounterGetsNoInvariant() {
+    void noInvariantIsInferredForUnboundedCounter() {
         var found =
                 assertInstanceOf(
                         InferenceOutcome.NoInvariant.class,

@@ -31,14 +31,14 @@ final class TinyFaults implements Protocol<Bounds> {
                         .hosts(Node.class, 2, _ -> Outcome.to(new Node(0)))
                         .shared(new Board(false));
         var none = new Faults();
-        return switch ((int) (bounds.seed() % 5)) {
+        return switch (Math.floorMod(bounds.seed(), 5)) {
             case 0 ->
                     setup.clocks(0)
                             .faults(
                                     none.crashes(
                                             Node.class,
                                             1,
-                                            it -> new Node(bounds.dice(it).nextInt(3))));
+                                            it -> new Node(bounds.random(it).nextInt(3))));
             case 1 -> setup.clocks(0).faults(none.drops(1));
             case 2 -> setup.clocks(0).faults(none.duplicates(1));
             case 3 -> setup.clocks(0).faults(none.partitions(1));
@@ -49,51 +49,53 @@ final class TinyFaults implements Protocol<Bounds> {
     record Walk(Clock now, Bounds bounds) implements HostAction<Node> {
         @Override
         public Outcome<Node> step(Node self, Local at) {
-            return TinyProtocol.thrown(bounds.dice(this, self, at.self()), this, at);
+            return TinyProtocol.randomOutcome(bounds.random(this, self, at.self()), this, at);
         }
     }
 
     record Hear(Bounds bounds) implements Receive<Node, Note> {
         @Override
         public Outcome<Node> step(Node self, Packet<Note> in, Local at) {
-            return TinyProtocol.thrown(bounds.dice(this, self, in), this, at);
+            return TinyProtocol.randomOutcome(bounds.random(this, self, in), this, at);
         }
     }
 
     record Meet(Bounds bounds) implements PairAction<Node, Node> {
         @Override
         public Outcome<Node> step(Node self, At<Node> other, Local at) {
-            var dice = bounds.dice(this, self, other);
-            if (dice.nextInt(3) > 0) return skip("thrown");
-            return to(new Node(dice.nextInt(3))).write(new Node(dice.nextInt(3)));
+            var random = bounds.random(this, self, other);
+            if (random.nextInt(3) > 0) return skip("thrown");
+            return to(new Node(random.nextInt(3))).write(new Node(random.nextInt(3)));
         }
     }
 
     record Survey(Bounds bounds) implements ReadHosts<Board, Node> {
         @Override
         public Outcome<Board> step(Board board, Hosts<Node> hosts) {
-            return bounds.mostly(this, board, hosts) ? skip("thrown") : to(new Board(!board.up()));
+            return bounds.usuallyTrue(this, board, hosts)
+                    ? skip("thrown")
+                    : to(new Board(!board.up()));
         }
     }
 
     record All(Hosts<Node> nodes, Board board, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly(this);
+            return bounds.usuallyTrue(this);
         }
     }
 
     record Sent(Packet<Note> note, At<Node> node, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly(this);
+            return bounds.usuallyTrue(this);
         }
     }
 
     record Troubled(At<Node> node, Environment now, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly(
+            return bounds.usuallyTrue(
                     bounds.seed(),
                     node,
                     now.isUp(node.id()),
@@ -106,7 +108,7 @@ final class TinyFaults implements Protocol<Bounds> {
     record Many(Packets<Note> notes, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly("Many", TinyProtocol.unordered(notes.stream()));
+            return bounds.usuallyTrue("Many", TinyProtocol.unordered(notes.stream()));
         }
     }
 }

@@ -22,7 +22,7 @@ final class TinyInbox implements Protocol<Bounds> {
     record Walk(Bounds bounds) implements HostAction<Node> {
         @Override
         public Outcome<Node> step(Node self, Local at) {
-            return TinyProtocol.thrown(bounds.dice(this, self, at.self()), this, at);
+            return TinyProtocol.randomOutcome(bounds.random(this, self, at.self()), this, at);
         }
     }
 
@@ -34,30 +34,30 @@ final class TinyInbox implements Protocol<Bounds> {
 
         @Override
         public Outcome<Node> step(Node self, Inbox<Note> in, Local at) {
-            return TinyProtocol.thrown(
-                    bounds.dice(this, self, TinyProtocol.unordered(in.stream())), this, at);
+            return TinyProtocol.randomOutcome(
+                    bounds.random(this, self, TinyProtocol.unordered(in.stream())), this, at);
         }
     }
 
     record TouchAll(Bounds bounds) implements SharedAction<Board> {
         @Override
         public Outcome<Board> step(Board board) {
-            return bounds.mostly(this, board) ? to(new Board(!board.up())) : skip("thrown");
+            return bounds.usuallyTrue(this, board) ? to(new Board(!board.up())) : skip("thrown");
         }
     }
 
     record Pair(At<Node> one, At<Node> other, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return one.id().equals(other.id()) || bounds.mostly(this);
+            return one.id().equals(other.id()) || bounds.usuallyTrue(this);
         }
     }
 
     record Lies(Inbox<Note> inbox, Board board, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            var lie = TinyProtocol.unordered(inbox.stream());
-            return bounds.mostly("Lies", inbox.host(), lie, board);
+            var contents = TinyProtocol.unordered(inbox.stream());
+            return bounds.usuallyTrue("Lies", inbox.host(), contents, board);
         }
     }
 
@@ -65,8 +65,8 @@ final class TinyInbox implements Protocol<Bounds> {
             implements Invariant {
         @Override
         public boolean holds() {
-            var lie = TinyProtocol.unordered(inbox.stream());
-            return bounds.mostly("LiesBeside", inbox.host(), lie, note, node);
+            var contents = TinyProtocol.unordered(inbox.stream());
+            return bounds.usuallyTrue("LiesBeside", inbox.host(), contents, note, node);
         }
     }
 
@@ -81,7 +81,9 @@ final class TinyInbox implements Protocol<Bounds> {
         @Override
         public List<Part> parts() {
             return List.of(
-                    part("thrown", bounds.mostly(TinyProtocol.unordered(notes.stream()), node)),
+                    part(
+                            "thrown",
+                            bounds.usuallyTrue(TinyProtocol.unordered(notes.stream()), node)),
                     implies("many", notes.size() > 2, () -> node.state().n() > 0));
         }
     }

@@ -13,12 +13,12 @@ final class TinyProtocol implements Protocol<TinyProtocol.Bounds> {
 
     record Bounds(@Default("0") long seed, @Default("5") int rarity) {
 
-        SplittableRandom dice(Object... about) {
-            return new SplittableRandom(31 * seed + Arrays.toString(about).hashCode());
+        SplittableRandom random(Object... inputs) {
+            return new SplittableRandom(31 * seed + Arrays.toString(inputs).hashCode());
         }
 
-        boolean mostly(Object... about) {
-            return dice(about).nextInt(rarity) > 0;
+        boolean usuallyTrue(Object... inputs) {
+            return random(inputs).nextInt(rarity) > 0;
         }
     }
 
@@ -31,7 +31,7 @@ final class TinyProtocol implements Protocol<TinyProtocol.Bounds> {
     record Watch(@Range(min = 0, max = 1) int n, Bounds bounds) implements Ghost<Watch> {
         @Override
         public Watch after(HostStep step) {
-            return new Watch(bounds.dice(this, step).nextInt(2), bounds);
+            return new Watch(bounds.random(this, step).nextInt(2), bounds);
         }
     }
 
@@ -43,66 +43,67 @@ final class TinyProtocol implements Protocol<TinyProtocol.Bounds> {
                 .ghost(new Watch(0, bounds));
     }
 
-    static Outcome<Node> thrown(SplittableRandom dice, Action<Node> action, Local at) {
-        int kind = dice.nextInt(8);
+    static Outcome<Node> randomOutcome(SplittableRandom random, Action<Node> action, Local at) {
+        int kind = random.nextInt(8);
         if (kind < 3) return action.skip("thrown");
         if (kind == 3) return action.stay();
-        var move = move(dice, at);
-        return kind < 7 ? move : action.oneOf(List.of(move, move(dice, at)));
+        var move = move(random, at);
+        return kind < 7 ? move : action.oneOf(List.of(move, move(random, at)));
     }
 
-    /// In an order that no network has a say in.
+    /// Returns the packets as sorted text, so that the result does not depend on the
+    /// network's order.
     static List<String> unordered(Stream<Packet<Note>> notes) {
         return notes.map(Packet::toString).sorted().toList();
     }
 
-    private static Outcome.Move<Node> move(SplittableRandom dice, Local at) {
-        var move = Outcome.to(new Node(dice.nextInt(3)));
-        return dice.nextBoolean() ? move : move.send(at.next(), new Note(dice.nextInt(2)));
+    private static Outcome.Move<Node> move(SplittableRandom random, Local at) {
+        var move = Outcome.to(new Node(random.nextInt(3)));
+        return random.nextBoolean() ? move : move.send(at.next(), new Note(random.nextInt(2)));
     }
 
     record Walk(boolean fast, Bounds bounds) implements HostAction<Node> {
         @Override
         public Outcome<Node> step(Node self, Local at) {
-            return thrown(bounds.dice(this, self, at.self()), this, at);
+            return randomOutcome(bounds.random(this, self, at.self()), this, at);
         }
     }
 
     record Hear(Bounds bounds) implements Receive<Node, Note> {
         @Override
         public Outcome<Node> step(Node self, Packet<Note> in, Local at) {
-            return thrown(bounds.dice(this, self, in), this, at);
+            return randomOutcome(bounds.random(this, self, in), this, at);
         }
     }
 
     record Touch(Bounds bounds) implements HostSharedAction<Node, Board> {
         @Override
         public Outcome<Node> step(Node self, Board board, Local at) {
-            var dice = bounds.dice(this, self, board);
-            if (dice.nextInt(3) == 0) return skip("thrown");
-            var move = move(dice, at);
-            return dice.nextBoolean() ? move : move.write(new Board(!board.up()));
+            var random = bounds.random(this, self, board);
+            if (random.nextInt(3) == 0) return skip("thrown");
+            var move = move(random, at);
+            return random.nextBoolean() ? move : move.write(new Board(!board.up()));
         }
     }
 
     record Turn(Bounds bounds) implements SharedAction<Board> {
         @Override
         public Outcome<Board> step(Board board) {
-            return bounds.mostly(this, board) ? to(new Board(!board.up())) : skip("thrown");
+            return bounds.usuallyTrue(this, board) ? to(new Board(!board.up())) : skip("thrown");
         }
     }
 
     record Pair(At<Node> one, At<Node> other, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return one.id().equals(other.id()) || bounds.mostly(this);
+            return one.id().equals(other.id()) || bounds.usuallyTrue(this);
         }
     }
 
     record All(Hosts<Node> nodes, Board board, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly(this);
+            return bounds.usuallyTrue(this);
         }
     }
 
@@ -110,28 +111,28 @@ final class TinyProtocol implements Protocol<TinyProtocol.Bounds> {
             implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly(this);
+            return bounds.usuallyTrue(this);
         }
     }
 
     record SentBoth(Packet<Note> one, Packet<Note> other, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly(this);
+            return bounds.usuallyTrue(this);
         }
     }
 
     record Many(Packets<Note> notes, At<Node> node, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly("Many", unordered(notes.stream()), node);
+            return bounds.usuallyTrue("Many", unordered(notes.stream()), node);
         }
     }
 
     record Watched(At<Node> node, Watch watch, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.mostly(this);
+            return bounds.usuallyTrue(this);
         }
     }
 
@@ -139,7 +140,7 @@ final class TinyProtocol implements Protocol<TinyProtocol.Bounds> {
         @Override
         public Optional<Packet<Note>> witness(Iterable<Packet<Note>> notes) {
             for (var each : notes) {
-                if (bounds.dice(this, each).nextBoolean()) return Optional.of(each);
+                if (bounds.random(this, each).nextBoolean()) return Optional.of(each);
             }
             return Optional.empty();
         }
@@ -149,7 +150,7 @@ final class TinyProtocol implements Protocol<TinyProtocol.Bounds> {
         @Override
         public Optional<At<Node>> witness(Iterable<At<Node>> nodes) {
             for (var each : nodes) {
-                if (bounds.dice(this, each).nextBoolean()) return Optional.of(each);
+                if (bounds.random(this, each).nextBoolean()) return Optional.of(each);
             }
             return Optional.empty();
         }

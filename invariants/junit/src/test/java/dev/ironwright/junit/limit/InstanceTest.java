@@ -61,7 +61,7 @@ class InstanceTest {
     }
 
     @Test
-    void eachInstanceHasItsOwnVerdict() {
+    void verdictDependsOnProtocolFieldValues() {
         assertHolds(new Limit());
         assertFails("Violated: Small", new Limit(9));
         assertHolds(new Limit(1));
@@ -75,18 +75,18 @@ class InstanceTest {
     }
 
     @Test
-    void recordsEnumsCollectionsAndLambdasAreCarriedOver() {
+    void recordEnumCollectionAndLambdaFieldsAreCopiedToModel() {
         assertHolds(new Configured(9, host -> new Limit.Host(host.n() - 9)));
         assertFails("Violated: Small", new Configured(9, host -> host));
     }
 
     @Test
-    void aNestedProtocolIsScanned() {
+    void impureCallInNestedProtocolIsReported() {
         assertFails("nanoTime", new Impure());
     }
 
     @Test
-    void aHelperMayWrapAround() {
+    void overflowInExternalHelperIsNotAnError() {
         assertHolds(new Limit(2));
     }
 }

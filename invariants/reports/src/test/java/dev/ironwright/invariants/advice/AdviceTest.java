@@ -46,7 +46,7 @@ class AdviceTest {
 
     record Gossip() implements Message {}
 
-    /// Voters vote once. Nothing reads which vote was the latest, and nobody receives gossip.
+    /// Each voter votes once. No action or claim reads the latest vote or the gossip.
     static final class Ballots implements Protocol<Bounds> {
         @Override
         public Setup setup(Bounds bounds) {
@@ -121,7 +121,7 @@ class AdviceTest {
     private static final String VOTERS = "Declare the hosts of Voter interchangeable";
 
     @Test
-    void whatIsInterchangeableIsToBeDeclared() {
+    void suggestsDeclaringSymmetricHostsAndValues() {
         var report = report(ballots(Map.of()), PLAN);
         var voters = find(report, VOTERS).orElseThrow();
         assertEquals(Optional.of(".symmetric(Voter.class)"), voters.write());
@@ -132,7 +132,7 @@ class AdviceTest {
     }
 
     @Test
-    void whatIsNotInterchangeableIsNot() {
+    void doesNotSuggestSymmetryForAsymmetricHosts() {
         var report = report(ballots(Map.of("special", "AT_ONCE")), PLAN);
         assertEquals(Optional.empty(), find(report, VOTERS));
         assertTrue(
@@ -144,22 +144,23 @@ class AdviceTest {
                 report.obstacles()::toString);
     }
 
-    /// Within few states the voters are alike; with fewer voters all states are looked at.
+    /// The asymmetry lies beyond the state limit, so only a complete search with fewer voters
+    /// finds it.
     @Test
-    void whatTurnsOutNotToBeInterchangeableInLaterStatesIsNotEither() {
-        var few = PLAN.withMaxStates(2_500);
-        var late = report(ballots(Map.of("voters", "6", "special", "LATE")), few);
+    void doesNotSuggestSymmetryThatFailsOnlyInDeepStates() {
+        var limitedPlan = PLAN.withMaxStates(2_500);
+        var late = report(ballots(Map.of("voters", "6", "special", "LATE")), limitedPlan);
         assertEquals(Optional.empty(), find(late, VOTERS));
         assertTrue(
                 late.obstacles().toString().contains("not recommended. Count:"),
                 late.obstacles()::toString);
-        var never = report(ballots(Map.of("voters", "6")), few);
-        assertFalse(never.whole().complete());
-        assertFalse(find(never, VOTERS).orElseThrow().gain().measured());
+        var symmetric = report(ballots(Map.of("voters", "6")), limitedPlan);
+        assertFalse(symmetric.whole().complete());
+        assertFalse(find(symmetric, VOTERS).orElseThrow().gain().measured());
     }
 
     @Test
-    void whatNobodyReadsIsToBeRemoved() {
+    void suggestsRemovingUnreadFieldsAndMessages() {
         var report = report(ballots(Map.of()), PLAN);
         assertEquals(8, find(report, "Remove Gossip packets").orElseThrow().gain().factor(), 0.3);
         assertEquals(Kind.REMOVE_FIELD, find(report, "Remove Box.latest").orElseThrow().kind());
@@ -168,7 +169,7 @@ class AdviceTest {
     }
 
     @Test
-    void theBestThatASearchCanFollowIsApplied() {
+    void appliesBestAdviceThatNeedsNoModelChange() {
         var instance = ballots(Map.of());
         var report = report(instance, PLAN);
         var applied = report.apply(instance, PLAN, new Control(), Progress.Listener.SILENT);
@@ -181,7 +182,7 @@ class AdviceTest {
         assertEquals(fewer, (double) chosen.after().census().distinct(), 1e-6);
     }
 
-    /// A watch without a guard.
+    /// A counter that increases without a guard.
     static final class Watch implements Protocol<Watch.Nothing> {
         record Nothing() {}
 
@@ -201,7 +202,7 @@ class AdviceTest {
     }
 
     @Test
-    void whatGrowsWithoutEndIsToBeLimitedByTheModel() {
+    void suggestsLimitingUnboundedField() {
         var instance = Model.of(Watch.class).within(Map.of(), Optional.empty());
         var report = report(instance, PLAN.withMaxStates(2_000));
         var first = report.advice().getFirst();

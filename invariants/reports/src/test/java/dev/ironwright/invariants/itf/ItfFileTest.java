@@ -23,14 +23,14 @@ class ItfFileTest {
     @TempDir private Path folder;
 
     @Test
-    void everyTextComesBackFromAFile() throws IOException {
+    void controlCharactersAndSurrogatesSurviveRoundTrip() throws IOException {
         var text =
                 "half \ud83d, other half \ude00, whole \ud83d\ude00, \u0000\u0007\u0085\u2028\n"
                         + "\"\\";
         var host = new Tree.Text(text);
         var nothing = new Tree.Sequence(List.of());
         var none = Optional.<Tree>empty();
-        var story =
+        var trace =
                 new TraceTree(
                         new Snapshot(Map.of("host0", host), nothing, none, none, none), List.of());
         var origin =
@@ -43,12 +43,12 @@ class ItfFileTest {
                         Optional.empty());
         var file =
                 Files.writeString(
-                        folder.resolve("x.itf.json"), ItfFile.text(ItfTrace.json(origin, story)));
+                        folder.resolve("x.itf.json"), ItfFile.text(ItfTrace.json(origin, trace)));
         var written = Files.readString(file);
         assertTrue(
                 written.contains("half \\ud83d, other half \\ude00, whole \ud83d\ude00"), written);
         var read = ItfFile.read(written);
-        assertEquals(story, read.story());
+        assertEquals(trace, read.story());
         assertEquals(Map.of("label", text), read.settings());
     }
 }

@@ -66,7 +66,7 @@ class ItfValuesTest {
     }
 
     @Test
-    void aRecordThatLooksLikeAVariantStaysEqualToItself() {
+    void equalRecordsShapedLikeVariantsDecodeEqually() {
         var json = ItfValues.json(Trees.of(new Parcel("x", 1)));
         var other = ItfValues.json(Trees.of(new Parcel("x", 1)));
         assertEquals(ItfValues.tree(json), ItfValues.tree(other));
@@ -82,7 +82,7 @@ class ItfValuesTest {
                 "{\"#set\":{}}",
                 "{\"#map\":[[1]]}"
             })
-    void refusesWhatIsNoValue(String json) {
+    void rejectsJsonThatIsNotAnItfValue(String json) {
         assertThrows(ItfException.class, () -> ItfValues.tree(JsonParser.parseString(json)));
     }
 }

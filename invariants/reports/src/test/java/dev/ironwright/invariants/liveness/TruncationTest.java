@@ -223,7 +223,8 @@ class TruncationTest {
         "3, 0, true, holds",
         "3, 5, true, liveness"
     })
-    void bothKindsOfConstraintFollowOneRule(int most, int from, boolean assumed, String verdict) {
+    void stateAndStepConstraintsGiveSameLivenessVerdict(
+            int most, int from, boolean assumed, String verdict) {
         assertResult(
                 verdict, "FewSteps", check(Duel.class, new Ballots(true, most, from, assumed)));
         assertResult(
@@ -239,7 +240,7 @@ class TruncationTest {
         "RENEWED, false, false, liveness",
         "RENEWED, true, true, liveness"
     })
-    void theLastTickMattersOnlyIfLaterTicksDiffer(
+    void clockBoundMakesVerdictInconclusiveOnlyIfLaterTicksDiffer(
             Timer timer, boolean fair, boolean assumed, String verdict) {
         assertResult(verdict, "the last tick", check(Lease.class, new Time(timer, fair, assumed)));
     }
@@ -277,7 +278,7 @@ class TruncationTest {
     }
 
     @Test
-    void onlyBoundsCanBeAssumed() {
+    void assumingAClaimThatIsNotAConstraintIsRejected() {
         assertThrows(
                 IllegalArgumentException.class,
                 () -> new Setup().assume("it decides", Duel.Decides.class));

@@ -16,12 +16,12 @@ import java.util.Map;
 class SearchOptionsTest {
 
     @Test
-    void noOptionsAreTheDefaultPlan() {
+    void emptyOptionsGiveTheDefaultPlan() {
         assertEquals(Plan.DEFAULT, SearchOptions.of(Map.of()).plan());
     }
 
     @Test
-    void aCommandNamesOptionsInOneOrderAndWithoutWhatIsUsual() {
+    void commandListsOptionsInCanonicalOrderWithoutDefaults() {
         var options =
                 SearchOptions.of(
                         Map.of(
@@ -53,16 +53,17 @@ class SearchOptionsTest {
         "--keep-going, --goal, Done",
         "--symmetry, --search, depth-first"
     })
-    void refusesWhatDoesNotGoTogether(String option, String other, String value) {
+    void rejectsConflictingOptions(String option, String other, String value) {
         var options = SearchOptions.of(Map.of(option, "on", other, value));
-        var refused = assertThrows(OptionException.class, options::plan);
-        assertEquals(option, refused.option());
-        assertTrue(refused.advice().orElseThrow().contains(option), refused.advice()::toString);
+        var rejection = assertThrows(OptionException.class, options::plan);
+        assertEquals(option, rejection.option());
+        assertTrue(rejection.advice().orElseThrow().contains(option), rejection.advice()::toString);
     }
 
-    /// The window once kept a time as it was typed, and another order of options.
+    /// Earlier versions of the window saved a time without its unit, and options in another
+    /// order.
     @Test
-    void aSavedRequestIsReadAsItWasMeant() {
+    void savedArgumentsGainTimeUnitAndMatchInAnyOrder() {
         var old = new SavedCheckArguments(List.of("lock", "--max-time", "60", "--exact"));
         assertEquals(List.of("lock", "--max-time", "60s", "--exact"), old.words());
         assertTrue(

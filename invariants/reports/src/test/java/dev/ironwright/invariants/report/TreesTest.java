@@ -70,12 +70,12 @@ class TreesTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void isShownAsAPersonWritesIt(Row row) {
+    void formatsEachKindOfValueReadably(Row row) {
         assertEquals(row.shown(), ValueText.of(row.value()));
     }
 
     @Test
-    void aMessageReadsAsACallAndAHostHasItsState() {
+    void formatsMessageAsCallAndHostWithItsState() {
         assertEquals("Ack(number=7)", ValueText.call(new Ack(7)));
         assertEquals("b2.1", ValueText.call(new Ballot(2, 1)));
         assertEquals("b1 (x=1, y=2)", ValueText.of(new At<>(B, new Point(1, 2))));
@@ -101,14 +101,14 @@ class TreesTest {
     }
 
     @Test
-    void hostsInARowAreShownAsOne() {
+    void consecutiveHostsAreAbbreviatedAsRange() {
         assertEquals(
                 "a0…2, a4, b0, b1", HostNames.brief(List.of("a0", "a1", "a2", "a4", "b0", "b1")));
         assertEquals("nobody", HostNames.brief(List.of("nobody")));
     }
 
     @Test
-    void packetsThatDifferInTheirDestinationsAreOneLetter() {
+    void packetsDifferingOnlyInDestinationAreGrouped() {
         var packets =
                 Stream.of(0, 1, 2)
                         .map(i -> new Packet<>(A, new HostId("b", i), new Ack(7)))

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 class VersionTest {
 
     @Test
-    void theVersionIsThatOfTheBuild() throws IOException {
+    void versionNumberMatchesThePom() throws IOException {
         var pom = Files.readString(Path.of("..", "..", "pom.xml"));
         assertTrue(pom.contains("<version>" + Version.NUMBER + "</version>"));
     }

@@ -21,33 +21,33 @@ class WordsTest {
                     200000,  3 min 20 s
                     7325000, 2 h 02 min
                     """)
-    void durations(long millis, String words) {
+    void formatsDurationsInSuitableUnits(long millis, String words) {
         assertEquals(words, Words.duration(Duration.ofMillis(millis)));
     }
 
     @Test
-    void counts() {
+    void formatsCountsWithSeparatorsAndPlurals() {
         assertEquals("10,340,352 states", Words.count(10_340_352, "state"));
         assertEquals("1 claim", Words.count(1, "claim"));
         assertEquals("0 losses", Words.count(0, "loss"));
     }
 
     @Test
-    void lists() {
+    void joinsListsWithCommasAndFinalAnd() {
         assertEquals("", Words.list(List.of()));
         assertEquals("a", Words.list(List.of("a")));
         assertEquals("a, b and c", Words.list(List.of("a", "b", "c")));
     }
 
     @Test
-    void probabilities() {
+    void formatsProbabilitiesInScientificNotation() {
         assertEquals("1.1e-15", Words.probability(1.1e-15));
         assertEquals("0", Words.probability(0));
     }
 
     @ParameterizedTest
     @CsvSource({"12, 12", "430000, 430 k", "13250000, 13.25 M", "2500000000, 2.50 G"})
-    void ratesAreBrief(double number, String text) {
+    void abbreviatesLargeNumbersWithSuffixes(double number, String text) {
         assertEquals(text, Words.brief(number));
         assertEquals("9,999", Words.brief(9999));
     }

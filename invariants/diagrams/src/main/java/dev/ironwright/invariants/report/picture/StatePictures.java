@@ -46,7 +46,7 @@ public final class StatePictures {
             "Drawing timed out after %d s. Check the Picture records for infinite loops."
                     .formatted(TIMEOUT.toSeconds());
 
-    /// Of a host that nobody has drawn there is only the name.
+    /// The shape of a host without a picture, of which only the name is shown.
     private static final Shape EMPTY = Shape.of(Shape.Form.TEXT, "", List.of());
 
     private final Instance instance;
@@ -56,7 +56,8 @@ public final class StatePictures {
     /// The pending packets of the state that is being drawn.
     private Set<Packet<?>> inFlight = Set.of();
 
-    /// Packets go from host to host, drawn or not.
+    /// Whether any picture draws packets. Their arrows need every host, even one without a
+    /// picture.
     private final boolean drawsPackets;
 
     private StatePictures(Instance instance) {
@@ -66,13 +67,13 @@ public final class StatePictures {
         drawsPackets = instance.model().pictures().stream().anyMatch(StatePictures::drawsPacket);
     }
 
-    /// True when the author of the protocol has drawn something.
+    /// Returns whether the model defines any picture.
     public static boolean isDrawn(Instance instance) {
         return !instance.model().pictures().isEmpty();
     }
 
-    /// What there is to draw of each of these states. Ends after ten seconds without an answer, and says
-    /// so in all of them.
+    /// Returns the picture of each state. If drawing takes more than ten seconds, every
+    /// picture is an error message.
     public static List<StatePicture> of(Instance instance, List<GlobalState> states) {
         var pictures = new StatePictures(instance);
         return drawOrElse(
@@ -101,7 +102,7 @@ public final class StatePictures {
         var hosts = new HashMap<HostId, Shape>();
         var values = new ArrayList<Shape>();
         for (var item :
-                together(
+                mergeHostShapes(
                         instance.model().pictures().stream()
                                 .flatMap(type -> items(type, state).stream())
                                 .toList())) {
@@ -133,7 +134,7 @@ public final class StatePictures {
     private static <T> T drawOrElse(Callable<T> drawing, Function<Shape, T> timedOut) {
         try {
             return Watchdog.callWithTimeout("pictures", TIMEOUT, drawing)
-                    .orElseGet(() -> timedOut.apply(failed(TIMEOUT_MESSAGE)));
+                    .orElseGet(() -> timedOut.apply(errorBox(TIMEOUT_MESSAGE)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while drawing the state pictures", e);
@@ -154,7 +155,7 @@ public final class StatePictures {
         }
         instance.model().pictures().forEach(type -> items.addAll(items(type, state)));
         items.sort(Comparator.comparingInt(this::rank));
-        return new StatePicture(together(items));
+        return new StatePicture(mergeHostShapes(items));
     }
 
     private int rank(Item item) {
@@ -163,26 +164,26 @@ public final class StatePictures {
                 : instance.hosts().size();
     }
 
-    /// What several records draw of one host stands one below the other.
-    private List<Item> together(List<Item> items) {
+    /// Stacks the shapes that several records draw for the same host into one column.
+    private List<Item> mergeHostShapes(List<Item> items) {
         var hosts = new LinkedHashMap<Subject, Item>();
         var others = new ArrayList<Item>();
         for (var item : items) {
             if (item.subject() instanceof Subject.Host) {
-                hosts.merge(item.subject(), item, StatePictures::below);
+                hosts.merge(item.subject(), item, StatePictures::stack);
             } else {
                 others.add(item);
             }
         }
-        // Where packets are kept, none is there twice: those that look alike are one.
-        boolean counted = instance.setup().network().consumes();
+        // A duplicating network holds each packet once, so equal shapes are merged.
+        boolean countsCopies = instance.setup().network().consumes();
         return Stream.concat(
                         hosts.values().stream(),
-                        counted ? others.stream() : others.stream().distinct())
+                        countsCopies ? others.stream() : others.stream().distinct())
                 .toList();
     }
 
-    private static Item below(Item one, Item other) {
+    private static Item stack(Item one, Item other) {
         if (one.shape().equals(EMPTY) || one.shape().form() == Shape.Form.NOTHING) {
             return other;
         }
@@ -209,7 +210,7 @@ public final class StatePictures {
             }
         } catch (RuntimeException e) {
             var subject = new Subject.Value(type.name(), 0);
-            return List.of(new Item(subject, failed(type.name() + ": " + e.getMessage())));
+            return List.of(new Item(subject, errorBox(type.name() + ": " + e.getMessage())));
         }
         return items;
     }
@@ -231,16 +232,16 @@ public final class StatePictures {
             Picture picture = Records.construct(type.record(), tuple.toArray());
             var shape = picture.shape();
             return shape == null
-                    ? failed(type.name() + " returned null from shape(). Return a Shape.")
+                    ? errorBox(type.name() + " returned null from shape(). Return a Shape.")
                     : shape;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
-            return failed(
+            return errorBox(
                     "%s threw %s: %s"
                             .formatted(type.name(), e.getClass().getSimpleName(), e.getMessage()));
         }
     }
 
-    private static Shape failed(String message) {
+    private static Shape errorBox(String message) {
         var lines = message.replaceAll("(.{1,40})(\\s+|$)", "$1\n").strip();
         return Shape.of(Shape.Form.BOX, lines, List.of()).colour(Colour.RED);
     }

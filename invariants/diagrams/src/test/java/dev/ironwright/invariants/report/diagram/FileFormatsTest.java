@@ -37,9 +37,10 @@ import javax.xml.parsers.DocumentBuilderFactory;
 /// Tests that text from a model is escaped correctly in every export format.
 class FileFormatsTest {
 
-    private static final String WORDS = "</script><b>&amp; {{steps}} end; # \"q\" **x** \\n é";
+    private static final String MARKUP_TEXT =
+            "</script><b>&amp; {{steps}} end; # \"q\" **x** \\n é";
 
-    /// One host tells the other something that every format might take for its own.
+    /// A protocol in which one host sends text that is markup in every export format.
     static final class Telling implements Protocol<Telling.Bounds> {
         record Bounds(@Default("2") int hosts) {}
 
@@ -58,7 +59,7 @@ class FileFormatsTest {
             @Override
             public Outcome<Host> step(Host self, Local at) {
                 if (at.index() > 0) return skip("listens");
-                return to(self).send(at.role().getLast(), new Words(WORDS));
+                return to(self).send(at.role().getLast(), new Words(MARKUP_TEXT));
             }
         }
 
@@ -84,7 +85,7 @@ class FileFormatsTest {
                         .verdict()
                         .counterexample()
                         .orElseThrow();
-        return Execution.of("a & b", List.of(WORDS), trace, instance, OptionalInt.empty());
+        return Execution.of("a & b", List.of(MARKUP_TEXT), trace, instance, OptionalInt.empty());
     }
 
     private static String text(String ending) {
@@ -106,14 +107,14 @@ class FileFormatsTest {
     }
 
     @Test
-    void aDrawingIsAnXmlFileWithTheWordsInIt() throws Exception {
+    void svgIsWellFormedAndContainsModelText() throws Exception {
         var drawing = xml(text("svg"));
         assertTrue(
                 drawing.getDocumentElement().getTextContent().contains("{{steps}} end; # \"q\""));
     }
 
     @Test
-    void aPageHasEachStepOnceAndNoTagOfTheModel() {
+    void htmlListsEachStepOnceAndEscapesModelText() {
         var page = text("html");
         assertEquals(3, page.split("<li data-x", -1).length - 1);
         assertEquals(3, page.split("<section hidden>", -1).length - 1);
@@ -123,7 +124,7 @@ class FileFormatsTest {
     }
 
     @Test
-    void aPageHasTheNotesAsText() {
+    void htmlShowsNotesAsEscapedParagraphs() {
         var annotated = execution().withNotes(List.of(new TraceNote(1, "<i>{{steps}}\n\nMore")));
         var page = new String(format("x.html").orElseThrow().bytes(annotated), UTF_8);
         assertTrue(
@@ -133,7 +134,7 @@ class FileFormatsTest {
     }
 
     @Test
-    void aPictureIsAsLargeAsTheDrawing() throws Exception {
+    void pngHasTwiceTheWidthOfTheDrawing() throws Exception {
         var bytes = bytes("png");
         var picture = ImageIO.read(new ByteArrayInputStream(bytes));
         var drawing = SequenceDrawing.whole(execution().layout());
@@ -141,7 +142,7 @@ class FileFormatsTest {
     }
 
     @Test
-    void aPdfHasItsFontsAndItsText() throws Exception {
+    void pdfEmbedsFontsAndSearchableText() throws Exception {
         var bytes = bytes("pdf");
         assertArrayEquals(bytes, bytes("pdf"));
         try (var document = Loader.loadPDF(bytes)) {
@@ -158,7 +159,7 @@ class FileFormatsTest {
     }
 
     @Test
-    void textForOtherProgramsIsCoded() {
+    void mermaidAndPlantUmlEscapeModelText() {
         assertTrue(
                 text("mmd")
                         .contains(
@@ -179,7 +180,7 @@ class FileFormatsTest {
         "..a=1.., <U+002E>.a=1.., #46;.a=1..",
         "a\\tb, a<U+005C><plain>t</plain>b, a#92;tb"
     })
-    void directivesStayLiteral(String text, String plantUml, String mermaid) {
+    void mermaidAndPlantUmlDirectivesAreEscaped(String text, String plantUml, String mermaid) {
         assertEquals(plantUml, DiagramText.plantUml(text));
         assertEquals(mermaid, DiagramText.mermaid(text));
     }
@@ -194,12 +195,12 @@ class FileFormatsTest {
         "x.mmd, Mermaid",
         "x.puml, PlantUML"
     })
-    void aNameSaysTheKind(String name, String title) {
+    void fileExtensionSelectsTheFormat(String name, String title) {
         assertEquals(Optional.of(title), format(name).map(FileFormat::title));
     }
 
     @Test
-    void whatWasWrittenIsKnownAgain() {
+    void checksumDistinguishesUneditedFromEditedExport() {
         assertTrue(FileChecksum.isWhole(text("html")));
         assertFalse(FileChecksum.isWhole(text("svg").replace("Hear", "hear")));
         assertEquals(Optional.empty(), format("bug.itf.json"));

@@ -25,7 +25,7 @@ import java.util.Optional;
 /// Tests that state pictures follow the model's placement and have no overlapping text.
 class PictureDiagramTest {
 
-    /// Hosts that stand as the bounds say, and send everything to everybody.
+    /// A protocol whose hosts broadcast, and are positioned as the bounds specify.
     static final class Crowd implements Protocol<Crowd.Limits> {
         record Limits(@Default("3") int hosts, @Default("row") String place) {}
 
@@ -84,7 +84,7 @@ class PictureDiagramTest {
                 .within(Map.of("hosts", String.valueOf(hosts), "place", place), Optional.empty());
     }
 
-    /// Everybody has said this to everybody.
+    /// Returns a state in which every host has sent each word to every host.
     private static GlobalState state(Instance instance, String... words) {
         var packets = new ArrayList<Packet<?>>();
         for (var from : instance.hosts()) {
@@ -107,8 +107,8 @@ class PictureDiagramTest {
         return PictureDiagram.of(StatePictures.of(instance, List.of(state))).getFirst();
     }
 
-    /// Keeps what is written, with the room that it takes.
-    private static final class Written implements Pen {
+    /// A pen that records each text with its bounds.
+    private static final class RecordingPen implements Pen {
         private final Map<Rectangle2D, String> texts = new java.util.HashMap<>();
 
         @Override
@@ -139,23 +139,23 @@ class PictureDiagramTest {
         }
     }
 
-    private static Written written(PictureDiagram diagram) {
-        var pen = new Written();
+    private static RecordingPen render(PictureDiagram diagram) {
+        var pen = new RecordingPen();
         new PictureDrawing(diagram, PictureColours.DARK).on(pen);
         return pen;
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"row", "ring", "list", "one"})
-    void noTextLiesOnAnother(String place) {
+    void textsDoNotOverlapInAnyLayout(String place) {
         for (int hosts = 1; hosts <= 6; hosts++) {
             var instance = instance(hosts, place);
             var diagram = diagram(instance, state(instance, "hello", "and good morning to you"));
-            var texts = List.copyOf(written(diagram).texts.entrySet());
+            var texts = List.copyOf(render(diagram).texts.entrySet());
             assertTrue(texts.size() >= 3 * hosts + 2, place + hosts);
-            var room = new Rectangle2D.Double(0, 0, diagram.width(), diagram.height());
+            var pictureBounds = new Rectangle2D.Double(0, 0, diagram.width(), diagram.height());
             for (int i = 0; i < texts.size(); i++) {
-                assertTrue(room.contains(texts.get(i).getKey()), texts.get(i).getValue());
+                assertTrue(pictureBounds.contains(texts.get(i).getKey()), texts.get(i).getValue());
                 for (int j = 0; j < i; j++) {
                     assertFalse(
                             texts.get(i).getKey().intersects(texts.get(j).getKey()),
@@ -167,16 +167,16 @@ class PictureDiagramTest {
     }
 
     @Test
-    void whatIsThrownStandsInItsPlace() {
+    void pictureThatThrowsIsReplacedByErrorBox() {
         var instance = instance(3, "throws");
-        var texts = written(diagram(instance, state(instance))).texts.values();
+        var texts = render(diagram(instance, state(instance))).texts.values();
         assertTrue(texts.stream().anyMatch(text -> text.contains("HostPicture threw")));
         assertEquals(2, texts.stream().filter("7"::equals).count());
         assertTrue(texts.containsAll(List.of("host0", "host1", "host2")));
     }
 
     @Test
-    void textStaysText() {
+    void markupInLabelsIsEscapedInSvg() {
         var instance = instance(2, "row");
         var drawing = new PictureDrawing(diagram(instance, state(instance)), PictureColours.LIGHT);
         var svg = SvgPen.svg(drawing);
@@ -185,15 +185,15 @@ class PictureDiagramTest {
     }
 
     @Test
-    void packetsThatNobodyTakesAreHistory() {
+    void packetsThatNoActionAcceptsAreNotDrawn() {
         var instance = instance(2, "row");
-        var texts = written(diagram(instance, state(instance, "", "news"))).texts.values();
+        var texts = render(diagram(instance, state(instance, "", "news"))).texts.values();
         assertEquals(4, texts.stream().filter("news"::equals).count());
         assertFalse(texts.contains(""));
     }
 
     @Test
-    void nothingMovesFromStateToState() {
+    void hostsKeepTheirPositionsAcrossStates() {
         var instance = instance(3, "ring");
         var both =
                 PictureDiagram.of(

@@ -26,8 +26,9 @@ class SequenceExportTest {
 
     private static final List<Lane> LANES = List.of(new Lane("left0", 0), new Lane("right0", 1));
 
-    /// Two hosts take turns to send each other a message. The last one stays in flight.
-    private static Sequence rally(int steps, String message) {
+    /// Returns a diagram in which two hosts alternately send a message. The last message
+    /// stays in flight.
+    private static Sequence pingPong(int steps, String message) {
         var rows = new ArrayList<>(List.of(new Row(0, -1, "Initial state")));
         var arrows = new ArrayList<Arrow>();
         for (int i = 1; i <= steps; i++) {
@@ -53,7 +54,7 @@ class SequenceExportTest {
 
     @Test
     void pdfHasEveryStepOnceAndTheHostsOnEveryPage() throws IOException {
-        var export = PdfFile.of(pages(rally(60, "Ball"), PdfFile.pageHeight(400)));
+        var export = PdfFile.of(pages(pingPong(60, "Ball"), PdfFile.pageHeight(400)));
         assertEquals(List.of(), export.warnings());
         try (var document = Loader.loadPDF(export.contents().getFirst())) {
             assertTrue(document.getNumberOfPages() > 2);
@@ -69,7 +70,7 @@ class SequenceExportTest {
 
     @Test
     void pngPagesAreNumberedFiles() {
-        var export = PngFile.of(pages(rally(12, "Ball"), 400));
+        var export = PngFile.of(pages(pingPong(12, "Ball"), 400));
         var file = Path.of("v1.2.png");
         assertEquals(
                 List.of(file, Path.of("v1.2-2.png"), Path.of("v1.2-3.png")),
@@ -79,7 +80,7 @@ class SequenceExportTest {
 
     @Test
     void textFormatsAreSplitAtTheirRenderersLimits() {
-        var content = VisibleSequence.of(rally(3000, "Ball"));
+        var content = VisibleSequence.of(pingPong(3000, "Ball"));
         var files = DiagramText.mermaid(content);
         assertEquals(upTo(3000), hits(String.join("", files)));
         for (var file : files) {
@@ -92,7 +93,7 @@ class SequenceExportTest {
 
     @Test
     void everyFormatShowsPendingPacketsAndLoops() {
-        var sequence = rally(3, "Ball").looping(OptionalInt.of(1));
+        var sequence = pingPong(3, "Ball").looping(OptionalInt.of(1));
         var content = VisibleSequence.of(sequence);
         for (var text :
                 List.of(
@@ -107,19 +108,19 @@ class SequenceExportTest {
     @Test
     void bothEndsOfALongArrowNameTheOtherStep() {
         var late = new Arrow("Late", 1, 1, 0, 40, Fate.RECEIVED);
-        var sequence = new Sequence(LANES, rally(40, "Ball").rows(), List.of(late));
+        var sequence = new Sequence(LANES, pingPong(40, "Ball").rows(), List.of(late));
         var svg = SvgPen.svg(pages(sequence, 1e6).getFirst());
         assertTrue(svg.contains("Late · received in step 41"), svg);
         assertTrue(svg.contains("Late · sent in step 2<"), svg);
     }
 
     @Test
-    void outerHostsKeepTheirNamesWhereThereIsRoom() {
+    void outerHostNamesAreNotAbbreviatedWhenTheyFit() {
         var lanes =
                 Stream.of("resourceManager0", "a", "b", "c", "specification")
                         .map(name -> new Lane(name, 0))
                         .toList();
-        var sequence = new Sequence(lanes, rally(1, "Ball").rows(), List.of());
+        var sequence = new Sequence(lanes, pingPong(1, "Ball").rows(), List.of());
         var layout = SequenceLayout.fitting(VisibleSequence.of(sequence), 660);
         assertEquals(-1, SvgPen.svg(SequenceDrawing.header(layout)).indexOf('…'));
     }
@@ -127,7 +128,7 @@ class SequenceExportTest {
     @Test
     void missingGlyphsAreReported() {
         // No font has an unassigned code point, and the bundled font has no Hebrew.
-        var pages = pages(rally(1, "é" + Character.toString(0x378) + "א"), 1000);
+        var pages = pages(pingPong(1, "é" + Character.toString(0x378) + "א"), 1000);
         var warnings = String.join("\n", PdfFile.of(pages).warnings());
         assertTrue(warnings.contains("No installed font has"), warnings);
         assertTrue(warnings.contains("(U+0378)") && warnings.contains("(U+05D0)"), warnings);

@@ -8,6 +8,7 @@ import dev.ironwright.invariants.report.machine.StateMachine;
 import dev.ironwright.invariants.report.machine.StateMachine.Edge;
 import dev.ironwright.invariants.report.machine.StateMachine.Node;
 import dev.ironwright.invariants.report.machine.TransitionLabel;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,37 +25,36 @@ import java.util.TreeSet;
 /// Tests that the elements of a state machine diagram do not overlap.
 class StateDiagramTest {
 
-    /// Neither boxes nor labels lie on each other, and no line goes through either.
     @ParameterizedTest
     @CsvSource({"3, 5", "9, 20", "16, 45", "40, 100"})
-    void nothingLiesOnAnythingElse(int nodes, int edges) {
+    void nodesLabelsAndEdgesDoNotOverlap(int nodes, int edges) {
         var machine = machine(nodes, edges);
         var diagram = StateDiagram.of(machine);
         assertEquals(machine.edges().size(), diagram.lines().size());
-        var solid = new ArrayList<Rectangle2D>();
-        diagram.boxes().forEach(box -> solid.add(within(box.at())));
-        diagram.lines().forEach(line -> solid.add(within(line.labelAt())));
-        for (int i = 0; i < solid.size(); i++) {
+        var obstacles = new ArrayList<Rectangle2D>();
+        diagram.boxes().forEach(box -> obstacles.add(interior(box.at())));
+        diagram.lines().forEach(line -> obstacles.add(interior(line.labelAt())));
+        for (int i = 0; i < obstacles.size(); i++) {
             for (int j = 0; j < i; j++) {
-                assertFalse(solid.get(i).intersects(solid.get(j)), i + " on " + j);
+                assertFalse(obstacles.get(i).intersects(obstacles.get(j)), i + " on " + j);
             }
             for (var line : diagram.lines()) {
                 var points = line.points();
                 for (int p = 1; p < points.size(); p++) {
                     var part = new Line2D.Double(points.get(p - 1), points.get(p));
-                    assertFalse(part.intersects(solid.get(i)), "a line through " + i);
+                    assertFalse(part.intersects(obstacles.get(i)), "a line through " + i);
                 }
             }
         }
     }
 
-    /// Without its edge, where lines end.
-    private static Rectangle2D within(Pen.Bounds at) {
+    /// Returns the bounds without their one-pixel border, on which edges end.
+    private static Rectangle2D interior(Pen.Bounds at) {
         return new Rectangle2D.Double(at.x() + 1, at.y() + 1, at.width() - 2, at.height() - 2);
     }
 
     private static StateMachine machine(int nodes, int edges) {
-        var random = new SplittableRandom(7);
+        var random = new SplittableRandom(Seeds.of(7));
         var all = new ArrayList<Node>();
         for (int i = 0; i < nodes; i++) {
             var staying = new TreeSet<>(labels(random, i % 3));

@@ -65,18 +65,23 @@ class PendingPacketsTest {
     }
 
     private static GlobalState state(Board.Host host, boolean down, Packet<?>... network) {
-        var calm = Environment.initial(INSTANCE.setup().faults(), INSTANCE.hosts());
-        var who = down ? Set.of(INSTANCE.hosts().getFirst()) : Set.<HostId>of();
+        var initialEnvironment = Environment.initial(INSTANCE.setup().faults(), INSTANCE.hosts());
+        var downHosts = down ? Set.of(INSTANCE.hosts().getFirst()) : Set.<HostId>of();
         return new GlobalState(
                 INSTANCE.hosts().stream().<At<?>>map(id -> new At<>(id, host)).toList(),
                 List.of(network),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(new Environment(calm.left(), who, Set.of(), calm.clocks())));
+                Optional.of(
+                        new Environment(
+                                initialEnvironment.left(),
+                                downHosts,
+                                Set.of(),
+                                initialEnvironment.clocks())));
     }
 
     @Test
-    void whatIsKnownIsHistory() {
+    void packetThatWouldChangeNothingIsNotPending() {
         var old = packet(1, new Board.News(3));
         var fresh = packet(1, new Board.News(5));
         assertEquals(Set.of(fresh), pending(new Board.Host(4, false), false, old, fresh));
@@ -84,7 +89,7 @@ class PendingPacketsTest {
     }
 
     @Test
-    void aHostThatIsDownHasYetToReceive() {
+    void packetToCrashedHostIsPending() {
         var fresh = packet(1, new Board.News(5));
         assertEquals(Set.of(fresh), pending(new Board.Host(4, false), true, fresh));
     }
@@ -112,7 +117,7 @@ class PendingPacketsTest {
     }
 
     @Test
-    void allArePendingWhereAStepFails() {
+    void allPacketsArePendingWhenAStepThrows() {
         var broken = packet(1, new Board.News(-1));
         var old = packet(1, new Board.News(3));
         assertEquals(Set.of(broken, old), pending(new Board.Host(4, false), false, broken, old));

@@ -123,8 +123,9 @@ final class ActionMoves {
         }
     }
 
-    /// A host acts only while it is up, at the time given by the action's clock parameter, and only
-    /// with hosts that it is connected to.
+    /// Returns the condition on the environment under which the action is enabled: the host
+    /// is up, its clock equals the action's clock parameter, and it is connected to the other
+    /// hosts involved.
     private Formula environmentGuard() {
         if (host < 0 || space.environmentSlot() < 0) {
             return Formula.TRUE;
@@ -173,10 +174,10 @@ final class ActionMoves {
     /// Evaluates the action and its step constraints. An exception from the action is rethrown
     /// unwrapped, because in an unreachable state it is a counterexample, not a model error.
     private Outcome<?> invoke(Object self, Object input) {
-        var at = space.instance().local(host);
+        var local = space.instance().local(host);
         try {
-            var outcome = invoker.invoke(action.action(), self, input, at);
-            return invoker.applyStepConstraints(action.action(), self, input, at, outcome);
+            var outcome = invoker.invoke(action.action(), self, input, local);
+            return invoker.applyStepConstraints(action.action(), self, input, local, outcome);
         } catch (MistakeException e) {
             if (e.mistake().kind() == Mistake.Kind.STEP_THREW && e.getCause() != null) {
                 Throwables.throwIfUnchecked(e.getCause());

@@ -22,22 +22,22 @@ class HangGuardTest {
 
     private static final Mistake.Site HERE = Mistake.Site.of(HangGuardTest.class, "step");
 
-    private static TimeBudget clock(Duration time) {
+    private static TimeBudget budget(Duration time) {
         return new TimeBudget(InductionLimits.DEFAULT.withTime(time), new Control());
     }
 
-    private static void over(Duration patience, Runnable deciding) {
-        HangGuard.runWithWatchdog(patience, clock(Duration.ofMinutes(5)), deciding);
+    private static void runGuarded(Duration callTimeout, Runnable task) {
+        HangGuard.runWithWatchdog(callTimeout, budget(Duration.ofMinutes(5)), task);
     }
 
     @Test
-    void whatDoesNotReturnIsNamed() {
+    void hangingModelCodeIsReportedWithItsLocation() {
         var never = new CountDownLatch(1);
         var thrown =
                 assertThrows(
                         MistakeException.class,
                         () ->
-                                over(
+                                runGuarded(
                                         Duration.ofMillis(50),
                                         () -> HangGuard.invoke(() -> HERE, () -> waitFor(never))));
         assertEquals(Mistake.Kind.STEP_HANGS, thrown.mistake().kind());
@@ -46,25 +46,25 @@ class HangGuardTest {
     }
 
     @Test
-    void codeThatReturnsMayBeAskedForLong() {
+    void manyShortCallsDoNotTriggerTheCallTimeout() {
         long until = System.nanoTime() + 200_000_000;
-        var asked = new AtomicInteger();
-        over(
+        var calls = new AtomicInteger();
+        runGuarded(
                 Duration.ofMillis(50),
                 () -> {
                     while (System.nanoTime() < until) {
-                        asked.addAndGet(HangGuard.invoke(() -> HERE, () -> 1));
+                        calls.addAndGet(HangGuard.invoke(() -> HERE, () -> 1));
                     }
                 });
-        assertTrue(asked.get() > 0);
+        assertTrue(calls.get() > 0);
     }
 
     @Test
-    void whatIsThrownIsThrownOn() {
+    void exceptionFromTaskIsRethrownToCaller() {
         assertThrows(
                 InductionException.class,
                 () ->
-                        over(
+                        runGuarded(
                                 Duration.ofSeconds(10),
                                 () -> {
                                     throw new InductionException("too many");
@@ -72,11 +72,11 @@ class HangGuardTest {
     }
 
     @Test
-    void theTimeLimitHoldsWhereverTheModelIsAsked() {
+    void expiredBudgetAbortsTaskAtNextModelCall() {
         var after = new AtomicInteger();
         HangGuard.runWithWatchdog(
                 Duration.ofMinutes(5),
-                clock(Duration.ofMillis(1)),
+                budget(Duration.ofMillis(1)),
                 () -> {
                     while (true) {
                         after.set(HangGuard.invoke(() -> HERE, () -> 1));
@@ -86,22 +86,22 @@ class HangGuardTest {
     }
 
     @Test
-    void whatDoesNotNoticeTheTimeLimitIsLeftBehind() {
+    void taskThatIgnoresTheDeadlineIsAbandoned() {
         var never = new CountDownLatch(1);
         HangGuard.runWithWatchdog(
-                Duration.ofMinutes(5), clock(Duration.ofMillis(1)), () -> waitFor(never));
+                Duration.ofMinutes(5), budget(Duration.ofMillis(1)), () -> waitFor(never));
         assertEquals(1, never.getCount());
         never.countDown();
     }
 
     @Test
-    void aPartOfTheTimeEndsWithoutTheRest() {
-        var told = new ArrayList<Boolean>();
-        over(
+    void expiredSubBudgetAbortsOnlyItsOwnTask() {
+        var completed = new ArrayList<Boolean>();
+        runGuarded(
                 Duration.ofMinutes(5),
                 () -> {
-                    var part = clock(Duration.ofMillis(1));
-                    told.add(
+                    var part = budget(Duration.ofMillis(1));
+                    completed.add(
                             HangGuard.within(
                                     part,
                                     () -> {
@@ -109,11 +109,11 @@ class HangGuardTest {
                                             HangGuard.checkDeadline();
                                         }
                                     }));
-                    told.add(
+                    completed.add(
                             HangGuard.within(
-                                    clock(Duration.ofMinutes(5)), HangGuard::checkDeadline));
+                                    budget(Duration.ofMinutes(5)), HangGuard::checkDeadline));
                 });
-        assertEquals(List.of(false, true), told);
+        assertEquals(List.of(false, true), completed);
     }
 
     private static int waitFor(CountDownLatch latch) {

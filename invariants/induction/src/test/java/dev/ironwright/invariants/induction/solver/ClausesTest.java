@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.HashMultiset;
 
+import dev.ironwright.testing.Seeds;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.Arrays;
@@ -29,7 +31,7 @@ class ClausesTest {
                 .toArray();
     }
 
-    private static int[] with(int first, int[] rest) {
+    private static int[] prepend(int first, int[] rest) {
         return IntStream.concat(IntStream.of(first), Arrays.stream(rest)).toArray();
     }
 
@@ -38,19 +40,19 @@ class ClausesTest {
         for (int i = 0; i <= VARIABLES; i++) {
             var _ = clauses.variable();
         }
-        all.forEach(each -> clauses.add(with(-SWITCH, each)));
+        all.forEach(each -> clauses.add(prepend(-SWITCH, each)));
         return clauses;
     }
 
     @Test
-    void answersAfterAbandonedCallsEqualThoseOfAFreshSolver() {
+    void resultsAfterAbandonedCallsMatchAFreshSolver() {
         var answers = HashMultiset.<Optional<Boolean>>create();
         for (int seed = 0; seed < 100; seed++) {
-            var random = new SplittableRandom(seed);
+            var random = new SplittableRandom(Seeds.of(seed));
             var all = Stream.generate(() -> literals(random)).limit(4 * VARIABLES).toList();
             var reused = problem(all);
             for (int call = 0; call < 10; call++) {
-                int[] assumptions = with(SWITCH, literals(random));
+                int[] assumptions = prepend(SWITCH, literals(random));
                 var expected = problem(all).solve(assumptions, Long.MAX_VALUE);
                 var limited = reused.solve(assumptions, random.nextInt(12));
                 assertTrue(limited.isEmpty() || limited.equals(expected), "seed " + seed);

@@ -9,17 +9,18 @@ import org.junit.jupiter.api.Test;
 
 class ControlCharactersTest {
 
-    private static final String TURNED = "a\u202eb\u009bc\u007f";
+    private static final String UNSAFE_TEXT = "a\u202eb\u009bc\u007f";
 
     @Test
-    void whatSteersATerminalIsWrittenOut() {
+    void terminalControlCharactersAreEscaped() {
         assertEquals("\\u001b[2Jx\\u0007", ControlCharacters.text("\033[2Jx\007", AnsiStyle.ANSI));
-        assertEquals("a\\u202eb\\u009bc\\u007f", ControlCharacters.text(TURNED, AnsiStyle.ANSI));
+        assertEquals(
+                "a\\u202eb\\u009bc\\u007f", ControlCharacters.text(UNSAFE_TEXT, AnsiStyle.ANSI));
         assertEquals("\\u000dover", ControlCharacters.text("\rover", AnsiStyle.NONE));
     }
 
     @Test
-    void halfOfASurrogatePairIsWrittenOutAndAWholeOneStays() {
+    void loneSurrogateIsEscapedButPairIsKept() {
         assertEquals("\\ud83d", ControlCharacters.text("\ud83d", AnsiStyle.NONE));
         assertEquals(
                 "\\ude00 \ud83d\ude00",
@@ -27,20 +28,21 @@ class ControlCharactersTest {
     }
 
     @Test
-    void coloursStayWhereThereAreColours() {
+    void colourCodesAreKeptOnlyInAnsiStyle() {
         assertEquals("\033[1mx\033[0m", ControlCharacters.text("\033[1mx\033[0m", AnsiStyle.ANSI));
         assertEquals("\\u001b[1mx", ControlCharacters.text("\033[1mx", AnsiStyle.NONE));
     }
 
     @Test
-    void linesTabsAndLettersStay() {
+    void lineBreaksTabsAndLettersAreNotEscaped() {
         var text = "äö → ∀\tשלום\r\n  next\n";
         assertEquals(text, ControlCharacters.text(text, AnsiStyle.NONE));
     }
 
     @Test
-    void jsonKeepsItsValue() {
-        var json = ControlCharacters.text(new JsonPrimitive(TURNED).toString(), AnsiStyle.NONE);
-        assertEquals(TURNED, JsonParser.parseString(json).getAsString());
+    void escapedJsonParsesToTheSameValue() {
+        var json =
+                ControlCharacters.text(new JsonPrimitive(UNSAFE_TEXT).toString(), AnsiStyle.NONE);
+        assertEquals(UNSAFE_TEXT, JsonParser.parseString(json).getAsString());
     }
 }

@@ -11,13 +11,13 @@ import java.util.List;
 class LineWrapperTest {
 
     @Test
-    void whatFitsStaysOnOneLine() {
+    void shortTextStaysOnOneLine() {
         assertEquals(
                 List.of("head: a, b, c"), LineWrapper.fold("head: ", ", ", List.of("a", "b", "c")));
     }
 
     @Test
-    void breaksBetweenPartsAndIndentsAsFarAsTheHead() {
+    void breaksBetweenPartsAndAlignsWithFirstPart() {
         var part = "x".repeat(40);
         assertEquals(
                 List.of("head: " + part + ", " + part + ",", "      " + part),
@@ -34,13 +34,13 @@ class LineWrapperTest {
     }
 
     @Test
-    void aWordThatIsTooLongIsNotCut() {
+    void overlongWordIsNotSplit() {
         var word = "y".repeat(150);
         assertEquals(List.of("a", "  " + word), LineWrapper.fold("a " + word, "  "));
     }
 
     @Test
-    void coloursTakeNoColumns() {
+    void colourCodesDoNotCountTowardsWidth() {
         assertEquals(4, LineWrapper.visible(AnsiStyle.ANSI.good("text")));
         assertEquals("text  ", LineWrapper.padded("text", 6));
     }

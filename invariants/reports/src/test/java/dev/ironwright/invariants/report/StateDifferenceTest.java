@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-class StateChangeTest {
+class StateDifferenceTest {
 
     record Inner(int x, int y) {}
 
@@ -44,12 +44,12 @@ class StateChangeTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void saysOnlyWhatDiffers(Row row) {
+    void listsOnlyTheChangedParts(Row row) {
         assertEquals(row.changes(), changes(row.before(), row.after()));
     }
 
     @Test
-    void aPacketThatIsThereTwiceAndThenOnceWasRemoved() {
+    void losingOneOfTwoPacketCopiesIsReportedAsRemoval() {
         var before = List.of(Trees.of(7), Trees.of(7));
         var network = new Snapshot(Map.of(), bag(before), Optional.empty(), Optional.empty());
         var after =
@@ -66,7 +66,7 @@ class StateChangeTest {
 
     private static String changes(Object before, Object after) {
         return StateDifference.between("v", Trees.of(before), Trees.of(after)).stream()
-                .map(StateChangeTest::words)
+                .map(StateDifferenceTest::words)
                 .collect(joining("; "));
     }
 
