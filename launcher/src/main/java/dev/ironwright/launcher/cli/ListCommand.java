@@ -6,6 +6,7 @@ import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.Options;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.ListJson;
 import dev.ironwright.launcher.text.ListText;
 import dev.ironwright.protocols.loader.Library;
@@ -42,14 +43,14 @@ final class ListCommand implements Command {
                             Path.of(options.parameter(0).get()), ClassPathOption.of(options));
             switch (options.format()) {
                 case TEXT -> found.forEach(console::say);
-                default -> console.say(ListJson.ofFolder(found).toString());
+                default -> console.say(Json.write(new ListJson.Protocols(found)));
             }
             return ExitCode.OK;
         }
         var entries = Library.builtIn().entries();
         switch (options.format()) {
             case TEXT -> console.say(new ListText(console.ink()).lines(entries));
-            default -> console.say(ListJson.of(entries).toString());
+            default -> console.say(Json.write(ListJson.of(entries)));
         }
         return ExitCode.OK;
     }

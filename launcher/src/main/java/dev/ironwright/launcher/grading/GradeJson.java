@@ -1,101 +1,113 @@
 package dev.ironwright.launcher.grading;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
+import com.google.gson.annotations.SerializedName;
+
+import dev.ironwright.launcher.json.Json;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
-/// Formats grades as JSON, in Ironwright's format or in Gradescope's.
-public final class GradeJson {
+/// The output of `grade --format json` for one submission.
+public record GradeJson(
+        String submission,
+        String studentId,
+        boolean late,
+        int points,
+        @SerializedName("of") int maxPoints,
+        double seconds,
+        List<LevelResult> levels,
+        List<FileStatus> files) {
 
-    private static final String POINTS = "points";
-    private static final String SCORE = "score";
-    private static final String MAX_SCORE = "max_score";
-    private static final String OUTPUT = "output";
+    /// The output of `grade --all --format json`.
+    public record ClassResults(
+            String title,
+            @SerializedName("of") int maxPoints,
+            List<GradeJson> submissions,
+            List<FileStatus> unassigned) {}
 
-    private GradeJson() {}
+    /// The contents of a Gradescope autograder's `results.json`.
+    public record GradescopeResults(
+            int score,
+            @SerializedName("execution_time") long seconds,
+            Optional<String> output,
+            List<GradescopeLevel> tests) {}
 
-    public static JsonObject of(Grade grade) {
-        var json = new JsonObject();
-        json.addProperty("submission", grade.submission().name());
-        json.addProperty("studentId", grade.submission().author().id());
-        json.addProperty("late", grade.submission().author().late());
-        json.addProperty(POINTS, grade.points());
-        json.addProperty("of", grade.lab().points());
-        json.addProperty("seconds", grade.time().toMillis() / 1e3);
-        var levels = new JsonArray();
-        for (int i = 0; i < grade.outcomes().size(); i++) {
-            levels.add(level(grade, i));
-        }
-        json.add("levels", levels);
-        json.add("files", files(grade.submission().reports()));
-        return json;
+    record GradescopeLevel(
+            String name, int score, @SerializedName("max_score") int maxScore, String output) {}
+
+    record LevelResult(
+            String name,
+            int points,
+            @SerializedName("of") int maxPoints,
+            boolean hidden,
+            String verdict,
+            String message,
+            String hint,
+            List<String> detail) {}
+
+    record FileStatus(String path, String status, String note) {}
+
+    public static GradeJson of(Grade grade) {
+        var submission = grade.submission();
+        return new GradeJson(
+                submission.name(),
+                submission.author().id(),
+                submission.author().late(),
+                grade.points(),
+                grade.lab().points(),
+                Json.seconds(grade.time()),
+                levelIndexes(grade).mapToObj(i -> levelResult(grade, i)).toList(),
+                submission.reports().stream().map(GradeJson::fileStatus).toList());
     }
 
-    public static JsonObject of(Lab lab, List<Grade> grades, List<FileReport> unassigned) {
-        var json = new JsonObject();
-        json.addProperty("title", lab.title());
-        json.addProperty("of", lab.points());
-        var all = new JsonArray();
-        grades.forEach(grade -> all.add(of(grade)));
-        json.add("submissions", all);
-        json.add("unassigned", files(unassigned));
-        return json;
+    public static ClassResults of(Lab lab, List<Grade> grades, List<FileReport> unassigned) {
+        return new ClassResults(
+                lab.title(),
+                lab.points(),
+                grades.stream().map(GradeJson::of).toList(),
+                unassigned.stream().map(GradeJson::fileStatus).toList());
     }
 
-    private static JsonArray files(List<FileReport> reports) {
-        var files = new JsonArray();
-        for (var report : reports) {
-            var json = new JsonObject();
-            json.addProperty("path", report.path());
-            json.addProperty("status", report.status().name().toLowerCase(Locale.ROOT));
-            json.addProperty("note", report.note());
-            files.add(json);
-        }
-        return files;
-    }
-
-    private static JsonObject level(Grade grade, int place) {
-        var level = grade.lab().levels().get(place);
-        var outcome = grade.outcomes().get(place);
-        var json = new JsonObject();
-        json.addProperty("name", level.name());
-        json.addProperty(POINTS, grade.points(place));
-        json.addProperty("of", level.points());
-        json.addProperty("hidden", level.hidden());
-        json.addProperty("verdict", outcome.verdict());
-        json.addProperty("message", outcome.message());
-        json.addProperty("hint", outcome.hint());
-        json.add("detail", lines(outcome.detail()));
-        return json;
-    }
-
-    private static JsonArray lines(List<String> lines) {
-        var json = new JsonArray();
-        lines.forEach(json::add);
-        return json;
-    }
-
-    /// Returns the contents of a Gradescope autograder's `results.json`.
-    public static JsonObject gradescope(Grade grade) {
-        var tests = new JsonArray();
-        for (int i = 0; i < grade.outcomes().size(); i++) {
-            var test = new JsonObject();
-            test.addProperty("name", grade.lab().levels().get(i).name());
-            test.addProperty(SCORE, grade.points(i));
-            test.addProperty(MAX_SCORE, grade.lab().levels().get(i).points());
-            test.addProperty(OUTPUT, String.join("\n", grade.outcomes().get(i).lines()));
-            tests.add(test);
-        }
-        var json = new JsonObject();
-        json.addProperty(SCORE, grade.points());
-        json.addProperty("execution_time", grade.time().toSeconds());
+    public static GradescopeResults gradescope(Grade grade) {
         var warnings = FileReport.warnings(grade.submission().reports());
-        if (!warnings.isEmpty()) {
-            json.addProperty(OUTPUT, String.join("\n", warnings));
-        }
-        json.add("tests", tests);
-        return json;
+        return new GradescopeResults(
+                grade.points(),
+                grade.time().toSeconds(),
+                warnings.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", warnings)),
+                levelIndexes(grade).mapToObj(i -> gradescopeLevel(grade, i)).toList());
+    }
+
+    private static IntStream levelIndexes(Grade grade) {
+        return IntStream.range(0, grade.outcomes().size());
+    }
+
+    private static FileStatus fileStatus(FileReport report) {
+        return new FileStatus(
+                report.path(), report.status().name().toLowerCase(Locale.ROOT), report.note());
+    }
+
+    private static LevelResult levelResult(Grade grade, int index) {
+        var level = grade.lab().levels().get(index);
+        var outcome = grade.outcomes().get(index);
+        return new LevelResult(
+                level.name(),
+                grade.points(index),
+                level.points(),
+                level.hidden(),
+                outcome.verdict(),
+                outcome.message(),
+                outcome.hint(),
+                outcome.detail());
+    }
+
+    private static GradescopeLevel gradescopeLevel(Grade grade, int index) {
+        var level = grade.lab().levels().get(index);
+        return new GradescopeLevel(
+                level.name(),
+                grade.points(index),
+                level.points(),
+                String.join("\n", grade.outcomes().get(index).lines()));
     }
 }

@@ -1,80 +1,68 @@
 package dev.ironwright.launcher.json;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonNull;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.annotations.SerializedName;
 
-import dev.ironwright.invariants.itf.ItfTrace;
 import dev.ironwright.invariants.liveness.ChainHistory;
 import dev.ironwright.invariants.liveness.ChainPosition;
 import dev.ironwright.invariants.liveness.HelpfulStepStatus;
-import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.protocols.model.Instance;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
-/// Builds the output of `liveness --at TRACE --format json`.
-public final class ChainPositionJson {
+/// The output of `liveness --at TRACE --format json`.
+public record ChainPositionJson(String model, JsonObject bounds, List<ChainTuple> chains) {
 
-    private ChainPositionJson() {}
+    record ChainTuple(
+            String claim, Map<String, JsonElement> tuple, List<String> links, List<State> states) {}
 
-    /// Each tuple of a chain, with where on it each of the states is.
+    record State(
+            int state,
+            @SerializedName("where") String position,
+            @Nullable Integer link,
+            @Nullable String name,
+            @Nullable HelpfulStep waitsFor) {}
+
+    record HelpfulStep(
+            String step, @Nullable String fairness, boolean enabled, List<String> reasons) {}
+
+    /// Returns the position of each state on each tuple of the chains.
     ///
-    /// @param model as named on the command line
-    /// @param first the number of the first of the states
-    public static JsonObject of(
-            String model, Instance instance, List<ChainHistory> courses, int first) {
-        var json = new JsonObject();
-        json.addProperty("model", model);
-        json.add("bounds", ItfTrace.bounds(ModelWords.bounds(instance)));
-        var chains = new JsonArray();
-        courses.forEach(history -> chains.add(course(history, instance, first)));
-        json.add("chains", chains);
-        return json;
+    /// @param first the number of the first state in the trace
+    public static ChainPositionJson of(
+            String model, Instance instance, List<ChainHistory> histories, int first) {
+        return new ChainPositionJson(
+                model,
+                ModelValues.bounds(instance),
+                Json.list(histories, history -> chainTuple(history, instance, first)));
     }
 
-    private static JsonObject course(ChainHistory history, Instance instance, int first) {
-        var json = new JsonObject();
-        json.addProperty("claim", history.claim());
-        json.add("tuple", VerdictJson.tuple(history.tuple(), instance));
-        var links = new JsonArray();
-        history.links().forEach(links::add);
-        json.add("links", links);
-        var states = new JsonArray();
-        for (int i = 0; i < history.states().size(); i++) {
-            states.add(state(history.states().get(i), first + i));
-        }
-        json.add("states", states);
-        return json;
+    private static ChainTuple chainTuple(ChainHistory history, Instance instance, int first) {
+        return new ChainTuple(
+                history.claim(),
+                ModelValues.tuple(history.tuple(), instance),
+                history.links(),
+                IntStream.range(0, history.states().size())
+                        .mapToObj(i -> state(history.states().get(i), first + i))
+                        .toList());
     }
 
-    private static JsonObject state(ChainPosition position, int number) {
-        var json = new JsonObject();
-        json.addProperty("state", number);
-        json.addProperty("where", position.label());
-        switch (position) {
-            case ChainPosition.InLink(var link, var name, var waiting) -> {
-                json.addProperty("link", link + 1);
-                json.addProperty("name", name);
-                json.add("waitsFor", waiting(waiting));
-            }
-            case ChainPosition.Outside _, ChainPosition.Reached _ -> {
-                json.add("link", JsonNull.INSTANCE);
-                json.add("name", JsonNull.INSTANCE);
-                json.add("waitsFor", JsonNull.INSTANCE);
-            }
-        }
-        return json;
+    private static State state(ChainPosition position, int number) {
+        return switch (position) {
+            case ChainPosition.InLink(var link, var name, var status) ->
+                    new State(number, position.label(), link + 1, name, helpfulStep(status));
+            case ChainPosition.Outside _, ChainPosition.Reached _ ->
+                    new State(number, position.label(), null, null, null);
+        };
     }
 
-    private static JsonObject waiting(HelpfulStepStatus waiting) {
-        var json = new JsonObject();
-        json.addProperty("step", waiting.step());
-        json.add("fairness", VerdictJson.orNull(waiting.fairness()));
-        json.addProperty("enabled", waiting.enabled());
-        var reasons = new JsonArray();
-        waiting.reasons().forEach(reasons::add);
-        json.add("reasons", reasons);
-        return json;
+    private static HelpfulStep helpfulStep(HelpfulStepStatus status) {
+        return new HelpfulStep(
+                status.step(), status.fairness().orElse(null), status.enabled(), status.reasons());
     }
 }

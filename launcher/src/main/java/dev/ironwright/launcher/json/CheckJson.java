@@ -1,161 +1,98 @@
 package dev.ironwright.launcher.json;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.Edge;
-import dev.ironwright.explorer.Forecast;
-import dev.ironwright.explorer.PartialOrderUse;
-import dev.ironwright.explorer.Report;
-import dev.ironwright.explorer.Storage;
-import dev.ironwright.explorer.SymmetryUse;
-import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.BrokenClaim;
-import dev.ironwright.invariants.StateClaims;
-import dev.ironwright.invariants.estimate.SymbolicTrial;
-import dev.ironwright.invariants.itf.ItfTrace;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.protocols.loader.Diagnostic;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.protocols.model.Mistake;
 
-import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 
-/// Builds the output of `check --format json`. The keys and their order are stable.
-public final class CheckJson {
+/// The output of `check --format json`, and of any command that fails before it has a result.
+public record CheckJson(
+        SearchJson search,
+        Optional<LivenessJson> liveness,
+        Optional<List<ObstacleJson>> obstacles,
+        PruningJson pruning,
+        List<BoundJson> boundedBy,
+        List<ViolationJson> violations,
+        Optional<List<String>> undecided,
+        @Nullable Long diagramNodes,
+        @Nullable SymbolicTrialJson symbolicTrial,
+        Optional<ErrorJson> error,
+        Optional<List<? extends Record>> errors,
+        Optional<CoverageJson> coverage) {
 
-    private CheckJson() {}
-
-    /// A check that ended with a verdict.
+    /// The traces of a check, in the Informal Trace Format.
     ///
-    /// @param model as named on the command line
-    /// @param trace the counterexample in the Informal Trace Format
-    public static JsonObject of(String model, Report report, Optional<JsonObject> trace) {
-        var json = new JsonObject();
-        json.addProperty("model", model);
-        json.add("bounds", ItfTrace.bounds(ModelWords.bounds(report.instance())));
-        VerdictJson.addTo(json, report.verdict(), report.instance());
-        json.addProperty("complete", report.exploredAll());
-        census(json, report.census(), report.symmetry(), report.plan().workers());
-        json.addProperty("search", report.plan().order().label());
-        order(json, report.partialOrder());
-        json.add("refinement", RefinementJson.of(report.verdict()));
-        json.add("failures", ClaimFailureJson.of(broken(report), report.instance()));
-        json.add("warnings", CoverageJson.warnings(report));
-        json.add("shrunkFrom", orNull(report.remarks().shrunkFrom()));
-        json.add("forecast", orNull(report.remarks().forecast().map(CheckJson::forecast)));
-        json.add("trace", orNull(trace));
-        return json;
-    }
+    /// @param violations every violation, if the search continued after the first
+    public record Traces(
+            Optional<JsonObject> counterexample,
+            List<ObstacleJson> obstacles,
+            List<ViolationJson> violations) {}
 
-    /// A check that could not begin.
+    /// Returns the output of a check that reached a verdict.
     ///
-    /// @param model as named on the command line, when it was named
-    public static JsonObject failed(Optional<String> model) {
-        var json = new JsonObject();
-        json.add("model", orNull(model.map(JsonPrimitive::new)));
-        json.add("bounds", ItfTrace.bounds(Map.of()));
-        VerdictJson.addFailureTo(json);
-        census(json, new Census(0, 0, 0, 0, 0, Duration.ZERO), SymmetryUse.NONE, 0);
-        json.add("search", JsonNull.INSTANCE);
-        order(json, PartialOrderUse.NONE);
-        json.add("refinement", JsonNull.INSTANCE);
-        json.add("failures", new JsonArray());
-        json.add("warnings", new JsonArray());
-        json.add("shrunkFrom", JsonNull.INSTANCE);
-        json.add("forecast", JsonNull.INSTANCE);
-        json.add("trace", JsonNull.INSTANCE);
-        PruningJson.addTo(json, Edge.NONE);
-        json.add("boundedBy", new JsonArray());
-        json.add("violations", new JsonArray());
-        addSymbolic(json, Optional.empty(), Optional.empty());
-        return json;
+    /// @param model the model as named on the command line
+    public static CheckJson of(
+            String model, Loaded loaded, LivenessReport result, Traces traces, boolean coverage) {
+        var report = result.report();
+        return new CheckJson(
+                SearchJson.of(model, report, traces.counterexample(), loaded.warnings()),
+                Optional.of(LivenessJson.of(result)),
+                Optional.of(traces.obstacles()),
+                PruningJson.of(report.remarks().edge()),
+                BoundJson.of(report.instance()),
+                traces.violations(),
+                Optional.of(result.undecided()),
+                report.census().symbolic().map(Census.Symbolic::nodes).orElse(null),
+                result.symbolic().map(SymbolicTrialJson::of).orElse(null),
+                ErrorJson.of(report.verdict(), loaded.sources()),
+                /* errors= */ Optional.empty(),
+                coverage ? Optional.of(CoverageJson.of(report)) : Optional.empty());
     }
 
-    private static List<BrokenClaim> broken(Report report) {
-        return report.verdict() instanceof Verdict.Violated violated
-                ? new StateClaims(report.instance()).broken(violated.trace())
-                : List.of();
+    /// Returns the output of a command that failed for a reason other than an invalid model.
+    public static CheckJson failed(Optional<String> model, String kind, String message) {
+        return notStarted(model, ErrorJson.of(kind, message), Optional.empty());
     }
 
-    private static void census(JsonObject json, Census census, SymmetryUse symmetry, int workers) {
-        var symbolic = census.symbolic();
-        boolean explicit = symbolic.isEmpty();
-        json.addProperty("distinctStates", census.states());
-        json.addProperty("generatedStates", explicit ? census.generated() : null);
-        json.addProperty("depth", census.hasDepth() ? census.depth() : null);
-        json.addProperty("symmetry", symmetry.reduced() ? "on" : "off");
-        json.addProperty("symmetryWhy", symmetry.why());
-        json.addProperty("hostSteps", census.cells());
-        json.addProperty("seconds", seconds(census.elapsed()));
-        json.addProperty("workers", workers);
-        json.addProperty("collisionProbability", Math.abs(census.collisionProbability()));
-        json.addProperty("exact", census.identity() == Storage.Identity.EXACT);
-        var footprint = census.footprint();
-        json.addProperty("memoryBytes", footprint.memory());
-        json.addProperty("setBytes", explicit ? footprint.set() + footprint.tree() : null);
-        json.addProperty("queueBytes", explicit ? footprint.queue() : null);
-        json.addProperty("diskBytes", footprint.disk());
+    /// Returns the output for a model that does not compile.
+    public static CheckJson uncompilable(Optional<String> model, List<Diagnostic> diagnostics) {
+        return notStarted(
+                model,
+                ErrorJson.of(diagnostics.getFirst()),
+                Optional.of(Json.list(diagnostics, ErrorJson.CompilerError::of)));
     }
 
-    /// Adds the keys that concern symbolic search.
-    public static void addSymbolic(
-            JsonObject json, Optional<Census.Symbolic> census, Optional<SymbolicTrial> trial) {
-        json.addProperty("diagramNodes", census.map(Census.Symbolic::nodes).orElse(null));
-        json.add("symbolicTrial", symbolicTrial(trial));
+    /// Returns the output for a model that compiles but has modelling errors.
+    public static CheckJson malformed(
+            Optional<String> model, List<Mistake> mistakes, Optional<Sources> sources) {
+        var errors = Json.list(mistakes, mistake -> ErrorJson.of(mistake, sources));
+        return notStarted(model, errors.getFirst(), Optional.of(errors));
     }
 
-    /// Returns a trial that favours symbolic search, or JSON null.
-    public static JsonElement symbolicTrial(Optional<SymbolicTrial> trial) {
-        if (trial.isEmpty()) {
-            return JsonNull.INSTANCE;
-        }
-        var json = new JsonObject();
-        json.addProperty("distinctStates", trial.get().census().states());
-        json.addProperty("seconds", seconds(trial.get().census().elapsed()));
-        json.addProperty("conclusive", trial.get().conclusive());
-        return json;
-    }
-
-    static JsonObject forecast(Forecast forecast) {
-        var json = new JsonObject();
-        json.add("states", finite(forecast.states()));
-        json.add("low", finite(forecast.low()));
-        json.add("high", finite(forecast.high()));
-        json.addProperty("share", forecast.share());
-        var growing = new JsonArray();
-        forecast.growing().forEach(growing::add);
-        json.add("growing", growing);
-        return json;
-    }
-
-    /// Returns JSON null for an unbounded estimate.
-    private static JsonElement finite(double states) {
-        return Double.isInfinite(states)
-                ? JsonNull.INSTANCE
-                : new JsonPrimitive(Math.round(states));
-    }
-
-    private static void order(JsonObject json, PartialOrderUse use) {
-        json.addProperty("partialOrder", use.reduced() ? "on" : "off");
-        json.addProperty("partialOrderWhy", use.why());
-    }
-
-    /// To the millisecond.
-    static double seconds(Duration time) {
-        return time.toMillis() / 1e3;
-    }
-
-    static JsonElement orNull(OptionalInt number) {
-        return number.isPresent() ? new JsonPrimitive(number.getAsInt()) : JsonNull.INSTANCE;
-    }
-
-    static JsonElement orNull(Optional<? extends JsonElement> json) {
-        return json.isPresent() ? json.get() : JsonNull.INSTANCE;
+    private static CheckJson notStarted(
+            Optional<String> model, ErrorJson error, Optional<List<? extends Record>> errors) {
+        return new CheckJson(
+                SearchJson.notStarted(model),
+                /* liveness= */ Optional.empty(),
+                /* obstacles= */ Optional.empty(),
+                PruningJson.of(Edge.NONE),
+                /* boundedBy= */ List.of(),
+                /* violations= */ List.of(),
+                /* undecided= */ Optional.empty(),
+                /* diagramNodes= */ null,
+                /* symbolicTrial= */ null,
+                Optional.of(error),
+                errors,
+                /* coverage= */ Optional.empty());
     }
 }

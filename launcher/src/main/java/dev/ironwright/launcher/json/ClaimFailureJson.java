@@ -1,105 +1,91 @@
 package dev.ironwright.launcher.json;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
+import com.google.gson.annotations.SerializedName;
 
 import dev.ironwright.invariants.BrokenClaim;
 import dev.ironwright.invariants.Why;
-import dev.ironwright.invariants.itf.ItfValues;
-import dev.ironwright.invariants.report.Trees;
 import dev.ironwright.protocols.history.History.Event;
 import dev.ironwright.protocols.model.Instance;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
-/// Builds the `failures` entry of the JSON output, which explains each claim that is violated
-/// at the end of a counterexample.
-public final class ClaimFailureJson {
+/// An element of `failures`: a claim that is violated at the end of a counterexample, with its
+/// failing tuples and an explanation for each.
+record ClaimFailureJson(String property, long count, List<FailingTuple> tuples) {
 
-    private ClaimFailureJson() {}
+    record FailingTuple(Map<String, JsonElement> tuple, Optional<Json.Section> explanation) {}
 
-    /// Each claim with the tuples of which it is false, and why.
-    public static JsonArray of(List<BrokenClaim> broken, Instance instance) {
-        var json = new JsonArray();
-        for (var claim : broken) {
-            var tuples = new JsonArray();
-            claim.tuples().forEach(failing -> tuples.add(tuple(failing, instance)));
-            var object = new JsonObject();
-            object.addProperty("property", claim.property());
-            object.addProperty("count", claim.count());
-            object.add("tuples", tuples);
-            json.add(object);
-        }
-        return json;
+    record Parts(List<Part> parts) implements Json.Section {}
+
+    record Part(String name, @SerializedName("answer") String result) {}
+
+    record WrongWitness(Optional<JsonElement> chosen, JsonElement witness)
+            implements Json.Section {}
+
+    record NoWitness(Optional<JsonElement> chosen, int candidates) implements Json.Section {}
+
+    record NotLinearizable(ClientHistory history) implements Json.Section {}
+
+    record ClientHistory(
+            int clients,
+            List<Operation> events,
+            int explained,
+            List<Operation> order,
+            JsonElement state,
+            List<JsonElement> possible) {}
+
+    /// @param result empty for the event that invokes the operation
+    record Operation(int client, JsonElement call, Optional<JsonElement> result) {}
+
+    static ClaimFailureJson of(BrokenClaim claim, Instance instance) {
+        return new ClaimFailureJson(
+                claim.property(),
+                claim.count(),
+                Json.list(claim.tuples(), failing -> failingTuple(failing, instance)));
     }
 
-    private static JsonObject tuple(BrokenClaim.FailingTuple failing, Instance instance) {
-        var json = new JsonObject();
-        json.add("tuple", VerdictJson.tuple(failing.tuple(), instance));
-        switch (failing.why()) {
-            case Why.Plainly() -> {}
-            case Why.ByParts(var parts) -> json.add("parts", parts(parts));
-            case Why.WrongWitness(var chosen, var other) -> {
-                chosen.ifPresent(it -> json.add("chosen", value(it)));
-                json.add("witness", value(other));
-            }
-            case Why.NoWitness(var chosen, var candidates) -> {
-                chosen.ifPresent(it -> json.add("chosen", value(it)));
-                json.addProperty("candidates", candidates);
-            }
-            case Why.NoOrder order -> json.add("history", history(order));
-        }
-        return json;
+    private static FailingTuple failingTuple(BrokenClaim.FailingTuple failing, Instance instance) {
+        return new FailingTuple(
+                ModelValues.tuple(failing.tuple(), instance),
+                Optional.ofNullable(explanation(failing.why())));
     }
 
-    private static JsonArray parts(List<Why.PartVerdict> parts) {
-        var json = new JsonArray();
-        for (var part : parts) {
-            var object = new JsonObject();
-            object.addProperty("name", part.name());
-            object.addProperty(
-                    "answer", part.answer().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-            json.add(object);
-        }
-        return json;
+    private static Json.@Nullable Section explanation(Why why) {
+        return switch (why) {
+            case Why.Plainly() -> null;
+            case Why.ByParts(var parts) ->
+                    new Parts(Json.list(parts, it -> new Part(it.name(), Json.label(it.answer()))));
+            case Why.WrongWitness(var chosen, var valid) ->
+                    new WrongWitness(chosen.map(ModelValues::value), ModelValues.value(valid));
+            case Why.NoWitness(var chosen, var candidates) ->
+                    new NoWitness(chosen.map(ModelValues::value), candidates);
+            case Why.NoOrder history -> new NotLinearizable(clientHistory(history));
+        };
     }
 
-    private static JsonObject history(Why.NoOrder order) {
-        var events = new JsonArray();
-        order.events().forEach(event -> events.add(event(event)));
-        var executed = new JsonArray();
-        for (var each : order.order()) {
-            var object = new JsonObject();
-            object.addProperty("client", each.client());
-            object.add("call", value(each.call()));
-            object.add("result", value(each.result()));
-            executed.add(object);
-        }
-        var possible = new JsonArray();
-        order.possible().forEach(it -> possible.add(value(it)));
-        var json = new JsonObject();
-        json.addProperty("clients", order.clients());
-        json.add("events", events);
-        json.addProperty("explained", order.explained());
-        json.add("order", executed);
-        json.add("state", value(order.state()));
-        json.add("possible", possible);
-        return json;
+    private static ClientHistory clientHistory(Why.NoOrder history) {
+        return new ClientHistory(
+                history.clients(),
+                Json.list(history.events(), ClaimFailureJson::event),
+                history.explained(),
+                Json.list(history.order(), it -> completed(it.client(), it.call(), it.result())),
+                ModelValues.value(history.state()),
+                Json.list(history.possible(), ModelValues::value));
     }
 
-    private static JsonObject event(Event event) {
-        var json = new JsonObject();
-        json.addProperty("client", event.client());
-        json.add("call", value(event.call()));
-        if (event instanceof Event.Returned(var _, var _, var result)) {
-            json.add("result", value(result));
-        }
-        return json;
+    private static Operation event(Event event) {
+        return event instanceof Event.Returned(var client, var call, var result)
+                ? completed(client, call, result)
+                : new Operation(event.client(), ModelValues.value(event.call()), Optional.empty());
     }
 
-    private static JsonElement value(Object value) {
-        return ItfValues.json(Trees.of(value));
+    private static Operation completed(int client, Object call, Object result) {
+        return new Operation(
+                client, ModelValues.value(call), Optional.of(ModelValues.value(result)));
     }
 }

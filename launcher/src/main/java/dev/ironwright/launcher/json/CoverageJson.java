@@ -1,95 +1,60 @@
 package dev.ironwright.launcher.json;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
-
 import dev.ironwright.explorer.Coverage;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.reduction.Totality;
-import dev.ironwright.invariants.report.Warnings;
-import dev.ironwright.protocols.loader.Diagnostic;
 
-import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
-/// Builds the `coverage` and `warnings` entries of a check's JSON output.
-public final class CoverageJson {
+import java.util.List;
+import java.util.Map;
 
-    private CoverageJson() {}
+/// The `coverage` entry of a check's output: the counts for each action and claim.
+record CoverageJson(
+        List<ActionCounts> actions, List<ClaimCounts> claims, List<ActionTotality> totality) {
 
-    /// The actions and claims with their counts.
-    public static JsonObject of(Report report) {
-        var coverage = report.coverage();
-        var actions = new JsonArray();
-        coverage.actions()
-                .forEach(action -> actions.add(of(action, report.census().symbolic().isEmpty())));
-        var claims = new JsonArray();
-        coverage.claims().forEach(claim -> claims.add(of(claim)));
-        var json = new JsonObject();
-        json.add("actions", actions);
-        json.add("claims", claims);
-        var totality = new JsonArray();
-        Totality.of(report).forEach(action -> totality.add(of(action)));
-        json.add("totality", totality);
-        return json;
+    record ActionCounts(
+            String action, long enabled, @Nullable Long newStates, Map<String, Long> skipped) {}
+
+    record ClaimCounts(String claim, long tuples, Map<String, Long> premises) {}
+
+    record ActionTotality(
+            String action,
+            boolean total,
+            long cells,
+            long moves,
+            long stutters,
+            Map<String, Long> skips,
+            String order,
+            boolean reducible) {}
+
+    static CoverageJson of(Report report) {
+        boolean explicit = report.census().symbolic().isEmpty();
+        return new CoverageJson(
+                Json.list(report.coverage().actions(), it -> actionCounts(it, explicit)),
+                Json.list(
+                        report.coverage().claims(),
+                        it -> new ClaimCounts(it.claim(), it.tuples(), it.premises())),
+                Json.list(Totality.of(report), CoverageJson::actionTotality));
     }
 
-    private static JsonObject of(Coverage.ActionCoverage action, boolean explicit) {
-        var skipped = new JsonObject();
-        action.skipped().forEach(skipped::addProperty);
-        var json = new JsonObject();
-        json.addProperty("action", action.action());
-        json.addProperty("enabled", action.enabled());
-        json.addProperty("newStates", explicit ? action.fresh() : null);
-        json.add("skipped", skipped);
-        return json;
+    private static ActionCounts actionCounts(Coverage.ActionCoverage action, boolean explicit) {
+        return new ActionCounts(
+                action.action(),
+                action.enabled(),
+                explicit ? action.fresh() : null,
+                action.skipped());
     }
 
-    private static JsonObject of(Coverage.ClaimCoverage claim) {
-        var json = new JsonObject();
-        json.addProperty("claim", claim.claim());
-        json.addProperty("tuples", claim.tuples());
-        var premises = new JsonObject();
-        claim.premises().forEach(premises::addProperty);
-        json.add("premises", premises);
-        return json;
-    }
-
-    private static JsonObject of(Totality action) {
-        var skips = new JsonObject();
-        action.skips().forEach(skips::addProperty);
-        var json = new JsonObject();
-        json.addProperty("action", action.action());
-        json.addProperty("total", action.total());
-        json.addProperty("cells", action.cells());
-        json.addProperty("moves", action.moves());
-        json.addProperty("stutters", action.stays());
-        json.add("skips", skips);
-        json.addProperty("order", action.reducibility().words());
-        json.addProperty("reducible", action.reducibility().refusal().isEmpty());
-        return json;
-    }
-
-    /// Returns a source warning with its location.
-    public static JsonObject warning(Diagnostic said) {
-        var json = new JsonObject();
-        json.addProperty("kind", "source");
-        json.addProperty("of", said.file());
-        json.addProperty("text", said.message());
-        ErrorJson.addPlace(json, said);
-        return json;
-    }
-
-    /// Returns the search's warnings, such as vacuous claims.
-    public static JsonArray warnings(Report report) {
-        var json = new JsonArray();
-        for (var warning : Warnings.of(report)) {
-            var object = new JsonObject();
-            object.addProperty(
-                    "kind", warning.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-            object.addProperty("of", warning.of());
-            object.addProperty("text", warning.text() + ".");
-            json.add(object);
-        }
-        return json;
+    private static ActionTotality actionTotality(Totality action) {
+        return new ActionTotality(
+                action.action(),
+                action.total(),
+                action.cells(),
+                action.moves(),
+                action.stays(),
+                action.skips(),
+                action.reducibility().words(),
+                action.reducibility().refusal().isEmpty());
     }
 }

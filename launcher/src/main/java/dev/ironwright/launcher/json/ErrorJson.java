@@ -1,84 +1,75 @@
 package dev.ironwright.launcher.json;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
-
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Mistake;
 
-import java.util.List;
-import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
 import java.util.Optional;
 
-/// Builds the `error` and `errors` entries of the JSON output. Unknown source locations are
-/// null.
-public final class ErrorJson {
+/// The `error` entry of the output. Unknown values are null.
+record ErrorJson(
+        String kind,
+        String message,
+        Location location,
+        @Nullable String action,
+        @Nullable String state,
+        @Nullable String usualCause) {
 
-    private ErrorJson() {}
+    record Location(@Nullable String file, @Nullable Integer line, @Nullable Integer column)
+            implements Json.Section {
+        static final Location UNKNOWN = new Location(null, null, null);
 
-    /// A modeller's mistake.
-    ///
-    /// @param sources the text of the model, when it was loaded so far
-    public static JsonObject of(Mistake mistake, Optional<Sources> sources) {
-        var kind = mistake.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
-        var json = of(kind, mistake.what());
-        var site = mistake.site();
-        sources.flatMap(text -> text.locate(site))
-                .ifPresent(span -> {
-                    json.addProperty("file", span.file().name());
-                    json.addProperty("line", span.firstLine());
-                });
-        json.add("action", VerdictJson.orNull(site.action()));
-        json.add("state", VerdictJson.orNull(site.state()));
-        json.addProperty("usualCause", mistake.usualCause());
-        return json;
-    }
-
-    public static JsonObject of(String kind, String message) {
-        var json = new JsonObject();
-        json.addProperty("kind", kind);
-        json.addProperty("message", message);
-        for (var name : List.of("file", "line", "column", "action", "state", "usualCause")) {
-            json.add(name, JsonNull.INSTANCE);
+        static Location of(Diagnostic diagnostic) {
+            return new Location(
+                    diagnostic.file(),
+                    diagnostic.line() > 0 ? diagnostic.line() : null,
+                    diagnostic.column() > 0 ? diagnostic.column() : null);
         }
-        return json;
     }
 
-    public static JsonArray of(List<Mistake> mistakes, Optional<Sources> sources) {
-        var json = new JsonArray();
-        mistakes.forEach(each -> json.add(of(each, sources)));
-        return json;
+    /// An element of `errors` for a model that does not compile.
+    record CompilerError(Location location, String message, String sourceLine) {
+        static CompilerError of(Diagnostic diagnostic) {
+            return new CompilerError(
+                    Location.of(diagnostic), diagnostic.message(), diagnostic.sourceLine());
+        }
     }
 
-    /// Each error of a source that does not compile.
-    public static JsonArray ofTexts(List<Diagnostic> diagnostics) {
-        var json = new JsonArray();
-        diagnostics.forEach(each -> json.add(of(each)));
-        return json;
+    static ErrorJson of(String kind, String message) {
+        return new ErrorJson(kind, message, Location.UNKNOWN, null, null, null);
     }
 
-    private static JsonObject of(Diagnostic diagnostic) {
-        var json = new JsonObject();
-        json.addProperty("file", diagnostic.file());
-        json.add("line", known(diagnostic.line()));
-        json.add("column", known(diagnostic.column()));
-        json.addProperty("message", diagnostic.message());
-        json.addProperty("sourceLine", diagnostic.sourceLine());
-        return json;
+    static ErrorJson of(Diagnostic diagnostic) {
+        return new ErrorJson(
+                "does-not-compile",
+                diagnostic.message(),
+                Location.of(diagnostic),
+                null,
+                null,
+                null);
     }
 
-    /// The place of the first of several errors.
-    public static void addPlace(JsonObject json, Diagnostic diagnostic) {
-        json.addProperty("file", diagnostic.file());
-        json.add("line", known(diagnostic.line()));
-        json.add("column", known(diagnostic.column()));
+    /// Returns the modelling error that ended a search, if there was one.
+    static Optional<ErrorJson> of(Verdict verdict, Sources sources) {
+        return verdict instanceof Verdict.Failed(var mistake, var _)
+                ? Optional.of(of(mistake, Optional.of(sources)))
+                : Optional.empty();
     }
 
-    private static JsonElement known(int number) {
-        return number > 0 ? new JsonPrimitive(number) : JsonNull.INSTANCE;
+    /// @param sources the model's source files, if they were loaded before the error
+    static ErrorJson of(Mistake mistake, Optional<Sources> sources) {
+        var site = mistake.site();
+        return new ErrorJson(
+                Json.label(mistake.kind()),
+                mistake.what(),
+                sources.flatMap(files -> files.locate(site))
+                        .map(span -> new Location(span.file().name(), span.firstLine(), null))
+                        .orElse(Location.UNKNOWN),
+                site.action().orElse(null),
+                site.state().orElse(null),
+                mistake.usualCause());
     }
 }

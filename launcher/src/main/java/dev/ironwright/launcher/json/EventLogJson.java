@@ -28,13 +28,13 @@ public final class EventLogJson {
 
         private static final long serialVersionUID = 1;
 
-        UnreadableException(int line, String what) {
-            super("invalid event on line %d of the log: %s".formatted(line, what));
+        UnreadableException(int line, String reason) {
+            super("invalid event on line %d of the log: %s".formatted(line, reason));
         }
     }
 
-    /// True of a text that begins as a log does, and not as a trace.
-    public static boolean looksLikeOne(String text) {
+    /// Returns true if the text starts like an event log rather than a trace.
+    public static boolean isEventLog(String text) {
         try {
             return InputText.json(text.lines().findFirst().orElse("")) instanceof JsonObject first
                     && first.has("kind");
@@ -43,9 +43,9 @@ public final class EventLogJson {
         }
     }
 
-    /// The log that these lines tell.
+    /// Parses an event log.
     ///
-    /// @throws UnreadableException naming the line
+    /// @throws UnreadableException if a line is not a valid event
     public static EventLog read(String text) {
         var initially = new HashSet<Parcel>();
         var events = new ArrayList<IoEvent>();
@@ -54,10 +54,10 @@ public final class EventLogJson {
             if (!lines.get(i).isBlank()) {
                 try {
                     var json = InputText.json(lines.get(i)).getAsJsonObject();
-                    if (text(json, "kind").equals("initially")) {
-                        initially.add(parcel(json, "", ""));
+                    if (requiredText(json, "kind").equals("initially")) {
+                        initially.add(parsePacket(json, "", ""));
                     } else {
-                        events.add(event(json));
+                        events.add(parseEvent(json));
                     }
                 } catch (JsonParseException | IllegalStateException | NumberFormatException e) {
                     throw new UnreadableException(
@@ -68,13 +68,13 @@ public final class EventLogJson {
         return new EventLog(initially, events);
     }
 
-    private static IoEvent event(JsonObject json) {
-        var host = text(json, "host");
-        int step = Integer.parseInt(text(json, "step"));
-        var kind = text(json, "kind");
+    private static IoEvent parseEvent(JsonObject json) {
+        var host = requiredText(json, "host");
+        int step = Integer.parseInt(requiredText(json, "step"));
+        var kind = requiredText(json, "kind");
         return switch (kind) {
-            case "receive" -> new IoEvent.Received(host, step, parcel(json, "", host));
-            case "send" -> new IoEvent.Sent(host, step, parcel(json, host, ""));
+            case "receive" -> new IoEvent.Received(host, step, parsePacket(json, "", host));
+            case "send" -> new IoEvent.Sent(host, step, parsePacket(json, host, ""));
             case "clock" -> new IoEvent.ReadClock(host, step);
             case "empty" -> new IoEvent.FoundNothing(host, step);
             default ->
@@ -84,16 +84,16 @@ public final class EventLogJson {
         };
     }
 
-    private static Parcel parcel(JsonObject json, String source, String destination) {
+    private static Parcel parsePacket(JsonObject json, String source, String destination) {
         return new Parcel(
-                json.has("source") || source.isEmpty() ? text(json, "source") : source,
+                json.has("source") || source.isEmpty() ? requiredText(json, "source") : source,
                 json.has("destination") || destination.isEmpty()
-                        ? text(json, "destination")
+                        ? requiredText(json, "destination")
                         : destination,
-                text(json, "message"));
+                requiredText(json, "message"));
     }
 
-    private static String text(JsonObject json, String name) {
+    private static String requiredText(JsonObject json, String name) {
         JsonElement found = json.get(name);
         if (found == null) {
             throw new IllegalStateException(
@@ -105,37 +105,11 @@ public final class EventLogJson {
     public static List<String> lines(EventLog log) {
         var lines = new ArrayList<String>();
         for (var packet : log.initially()) {
-            var json = new JsonObject();
-            json.addProperty("kind", "initially");
-            lines.add(with(json, packet).toString());
+            lines.add(Json.write(new InitialPacket("initially", EventJson.PacketKeys.of(packet))));
         }
-        log.events().forEach(event -> lines.add(of(event).toString()));
+        log.events().forEach(event -> lines.add(Json.write(EventJson.of(event))));
         return lines;
     }
 
-    public static JsonObject of(IoEvent event) {
-        var json = new JsonObject();
-        json.addProperty("host", event.host());
-        json.addProperty("step", event.step());
-        switch (event) {
-            case IoEvent.Received(var _, var _, var packet) -> {
-                json.addProperty("kind", "receive");
-                with(json, packet);
-            }
-            case IoEvent.Sent(var _, var _, var packet) -> {
-                json.addProperty("kind", "send");
-                with(json, packet);
-            }
-            case IoEvent.ReadClock _ -> json.addProperty("kind", "clock");
-            case IoEvent.FoundNothing _ -> json.addProperty("kind", "empty");
-        }
-        return json;
-    }
-
-    private static JsonObject with(JsonObject json, Parcel packet) {
-        json.addProperty("source", packet.source());
-        json.addProperty("destination", packet.destination());
-        json.addProperty("message", packet.message());
-        return json;
-    }
+    record InitialPacket(String kind, EventJson.PacketKeys packet) {}
 }

@@ -1,10 +1,8 @@
 package dev.ironwright.launcher.json;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
+import com.google.gson.annotations.SerializedName;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.induction.InductionAnswer;
@@ -14,228 +12,213 @@ import dev.ironwright.invariants.induction.counterexample.Counterexample;
 import dev.ironwright.invariants.induction.counterexample.Reach;
 import dev.ironwright.invariants.induction.counterexample.RelevantPart;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
-import dev.ironwright.invariants.itf.ItfTrace;
-import dev.ironwright.invariants.itf.ItfValues;
-import dev.ironwright.invariants.itf.Origin;
-import dev.ironwright.invariants.report.ModelWords;
-import dev.ironwright.invariants.report.TraceTree;
-import dev.ironwright.invariants.report.Trees;
 import dev.ironwright.protocols.Claim;
-import dev.ironwright.protocols.loader.Loader;
-import dev.ironwright.protocols.model.Instance;
+
+import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Builds the output of `induct --format json`.
-public final class InductionJson {
+/// The output of `induct --format json`.
+///
+/// @param why present only if the command stopped before it had loaded the model
+public record InductionJson(
+        String model,
+        JsonObject bounds,
+        String verdict,
+        boolean complete,
+        Optional<String> why,
+        Map<String, Integer> sizes,
+        String typeCorrectStates,
+        List<Initiation> initiation,
+        List<Consecution> matrix,
+        List<Implication> implications,
+        List<CopyBound> copies,
+        List<Domain> domains,
+        Optional<Map<String, List<String>>> needs,
+        List<Refinement> refinements,
+        @SerializedName("needs") Optional<Map<String, List<String>>> emptyNeeds,
+        @SerializedName("problems") long solverCalls,
+        double seconds) {
 
-    private final String model;
-    private final InductionReport report;
+    record Initiation(
+            String invariant,
+            @SerializedName("answer") String result,
+            Optional<String> why,
+            @Nullable Map<String, JsonElement> tuple,
+            @Nullable JsonObject trace) {}
 
-    private InductionJson(String model, InductionReport report) {
-        this.model = model;
-        this.report = report;
-    }
+    record Consecution(
+            String invariant, String action, ProofResult result, long cases, double seconds) {}
 
-    public static JsonObject of(String model, InductionReport report) {
-        return new InductionJson(model, report).json();
-    }
+    record Implication(String property, ProofResult result, double seconds) {}
 
-    /// That nothing was decided, since the model was not even loaded.
-    public static JsonObject of(String model, String why, Duration elapsed) {
-        var json = new JsonObject();
-        json.addProperty("model", model);
-        json.add("bounds", new JsonObject());
-        json.addProperty("verdict", "unknown");
-        json.addProperty("complete", false);
-        json.addProperty("why", why);
-        json.add("sizes", new JsonObject());
-        json.addProperty("typeCorrectStates", "0");
-        for (var key :
-                List.of(
-                        "initiation",
-                        "matrix",
-                        "implications",
-                        "copies",
-                        "domains",
-                        "refinements")) {
-            json.add(key, new JsonArray());
-        }
-        json.add("needs", new JsonObject());
-        json.addProperty("problems", 0);
-        json.addProperty("seconds", CheckJson.seconds(elapsed));
-        return json;
-    }
+    record Refinement(String refinement, ProofResult result) {}
 
-    private JsonObject json() {
-        var json = new JsonObject();
-        json.addProperty("model", model);
-        json.add("bounds", ItfTrace.bounds(ModelWords.bounds(report.instance())));
-        json.addProperty("verdict", report.verdict());
-        json.addProperty("complete", !report.verdict().equals("unknown") && !report.cancelled());
-        var sizes = new JsonObject();
-        report.sizes().forEach(size -> sizes.addProperty(size.what(), size.values()));
-        json.add("sizes", sizes);
-        json.addProperty("typeCorrectStates", report.states().toString());
-        json.add("initiation", array(report.initiation(), this::initiation));
-        json.add("matrix", array(report.matrix(), this::consecution));
-        json.add("implications", array(report.implications(), this::implication));
-        json.add("copies", array(report.copies(), InductionJson::copies));
-        json.add("domains", domains(report.domains()));
-        json.add("needs", needs(report.needs()));
-        json.add("refinements", array(report.refinements().entrySet(), this::refinement));
-        json.addProperty("problems", report.problems());
-        json.addProperty("seconds", CheckJson.seconds(report.elapsed()));
-        return json;
-    }
+    record ProofResult(
+            @SerializedName("answer") String label,
+            Optional<CounterexampleToInduction> counterexample,
+            Optional<String> why)
+            implements Json.Section {}
 
-    static <T> JsonArray array(
-            Collection<T> all, java.util.function.Function<T, JsonElement> element) {
-        var array = new JsonArray();
-        all.forEach(each -> array.add(element.apply(each)));
-        return array;
-    }
+    record CounterexampleToInduction(
+            @SerializedName("reach") String reachability,
+            @Nullable Map<String, JsonElement> tuple,
+            @Nullable String explanation,
+            JsonObject trace,
+            @SerializedName("matters") List<Record> relevantParts,
+            String skeleton,
+            @Nullable JsonObject execution,
+            Optional<String> why) {}
 
-    private JsonObject initiation(InductionReport.Initiation each) {
-        var json = new JsonObject();
-        json.addProperty("invariant", each.invariant());
-        json.addProperty("answer", each.label());
-        each.undecided().ifPresent(why -> json.addProperty("why", why));
-        json.add("tuple", each.failure().map(f -> tuple(f.tuple())).orElse(JsonNull.INSTANCE));
-        json.add(
-                "trace",
-                each.failure()
-                        .<JsonElement>map(
-                                f -> itf(new Trace(f.state(), List.of()), each.invariant()))
-                        .orElse(JsonNull.INSTANCE));
-        return json;
-    }
+    record RelevantValue(String part, JsonElement value, List<String> any) {}
 
-    private static JsonObject copies(PacketCopyBound each) {
-        var json = new JsonObject();
-        json.addProperty("message", each.message());
-        json.addProperty("copies", each.label());
-        if (each.most() instanceof PacketCopyBound.Most.Any(var why)) {
-            json.addProperty("why", why);
-        }
-        return json;
-    }
+    record RelevantPacket(JsonElement packet, List<String> any) {}
 
-    private JsonObject consecution(InductionReport.Consecution each) {
-        var json = new JsonObject();
-        json.addProperty("invariant", each.invariant());
-        json.addProperty("action", each.action());
-        answer(json, each.answer(), each.invariant());
-        json.addProperty("cases", each.cases());
-        json.addProperty("seconds", CheckJson.seconds(each.time()));
-        return json;
-    }
+    record MissingPackets(long missing) {}
 
-    private JsonObject implication(InductionReport.Implication each) {
-        var json = new JsonObject();
-        json.addProperty("property", each.property());
-        answer(json, each.answer(), each.property());
-        json.addProperty("seconds", CheckJson.seconds(each.time()));
-        return json;
-    }
+    record CopyBound(String message, String copies, Optional<String> why) {}
 
-    private void answer(JsonObject json, InductionAnswer answer, String claim) {
-        json.addProperty("answer", answer.label());
-        switch (answer) {
-            case InductionAnswer.Holds _ -> {}
-            case InductionAnswer.Broken(var found) ->
-                    json.add("counterexample", counterexample(found, claim));
-            case InductionAnswer.Unknown(var why) -> json.addProperty("why", why);
+    record Domain(String field, String values, boolean restricted) {
+        static Domain of(FieldDomain domain) {
+            return new Domain(domain.field(), domain.values(), domain.restricted());
         }
     }
 
-    private JsonObject counterexample(Counterexample found, String claim) {
-        var json = new JsonObject();
-        json.addProperty("reach", found.reach().label());
-        json.add("tuple", found.tuple().map(this::tuple).orElse(JsonNull.INSTANCE));
-        json.add("explanation", VerdictJson.orNull(found.explanation()));
-        json.add("trace", itf(found.trace(), claim));
-        json.add("matters", array(found.pattern(), InductionJson::matter));
-        json.addProperty("skeleton", found.skeleton());
-        json.add("execution", execution(found.reach(), claim));
-        if (found.reach() instanceof Reach.Unknown(var why)) {
-            json.addProperty("why", why);
+    public static InductionJson of(String model, InductionReport report) {
+        return new Converter(model, report).convert();
+    }
+
+    /// Returns the output of a command that stopped before it had loaded the model. In this
+    /// output, `needs` follows `refinements`.
+    public static InductionJson undecided(String model, String why, Duration elapsed) {
+        return new InductionJson(
+                model,
+                new JsonObject(),
+                "unknown",
+                /* complete= */ false,
+                Optional.of(why),
+                /* sizes= */ Map.of(),
+                /* typeCorrectStates= */ "0",
+                /* initiation= */ List.of(),
+                /* matrix= */ List.of(),
+                /* implications= */ List.of(),
+                /* copies= */ List.of(),
+                /* domains= */ List.of(),
+                /* needs= */ Optional.empty(),
+                /* refinements= */ List.of(),
+                Optional.of(Map.of()),
+                /* solverCalls= */ 0,
+                Json.seconds(elapsed));
+    }
+
+    private record Converter(String model, InductionReport report) {
+        InductionJson convert() {
+            return new InductionJson(
+                    model,
+                    ModelValues.bounds(report.instance()),
+                    report.verdict(),
+                    !report.verdict().equals("unknown") && !report.cancelled(),
+                    /* why= */ Optional.empty(),
+                    Json.map(report.sizes(), size -> size.what(), size -> size.values()),
+                    report.states().toString(),
+                    Json.list(report.initiation(), this::initiation),
+                    Json.list(report.matrix(), this::consecution),
+                    Json.list(report.implications(), this::implication),
+                    Json.list(report.copies(), Converter::copyBound),
+                    Json.list(report.domains(), Domain::of),
+                    Optional.of(report.needs()),
+                    Json.list(report.refinements().entrySet(), this::refinement),
+                    /* emptyNeeds= */ Optional.empty(),
+                    report.problems(),
+                    Json.seconds(report.elapsed()));
         }
-        return json;
-    }
 
-    private JsonElement execution(Reach reach, String claim) {
-        return reach instanceof Reach.Reachable(var trace) ? itf(trace, claim) : JsonNull.INSTANCE;
-    }
-
-    private static JsonObject matter(RelevantPart matter) {
-        var json = new JsonObject();
-        switch (matter) {
-            case RelevantPart.Part(var what, var value, var any) -> {
-                json.addProperty("part", what);
-                json.add("value", ItfValues.json(Trees.of(value)));
-                json.add("any", array(any.stream().sorted().toList(), JsonPrimitive::new));
-            }
-            case RelevantPart.Present(var packet, var any) -> {
-                json.add("packet", ItfValues.json(Trees.of(packet)));
-                json.add("any", array(any.stream().sorted().toList(), JsonPrimitive::new));
-            }
-            case RelevantPart.Missing(long candidates) -> json.addProperty("missing", candidates);
+        private Initiation initiation(InductionReport.Initiation check) {
+            return new Initiation(
+                    check.invariant(),
+                    check.label(),
+                    check.undecided(),
+                    check.failure().map(it -> tuple(it.tuple())).orElse(null),
+                    check.failure()
+                            .map(it -> trace(new Trace(it.state(), List.of()), check.invariant()))
+                            .orElse(null));
         }
-        return json;
-    }
 
-    private JsonElement tuple(Claim claim) {
-        var json = new JsonObject();
-        ModelWords.tupleOf(claim, report.instance())
-                .forEach((name, value) -> json.add(name, ItfValues.json(Trees.of(value))));
-        return json;
-    }
+        private Consecution consecution(InductionReport.Consecution check) {
+            return new Consecution(
+                    check.invariant(),
+                    check.action(),
+                    proofResult(check.answer(), check.invariant()),
+                    check.cases(),
+                    Json.seconds(check.time()));
+        }
 
-    private JsonObject refinement(Map.Entry<String, InductionAnswer> each) {
-        var json = new JsonObject();
-        json.addProperty("refinement", each.getKey());
-        answer(json, each.getValue(), each.getKey());
-        return json;
-    }
+        private Implication implication(InductionReport.Implication check) {
+            return new Implication(
+                    check.property(),
+                    proofResult(check.answer(), check.property()),
+                    Json.seconds(check.time()));
+        }
 
-    static JsonArray domains(List<FieldDomain> domains) {
-        return array(
-                domains,
-                domain -> {
-                    var json = new JsonObject();
-                    json.addProperty("field", domain.field());
-                    json.addProperty("values", domain.values());
-                    json.addProperty("restricted", domain.restricted());
-                    return json;
-                });
-    }
+        private Refinement refinement(Map.Entry<String, InductionAnswer> check) {
+            return new Refinement(check.getKey(), proofResult(check.getValue(), check.getKey()));
+        }
 
-    static JsonObject needs(Map<String, List<String>> needs) {
-        var json = new JsonObject();
-        needs.forEach((name, others) -> json.add(name, array(others, JsonPrimitive::new)));
-        return json;
-    }
+        private ProofResult proofResult(InductionAnswer result, String claim) {
+            return new ProofResult(
+                    result.label(),
+                    result instanceof InductionAnswer.Broken(var found)
+                            ? Optional.of(counterexample(found, claim))
+                            : Optional.empty(),
+                    result instanceof InductionAnswer.Unknown(var why)
+                            ? Optional.of(why)
+                            : Optional.empty());
+        }
 
-    private JsonObject itf(Trace trace, String claim) {
-        return itf(model, report.instance(), report.verdict(), trace, claim);
-    }
+        private CounterexampleToInduction counterexample(Counterexample found, String claim) {
+            return new CounterexampleToInduction(
+                    found.reach().label(),
+                    found.tuple().map(this::tuple).orElse(null),
+                    found.explanation().orElse(null),
+                    trace(found.trace(), claim),
+                    Json.list(found.pattern(), Converter::relevantPart),
+                    found.skeleton(),
+                    found.reach() instanceof Reach.Reachable(var path) ? trace(path, claim) : null,
+                    found.reach() instanceof Reach.Unknown(var why)
+                            ? Optional.of(why)
+                            : Optional.empty());
+        }
 
-    static JsonObject itf(
-            String model, Instance instance, String verdict, Trace trace, String claim) {
-        var origin =
-                new Origin(
-                        model,
-                        Optional.empty(),
-                        ModelWords.bounds(instance),
-                        instance.setup().network(),
-                        verdict,
-                        Optional.of(claim),
-                        Loader.classPath(instance.model()));
-        return ItfTrace.json(origin, TraceTree.of(trace, instance));
+        private static Record relevantPart(RelevantPart part) {
+            return switch (part) {
+                case RelevantPart.Part(var name, var value, var any) ->
+                        new RelevantValue(
+                                name, ModelValues.value(value), any.stream().sorted().toList());
+                case RelevantPart.Present(var packet, var any) ->
+                        new RelevantPacket(
+                                ModelValues.value(packet), any.stream().sorted().toList());
+                case RelevantPart.Missing(long candidates) -> new MissingPackets(candidates);
+            };
+        }
+
+        private static CopyBound copyBound(PacketCopyBound bound) {
+            return new CopyBound(
+                    bound.message(),
+                    bound.label(),
+                    bound.most() instanceof PacketCopyBound.Most.Any(var why)
+                            ? Optional.of(why)
+                            : Optional.empty());
+        }
+
+        private Map<String, JsonElement> tuple(Claim claim) {
+            return ModelValues.tuple(claim, report.instance());
+        }
+
+        private JsonObject trace(Trace trace, String claim) {
+            return ModelValues.trace(model, report.instance(), report.verdict(), trace, claim);
+        }
     }
 }

@@ -1,149 +1,175 @@
 package dev.ironwright.launcher.json;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.internal.induct.InferenceResult;
-import dev.ironwright.invariants.itf.ItfTrace;
-import dev.ironwright.invariants.report.ModelWords;
-import dev.ironwright.protocols.model.Instance;
+
+import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
-/// Builds the output of `infer --format json`.
-public final class InferenceJson {
-    private final String model;
-    private final InferenceResult result;
-    private final JsonObject json;
+/// The output of `infer --format json`. Every outcome has the same keys.
+public record InferenceJson(
+        String model,
+        JsonObject bounds,
+        String verdict,
+        boolean complete,
+        Findings findings,
+        double seconds) {
 
-    private InferenceJson(String model, InferenceResult result) {
-        this.model = model;
-        this.result = result;
-        json = of(model, "", result.elapsed());
-    }
+    record Findings(
+            @Nullable String why,
+            boolean confirmed,
+            boolean minimal,
+            List<String> properties,
+            List<Lemma> lemmas,
+            List<String> singleCopies,
+            List<InductionJson.Domain> domains,
+            List<JsonObject> inductiveAt,
+            List<JsonObject> notInductiveAt,
+            List<Exploration> learnedFrom,
+            List<Exploration> validatedAt,
+            Map<String, List<String>> needs,
+            @Nullable CounterexampleToInduction counterexample,
+            @Nullable JsonObject execution)
+            implements Json.Section {}
 
-    /// Returns a report in which nothing was decided. It has every key.
-    public static JsonObject of(String model, String why, Duration elapsed) {
-        var json = new JsonObject();
-        json.addProperty("model", model);
-        json.add("bounds", new JsonObject());
-        json.addProperty("verdict", "unknown");
-        json.addProperty("complete", false);
-        json.addProperty("why", why);
-        json.addProperty("confirmed", false);
-        json.addProperty("minimal", false);
-        for (var key :
-                List.of(
-                        "properties",
-                        "lemmas",
-                        "singleCopies",
-                        "domains",
-                        "inductiveAt",
-                        "notInductiveAt",
-                        "learnedFrom",
-                        "validatedAt")) {
-            json.add(key, new JsonArray());
-        }
-        json.add("needs", new JsonObject());
-        json.add("counterexample", JsonNull.INSTANCE);
-        json.add("execution", JsonNull.INSTANCE);
-        json.addProperty("seconds", CheckJson.seconds(elapsed));
-        return json;
-    }
+    record Lemma(
+            String name,
+            String comment,
+            String source,
+            @Nullable CounterexampleToInduction excludes) {}
 
-    public static JsonObject of(String model, InferenceResult result) {
-        return new InferenceJson(model, result).build();
-    }
+    record Exploration(JsonObject bounds, int states, boolean complete, List<String> violated) {}
 
-    private JsonObject build() {
+    record CounterexampleToInduction(
+            String invariant,
+            @Nullable String lemma,
+            String action,
+            @Nullable String explanation,
+            JsonObject trace) {}
+
+    public static InferenceJson of(String model, InferenceResult result) {
         var verdict = result.outcome().verdict();
-        json.add("bounds", bounds(result.instance()));
-        json.addProperty("verdict", verdict);
-        json.addProperty("complete", !verdict.equals("unknown") && !result.cancelled());
-        json.add("properties", InductionJson.array(result.properties(), JsonPrimitive::new));
-        switch (result.outcome()) {
-            case InferenceOutcome.Inductive found -> inductive(found);
-            case InferenceOutcome.Violated(var property, var _, var trace) -> {
-                json.addProperty("why", "a reachable state violates " + property);
-                json.add(
-                        "execution",
-                        InductionJson.itf(model, result.instance(), "violated", trace, property));
-            }
-            case InferenceOutcome.NoInvariant(var breach, var _, var unsafe) -> {
-                json.add("validatedAt", InductionJson.array(unsafe, InferenceJson::exploration));
-                json.addProperty("why", "no lemma excludes the counterexample to induction");
-                json.add("counterexample", breach(breach));
-            }
-            case InferenceOutcome.Unknown(var why, var breach) -> {
-                json.addProperty("why", why);
-                breach.ifPresent(it -> json.add("counterexample", breach(it)));
-            }
-        }
-        return json;
+        return new InferenceJson(
+                model,
+                ModelValues.bounds(result.instance()),
+                verdict,
+                !verdict.equals("unknown") && !result.cancelled(),
+                findingsOf(model, result),
+                Json.seconds(result.elapsed()));
     }
 
-    private void inductive(InferenceOutcome.Inductive found) {
+    /// Returns the output of a command that stopped before it had loaded the model.
+    public static InferenceJson undecided(String model, String why, Duration elapsed) {
+        return new InferenceJson(
+                model,
+                new JsonObject(),
+                "unknown",
+                /* complete= */ false,
+                withoutInvariant(why, List.of(), List.of(), null, null),
+                Json.seconds(elapsed));
+    }
+
+    private static Findings findingsOf(String model, InferenceResult result) {
+        return switch (result.outcome()) {
+            case InferenceOutcome.Inductive found -> withInvariant(model, result, found);
+            case InferenceOutcome.Violated(var property, var _, var trace) ->
+                    withoutInvariant(
+                            "a reachable state violates " + property,
+                            result.properties(),
+                            List.of(),
+                            null,
+                            ModelValues.trace(
+                                    model, result.instance(), "violated", trace, property));
+            case InferenceOutcome.NoInvariant(var step, var _, var unsafe) ->
+                    withoutInvariant(
+                            "no lemma excludes the counterexample to induction",
+                            result.properties(),
+                            Json.list(unsafe, InferenceJson::exploration),
+                            counterexample(model, step),
+                            null);
+            case InferenceOutcome.Unknown(var why, var step) ->
+                    withoutInvariant(
+                            why,
+                            result.properties(),
+                            List.of(),
+                            step.map(it -> counterexample(model, it)).orElse(null),
+                            null);
+        };
+    }
+
+    private static Findings withInvariant(
+            String model, InferenceResult result, InferenceOutcome.Inductive found) {
         var evidence = found.evidence();
-        json.add("why", VerdictJson.orNull(result.unconfirmed()));
-        json.addProperty(
-                "confirmed",
-                result.confirmation().filter(InductionReport::isInductive).isPresent());
-        json.addProperty("minimal", evidence.minimal());
-        json.add("lemmas", InductionJson.array(found.lemmas(), this::lemma));
-        json.add("needs", InductionJson.needs(found.needs()));
-        json.add("singleCopies", InductionJson.array(found.singleCopies(), JsonPrimitive::new));
-        json.add("domains", InductionJson.domains(found.domains()));
-        json.add("inductiveAt", InductionJson.array(evidence.inductive(), InferenceJson::bounds));
-        json.add(
-                "notInductiveAt",
-                InductionJson.array(evidence.refuted().stream().toList(), InferenceJson::bounds));
-        json.add(
-                "learnedFrom", InductionJson.array(evidence.learned(), InferenceJson::exploration));
-        json.add(
-                "validatedAt",
-                InductionJson.array(evidence.validated(), InferenceJson::exploration));
+        return new Findings(
+                result.unconfirmed().orElse(null),
+                result.confirmation().filter(InductionReport::isInductive).isPresent(),
+                evidence.minimal(),
+                result.properties(),
+                Json.list(found.lemmas(), it -> lemma(model, it)),
+                List.copyOf(found.singleCopies()),
+                Json.list(found.domains(), InductionJson.Domain::of),
+                Json.list(evidence.inductive(), ModelValues::bounds),
+                evidence.refuted().stream().map(ModelValues::bounds).toList(),
+                Json.list(evidence.learned(), InferenceJson::exploration),
+                Json.list(evidence.validated(), InferenceJson::exploration),
+                found.needs(),
+                /* counterexample= */ null,
+                /* execution= */ null);
     }
 
-    private static JsonElement bounds(Instance instance) {
-        return ItfTrace.bounds(ModelWords.bounds(instance));
+    private static Findings withoutInvariant(
+            String why,
+            List<String> properties,
+            List<Exploration> validatedAt,
+            @Nullable CounterexampleToInduction counterexample,
+            @Nullable JsonObject execution) {
+        return new Findings(
+                why,
+                /* confirmed= */ false,
+                /* minimal= */ false,
+                properties,
+                /* lemmas= */ List.of(),
+                /* singleCopies= */ List.of(),
+                /* domains= */ List.of(),
+                /* inductiveAt= */ List.of(),
+                /* notInductiveAt= */ List.of(),
+                /* learnedFrom= */ List.of(),
+                validatedAt,
+                /* needs= */ Map.of(),
+                counterexample,
+                execution);
     }
 
-    private static JsonObject exploration(InferenceOutcome.Exploration each) {
-        var json = new JsonObject();
-        json.add("bounds", bounds(each.instance()));
-        json.addProperty("states", each.states());
-        json.addProperty("complete", each.complete());
-        json.add("violated", InductionJson.array(each.violated(), JsonPrimitive::new));
-        return json;
+    private static Exploration exploration(InferenceOutcome.Exploration search) {
+        return new Exploration(
+                ModelValues.bounds(search.instance()),
+                search.states(),
+                search.complete(),
+                search.violated());
     }
 
-    private JsonObject lemma(InferenceOutcome.InferredLemma lemma) {
-        var one = new JsonObject();
-        one.addProperty("name", lemma.name());
-        one.addProperty("comment", lemma.comment());
-        one.addProperty("source", lemma.source());
-        one.add(
-                "excludes",
-                lemma.excludes().<JsonElement>map(this::breach).orElse(JsonNull.INSTANCE));
-        return one;
+    private static Lemma lemma(String model, InferenceOutcome.InferredLemma lemma) {
+        return new Lemma(
+                lemma.name(),
+                lemma.comment(),
+                lemma.source(),
+                lemma.excludes().map(it -> counterexample(model, it)).orElse(null));
     }
 
-    private JsonObject breach(InferenceOutcome.Breach breach) {
-        var one = new JsonObject();
-        one.addProperty("invariant", breach.claim());
-        one.add("lemma", VerdictJson.orNull(breach.lemma()));
-        one.addProperty("action", breach.action());
-        one.add("explanation", VerdictJson.orNull(breach.escape()));
-        one.add(
-                "trace",
-                InductionJson.itf(
-                        model, breach.instance(), "not-inductive", breach.trace(), breach.claim()));
-        return one;
+    private static CounterexampleToInduction counterexample(
+            String model, InferenceOutcome.Breach step) {
+        return new CounterexampleToInduction(
+                step.claim(),
+                step.lemma().orElse(null),
+                step.action(),
+                step.escape().orElse(null),
+                ModelValues.trace(
+                        model, step.instance(), "not-inductive", step.trace(), step.claim()));
     }
 }

@@ -1,6 +1,5 @@
 package dev.ironwright.launcher.json;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.invariants.itf.ItfTrace;
@@ -13,56 +12,43 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// Builds the output of `list --format json`.
+/// The output of `list --format json`.
 public final class ListJson {
-
     private ListJson() {}
 
-    /// The models of a library.
-    public static JsonObject of(List<Library.Entry> entries) {
-        var models = new JsonArray();
-        entries.forEach(entry -> models.add(model(entry)));
-        var json = new JsonObject();
-        json.add("models", models);
-        return json;
+    /// The built-in models.
+    public record Models(List<Entry> models) {}
+
+    /// The protocols of a folder, each as an argument for `check`.
+    public record Protocols(List<String> protocols) {}
+
+    record Entry(
+            String name,
+            String summary,
+            JsonObject bounds,
+            List<String> variants,
+            List<String> claims,
+            List<String> configurations) {}
+
+    public static Models of(List<Library.Entry> entries) {
+        return new Models(Json.list(entries, ListJson::entry));
     }
 
-    /// The protocols of a folder, as `check` takes them.
-    public static JsonObject ofFolder(List<String> specs) {
-        var protocols = new JsonArray();
-        specs.forEach(protocols::add);
-        var json = new JsonObject();
-        json.add("protocols", protocols);
-        return json;
-    }
-
-    private static JsonObject model(Library.Entry entry) {
+    private static Entry entry(Library.Entry entry) {
         var model = Model.of(entry.type());
-        var json = new JsonObject();
-        json.addProperty("name", entry.name());
-        json.addProperty("summary", entry.summary());
-        json.add("bounds", ItfTrace.bounds(defaults(model)));
-        json.add("variants", variants(entry, _ -> true));
-        json.add("claims", texts(ModelWords.properties(model)));
-        json.add("configurations", variants(entry, Variant::isConfiguration));
-        return json;
+        return new Entry(
+                entry.name(),
+                entry.summary(),
+                ItfTrace.bounds(model.bounds().values(model.bounds().read(Map.of()))),
+                variantNames(entry, _ -> true),
+                ModelWords.properties(model),
+                variantNames(entry, Variant::isConfiguration));
     }
 
-    private static JsonArray variants(Library.Entry entry, Predicate<Variant> which) {
-        return texts(
-                entry.variants().stream()
-                        .filter(which)
-                        .map(variant -> entry.name() + ":" + variant.name())
-                        .toList());
-    }
-
-    private static Map<String, Object> defaults(Model model) {
-        return model.bounds().values(model.bounds().read(Map.of()));
-    }
-
-    private static JsonArray texts(List<String> texts) {
-        var json = new JsonArray();
-        texts.forEach(json::add);
-        return json;
+    private static List<String> variantNames(Library.Entry entry, Predicate<Variant> filter) {
+        return entry.variants().stream()
+                .filter(filter)
+                .map(variant -> entry.name() + ":" + variant.name())
+                .toList();
     }
 }

@@ -1,105 +1,126 @@
 package dev.ironwright.launcher.json;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
+import com.google.gson.annotations.SerializedName;
 
-import dev.ironwright.invariants.itf.ItfTrace;
+import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.mutation.MutantOutcome;
 import dev.ironwright.invariants.mutation.MutationReport;
 import dev.ironwright.invariants.mutation.Trial;
-import dev.ironwright.invariants.report.ModelWords;
+import dev.ironwright.protocols.loader.Sources;
 
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/// Builds the output of `mutate --format json`.
-public final class MutationJson {
+/// The output of `mutate --format json`.
+public record MutationJson(
+        String model,
+        JsonObject bounds,
+        VerdictJson verdict,
+        long distinctStates,
+        double score,
+        int killed,
+        int survived,
+        int stopped,
+        int sameBehaviour,
+        int uncompilable,
+        int untried,
+        Map<String, List<Integer>> kills,
+        List<MutantResult> mutants,
+        @Nullable Saved saved) {
 
-    private MutationJson() {}
-
-    /// What became of a model's mutants.
-    ///
-    /// @param model as named on the command line
-    /// @param saved what was kept, if anything was to be
-    public static JsonObject of(String model, MutationReport report, Optional<JsonObject> saved) {
-        var json = new JsonObject();
-        json.addProperty("model", model);
-        json.add("bounds", ItfTrace.bounds(ModelWords.bounds(report.original().instance())));
-        VerdictJson.addTo(json, report.original().verdict(), report.original().instance());
-        json.addProperty("distinctStates", report.original().census().distinct());
-        json.addProperty("score", report.score());
-        json.addProperty("killed", report.killed().size());
-        json.addProperty("survived", report.survived().size());
-        json.addProperty("stopped", report.stopped().size());
-        json.addProperty("sameBehaviour", report.same().size());
-        json.addProperty("uncompilable", report.uncompilable().size());
-        json.addProperty("untried", report.mutants() - report.trials().size());
-        json.add("kills", kills(report));
-        var mutants = new JsonArray();
-        report.trials().forEach(trial -> mutants.add(trial(trial)));
-        json.add("mutants", mutants);
-        json.add("saved", CheckJson.orNull(saved));
-        return json;
+    /// The mutants written by `--save`, and the mutant assigned to each student.
+    public record Saved(String folder, List<Integer> mutants, Map<String, Integer> students) {
+        public static Saved of(Path folder, List<Trial> mutants, Map<String, Trial> students) {
+            return new Saved(
+                    folder.toString(),
+                    Json.list(mutants, trial -> trial.mutant().id()),
+                    Json.mapValues(students, trial -> trial.mutant().id()));
+        }
     }
 
-    private static JsonObject kills(MutationReport report) {
-        var kills = new JsonObject();
-        report.kills()
-                .forEach((killer, mutants) -> {
-                    var ids = new JsonArray();
-                    mutants.forEach(mutant -> ids.add(mutant.id()));
-                    kills.add(killer, ids);
-                });
-        return kills;
+    /// The output if the unmodified model fails its check, so that no mutant is tested.
+    public record OriginalFails(SearchJson search, Optional<ErrorJson> error) {
+        public static OriginalFails of(
+                String model, Report report, Optional<JsonObject> trace, Sources sources) {
+            return new OriginalFails(
+                    SearchJson.of(model, report, trace, List.of()),
+                    ErrorJson.of(report.verdict(), sources));
+        }
     }
 
-    private static JsonObject trial(Trial trial) {
+    record MutantResult(
+            int id,
+            String kind,
+            @SerializedName("where") String declaration,
+            @SerializedName("what") String description,
+            String file,
+            int line,
+            List<String> diff,
+            @SerializedName("fate") String outcome,
+            List<String> killedBy,
+            @Nullable Integer steps,
+            @Nullable String message) {}
+
+    public static MutationJson of(String model, MutationReport report, Optional<Saved> saved) {
+        var original = report.original();
+        return new MutationJson(
+                model,
+                ModelValues.bounds(original.instance()),
+                VerdictJson.of(original.verdict(), original.instance()),
+                original.census().distinct(),
+                report.score(),
+                report.killed().size(),
+                report.survived().size(),
+                report.stopped().size(),
+                report.same().size(),
+                report.uncompilable().size(),
+                report.mutants() - report.trials().size(),
+                Json.mapValues(report.kills(), killed -> Json.list(killed, it -> it.id())),
+                Json.list(report.trials(), MutationJson::mutantResult),
+                saved.orElse(null));
+    }
+
+    private static MutantResult mutantResult(Trial trial) {
         var mutant = trial.mutant();
-        var json = new JsonObject();
-        json.addProperty("id", mutant.id());
-        json.addProperty("kind", mutant.kind().label());
-        json.addProperty("where", mutant.where());
-        json.addProperty("what", mutant.what());
-        json.addProperty("file", mutant.place().file());
-        json.addProperty("line", mutant.place().line());
-        json.add("diff", texts(mutant.diff()));
-        json.addProperty("fate", trial.fate().label());
-        json.add("killedBy", texts(trial.fate().killers()));
-        json.add("steps", steps(trial.fate()));
-        json.add("message", VerdictJson.orNull(message(trial.fate())));
-        return json;
+        return new MutantResult(
+                mutant.id(),
+                mutant.kind().label(),
+                mutant.where(),
+                mutant.what(),
+                mutant.place().file(),
+                mutant.place().line(),
+                mutant.diff(),
+                trial.fate().label(),
+                trial.fate().killers(),
+                counterexampleSteps(trial.fate()),
+                errorMessage(trial.fate()));
     }
 
-    private static JsonElement steps(MutantOutcome outcome) {
+    private static @Nullable Integer counterexampleSteps(MutantOutcome outcome) {
         return switch (outcome) {
-            case MutantOutcome.ByClaim(var _, int steps) -> new JsonPrimitive(steps);
-            case MutantOutcome.ByDeadlock(int steps) -> new JsonPrimitive(steps);
-            case MutantOutcome.ByGoal _, MutantOutcome.ByMistake _ -> JsonNull.INSTANCE;
+            case MutantOutcome.ByClaim(var _, int steps) -> steps;
+            case MutantOutcome.ByDeadlock(int steps) -> steps;
+            case MutantOutcome.ByGoal _, MutantOutcome.ByMistake _ -> null;
             case MutantOutcome.Survived _,
                     MutantOutcome.Same _,
                     MutantOutcome.Stopped _,
                     MutantOutcome.Uncompilable _ ->
-                    JsonNull.INSTANCE;
+                    null;
         };
     }
 
-    private static Optional<String> message(MutantOutcome outcome) {
+    private static @Nullable String errorMessage(MutantOutcome outcome) {
         return switch (outcome) {
-            case MutantOutcome.ByMistake(var mistake) -> Optional.of(mistake.what());
-            case MutantOutcome.Uncompilable(var error) -> Optional.of(error);
+            case MutantOutcome.ByMistake(var mistake) -> mistake.what();
+            case MutantOutcome.Uncompilable(var error) -> error;
             case MutantOutcome.ByClaim _, MutantOutcome.ByDeadlock _, MutantOutcome.ByGoal _ ->
-                    Optional.empty();
-            case MutantOutcome.Survived _, MutantOutcome.Same _, MutantOutcome.Stopped _ ->
-                    Optional.empty();
+                    null;
+            case MutantOutcome.Survived _, MutantOutcome.Same _, MutantOutcome.Stopped _ -> null;
         };
-    }
-
-    private static JsonArray texts(List<String> texts) {
-        var json = new JsonArray();
-        texts.forEach(json::add);
-        return json;
     }
 }

@@ -1,56 +1,48 @@
 package dev.ironwright.launcher.json;
 
-import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Disabled;
-import dev.ironwright.invariants.itf.ItfValues;
 import dev.ironwright.invariants.liveness.GoalObstacle;
-import dev.ironwright.invariants.report.TraceEvent;
-import dev.ironwright.invariants.report.Trees;
+import dev.ironwright.invariants.report.Event;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.Instance;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.function.Function;
 
-/// Builds the `obstacles` entry of the JSON output, which explains why goals are unreachable.
-public final class ObstacleJson {
+/// An element of `obstacles`, which explains why a goal is unreachable.
+///
+/// @param trace the path to the state closest to the goal
+public record ObstacleJson(
+        String goal, List<Integer> steps, List<DisabledStep> disabled, JsonObject trace) {
 
-    private ObstacleJson() {}
+    record DisabledStep(
+            String action, @Nullable String host, @Nullable JsonElement packet, String reason) {}
 
-    /// Adds the key.
-    ///
-    /// @param way gives the trace to where a goal is out of reach in the Informal Trace Format
-    public static void addTo(
-            JsonObject json,
+    /// @param toItf returns an obstacle's trace in the Informal Trace Format
+    public static List<ObstacleJson> of(
             List<GoalObstacle> obstacles,
             Instance instance,
-            Function<GoalObstacle, JsonObject> way) {
-        var all = new JsonArray();
-        for (var each : obstacles) {
-            var obstacle = new JsonObject();
-            obstacle.addProperty("goal", each.goal());
-            var steps = new JsonArray();
-            each.steps().forEach(place -> steps.add(place + 1));
-            obstacle.add("steps", steps);
-            var disabled = new JsonArray();
-            each.disabled().forEach(it -> disabled.add(disabled(it, instance)));
-            obstacle.add("disabled", disabled);
-            obstacle.add("trace", way.apply(each));
-            all.add(obstacle);
-        }
-        json.add("obstacles", all);
+            Function<GoalObstacle, JsonObject> toItf) {
+        return Json.list(
+                obstacles,
+                obstacle ->
+                        new ObstacleJson(
+                                obstacle.goal(),
+                                Json.list(obstacle.steps(), index -> index + 1),
+                                Json.list(obstacle.disabled(), it -> disabledStep(it, instance)),
+                                toItf.apply(obstacle)));
     }
 
-    private static JsonObject disabled(Disabled disabled, Instance instance) {
-        var json = new JsonObject();
-        json.addProperty("action", TraceEvent.call(disabled.action(), instance));
-        json.add("host", VerdictJson.orNull(disabled.host().map(HostId::toString)));
-        json.add(
-                "packet",
-                CheckJson.orNull(disabled.packet().map(it -> ItfValues.json(Trees.of(it)))));
-        json.addProperty("reason", disabled.reason());
-        return json;
+    private static DisabledStep disabledStep(Disabled step, Instance instance) {
+        return new DisabledStep(
+                Event.call(step.action(), instance),
+                step.host().map(HostId::toString).orElse(null),
+                step.packet().map(ModelValues::value).orElse(null),
+                step.reason());
     }
 }

@@ -1,7 +1,6 @@
 package dev.ironwright.launcher.json;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
+import com.google.gson.annotations.SerializedName;
 
 import dev.ironwright.invariants.reduction.EventLog;
 import dev.ironwright.invariants.reduction.IoEvent;
@@ -10,57 +9,57 @@ import dev.ironwright.invariants.reduction.ReductionViolation;
 
 import java.util.List;
 
-/// Builds the output of `reduce --format json`.
-public final class ReductionJson {
+/// The output of `reduce --format json`.
+public record ReductionJson(
+        String file, String verdict, List<EventJson> events, Json.Section result) {
 
-    private ReductionJson() {}
+    record Reordering(List<Move> moves, List<AtomicStep> steps) implements Json.Section {}
 
-    /// A log that was reduced.
-    public static JsonObject of(String file, EventLog log, Reduced reduced) {
-        var json = begun(file, "reduced", log);
-        var moves = new JsonArray();
-        for (var move : reduced.moves()) {
-            var object = new JsonObject();
-            object.add("event", EventLogJson.of(move.event()));
-            object.addProperty("direction", move.direction());
-            object.add("past", events(move.past()));
-            moves.add(object);
-        }
-        json.add("moves", moves);
-        var steps = new JsonArray();
-        for (var step : reduced.steps()) {
-            var object = new JsonObject();
-            object.addProperty("host", step.host());
-            object.addProperty("step", step.step());
-            object.add("events", events(step.events()));
-            steps.add(object);
-        }
-        json.add("steps", steps);
-        return json;
+    record Move(EventJson event, String direction, List<EventJson> past) {}
+
+    record AtomicStep(String host, int step, List<EventJson> events) {}
+
+    record Violation(
+            String rule,
+            EventJson first,
+            @SerializedName("firstPlace") int firstPosition,
+            EventJson second,
+            @SerializedName("secondPlace") int secondPosition)
+            implements Json.Section {}
+
+    /// Returns the output for a log that was reordered into atomic steps.
+    public static ReductionJson of(String file, EventLog log, Reduced reduced) {
+        var moves =
+                Json.list(
+                        reduced.moves(),
+                        it ->
+                                new Move(
+                                        EventJson.of(it.event()),
+                                        it.direction(),
+                                        convert(it.past())));
+        var steps =
+                Json.list(
+                        reduced.steps(),
+                        it -> new AtomicStep(it.host(), it.step(), convert(it.events())));
+        return new ReductionJson(
+                file, "reduced", convert(log.events()), new Reordering(moves, steps));
     }
 
-    /// A log that breaks the obligation.
-    public static JsonObject of(String file, EventLog log, ReductionViolation breach) {
-        var json = begun(file, "refused", log);
-        json.addProperty("rule", breach.rule().label());
-        json.add("first", EventLogJson.of(breach.first()));
-        json.addProperty("firstPlace", breach.place() + 1);
-        json.add("second", EventLogJson.of(breach.second()));
-        json.addProperty("secondPlace", breach.otherPlace() + 1);
-        return json;
+    /// Returns the output for a log that violates the reduction obligation.
+    public static ReductionJson of(String file, EventLog log, ReductionViolation violation) {
+        return new ReductionJson(
+                file,
+                "refused",
+                convert(log.events()),
+                new Violation(
+                        violation.rule().label(),
+                        EventJson.of(violation.first()),
+                        violation.place() + 1,
+                        EventJson.of(violation.second()),
+                        violation.otherPlace() + 1));
     }
 
-    private static JsonObject begun(String file, String verdict, EventLog log) {
-        var json = new JsonObject();
-        json.addProperty("file", file);
-        json.addProperty("verdict", verdict);
-        json.add("events", events(log.events()));
-        return json;
-    }
-
-    private static JsonArray events(List<IoEvent> events) {
-        var json = new JsonArray();
-        events.forEach(event -> json.add(EventLogJson.of(event)));
-        return json;
+    private static List<EventJson> convert(List<IoEvent> events) {
+        return Json.list(events, EventJson::of);
     }
 }

@@ -1,117 +1,93 @@
 package dev.ironwright.launcher.json;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
+import com.google.gson.annotations.SerializedName;
 
-import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.itf.ItfTrace;
-import dev.ironwright.invariants.report.ModelWords;
-import dev.ironwright.invariants.scenario.AnswerGrade;
+import dev.ironwright.invariants.scenario.Answer;
 import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.PathFinder.Way;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.protocols.model.Instance;
 
-import java.util.Collection;
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
-/// Builds the output of `scenario --format json`. The keys and their order are stable.
-public final class ScenarioJson {
+/// The output of `scenario --format json`.
+public record ScenarioJson(
+        String title,
+        String story,
+        String model,
+        JsonObject bounds,
+        boolean passed,
+        List<String> steps,
+        List<Note> notes,
+        List<Check> checks,
+        List<String> problems,
+        @SerializedName("way") @Nullable Continuation continuation,
+        @Nullable JsonObject trace,
+        List<Question> questions) {
 
-    private static final String AFTER = "after";
+    record Note(int after, String text) {}
 
-    private ScenarioJson() {}
+    record Check(int after, String assertion, boolean passed, @Nullable String found) {}
 
-    /// A scenario that was replayed.
-    ///
-    /// @param way what became of the search for a way on, when one was wanted
-    /// @param trace all steps in the Informal Trace Format
-    public static JsonObject of(
-            ReplayResult replayed,
-            Optional<Way> way,
+    record Question(
+            int after,
+            @SerializedName("place") String path,
+            @Nullable String answer,
+            String result) {}
+
+    record Continuation(boolean found, boolean complete, List<String> steps) {}
+
+    /// @param search the result of the search for a continuation, if one was requested
+    /// @param trace all steps, in the Informal Trace Format
+    public static ScenarioJson of(
+            ReplayResult replay,
+            Optional<Way> search,
             Instance instance,
             Optional<JsonObject> trace) {
-        var scenario = replayed.scenario();
-        var json = new JsonObject();
-        json.addProperty("title", scenario.title());
-        json.addProperty("story", scenario.story());
-        json.addProperty("model", scenario.model());
-        json.add("bounds", ItfTrace.bounds(ModelWords.bounds(instance)));
-        json.addProperty("passed", replayed.passed() && replayed.count(AnswerGrade.OPEN) == 0);
-        json.add("steps", texts(plays(scenario.lines())));
-        json.add("notes", notes(replayed.notes()));
-        json.add("checks", checks(replayed.checks()));
-        json.add("problems", texts(replayed.problems()));
-        json.add("way", CheckJson.orNull(way.map(it -> way(it, instance))));
-        json.add("trace", CheckJson.orNull(trace));
-        json.add("questions", questions(replayed.questions()));
-        return json;
+        var scenario = replay.scenario();
+        return new ScenarioJson(
+                scenario.title(),
+                scenario.story(),
+                scenario.model(),
+                ModelValues.bounds(instance),
+                replay.passed() && replay.count(Answer.OPEN) == 0,
+                stepLines(scenario.lines()),
+                Json.list(replay.notes(), it -> new Note(it.position(), it.line().text())),
+                Json.list(replay.checks(), ScenarioJson::check),
+                List.copyOf(replay.problems()),
+                search.map(it -> continuationOf(it, instance)).orElse(null),
+                trace.orElse(null),
+                Json.list(replay.questions(), ScenarioJson::question));
     }
 
-    private static JsonArray questions(List<ReplayResult.Question> questions) {
-        var array = new JsonArray();
-        for (var question : questions) {
-            var json = new JsonObject();
-            json.addProperty(AFTER, question.position());
-            json.addProperty("place", question.line().place());
-            var answer = question.line().answer().map(it -> new JsonPrimitive(it.toString()));
-            json.add("answer", CheckJson.orNull(answer));
-            var result = question.answer().name().toLowerCase(Locale.ROOT).replace('_', '-');
-            json.addProperty("result", result);
-            array.add(json);
-        }
-        return array;
+    private static Check check(ReplayResult.Asked check) {
+        return new Check(
+                check.position(),
+                check.line().assertion().toString(),
+                check.passed(),
+                check.found().orElse(null));
     }
 
-    private static List<String> plays(List<Line> lines) {
+    private static Question question(ReplayResult.Question question) {
+        return new Question(
+                question.position(),
+                question.line().place(),
+                question.line().answer().map(Object::toString).orElse(null),
+                Json.label(question.answer()));
+    }
+
+    private static Continuation continuationOf(Way search, Instance instance) {
+        return search instanceof Way.Found(var trace, var _)
+                ? new Continuation(true, false, stepLines(Scenario.steps(instance, trace)))
+                : new Continuation(false, search instanceof Way.None, List.of());
+    }
+
+    private static List<String> stepLines(List<Line> lines) {
         return lines.stream().filter(Line.Play.class::isInstance).map(Line::toString).toList();
-    }
-
-    private static JsonArray notes(List<ReplayResult.Note> notes) {
-        var array = new JsonArray();
-        for (var note : notes) {
-            var json = new JsonObject();
-            json.addProperty(AFTER, note.position());
-            json.addProperty("text", note.line().text());
-            array.add(json);
-        }
-        return array;
-    }
-
-    private static JsonArray checks(List<ReplayResult.CheckResult> checks) {
-        var array = new JsonArray();
-        for (var check : checks) {
-            var json = new JsonObject();
-            json.addProperty(AFTER, check.position());
-            json.addProperty("assertion", check.line().assertion().toString());
-            json.addProperty("passed", check.passed());
-            json.add("found", CheckJson.orNull(check.found().map(JsonPrimitive::new)));
-            array.add(json);
-        }
-        return array;
-    }
-
-    private static JsonObject way(Way way, Instance instance) {
-        var json = new JsonObject();
-        json.addProperty("found", way instanceof Way.Found);
-        json.addProperty("complete", way instanceof Way.None);
-        json.add("steps", texts(steps(way, instance)));
-        return json;
-    }
-
-    private static List<String> steps(Way way, Instance instance) {
-        return way instanceof Way.Found(Trace trace, var _)
-                ? plays(Scenario.steps(instance, trace))
-                : List.of();
-    }
-
-    private static JsonArray texts(Collection<String> texts) {
-        var array = new JsonArray();
-        texts.forEach(array::add);
-        return array;
     }
 }

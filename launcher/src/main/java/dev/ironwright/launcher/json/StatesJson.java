@@ -1,59 +1,51 @@
 package dev.ironwright.launcher.json;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
+import com.google.gson.annotations.SerializedName;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.invariants.report.machine.StateMachine;
 import dev.ironwright.invariants.report.machine.TransitionLabel;
 
-import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 
-/// Builds the output of `states --format json`: the nodes and edges of a host's state diagram.
-public final class StatesJson {
+/// The output of `states --format json`: the nodes and edges of a host's state diagram.
+public record StatesJson(
+        String model,
+        String host,
+        List<String> fields,
+        boolean complete,
+        List<Node> nodes,
+        List<Transition> edges) {
 
-    private StatesJson() {}
+    record Node(
+            Map<String, String> values,
+            int states,
+            boolean initial,
+            @SerializedName("staying") List<String> selfLoops) {}
 
-    public static JsonObject of(String model, StateMachine machine, Report report) {
-        var json = new JsonObject();
-        json.addProperty("model", model);
-        json.addProperty("host", machine.subject());
-        var fields = new JsonArray();
-        machine.fields().forEach(fields::add);
-        json.add("fields", fields);
-        json.addProperty("complete", report.exploredAll());
-        var nodes = new JsonArray();
-        machine.nodes().forEach(node -> nodes.add(node(node)));
-        json.add("nodes", nodes);
-        var edges = new JsonArray();
-        machine.edges().forEach(edge -> edges.add(edge(edge)));
-        json.add("edges", edges);
-        return json;
+    record Transition(int from, int to, List<String> steps) {}
+
+    public static StatesJson of(String model, StateMachine machine, Report report) {
+        return new StatesJson(
+                model,
+                machine.subject(),
+                machine.fields(),
+                report.exploredAll(),
+                Json.list(machine.nodes(), StatesJson::node),
+                Json.list(
+                        machine.edges(),
+                        it ->
+                                new Transition(
+                                        it.from(), it.to(), Json.list(it.steps(), Label::text))));
     }
 
-    private static JsonObject node(StateMachine.Node node) {
-        var json = new JsonObject();
-        var values = new JsonObject();
-        node.values().forEach((name, value) -> values.addProperty(name, ValueText.shown(value)));
-        json.add("values", values);
-        json.addProperty("states", node.states());
-        json.addProperty("initial", node.initial());
-        json.add("staying", steps(node.staying()));
-        return json;
-    }
-
-    private static JsonObject edge(StateMachine.Edge edge) {
-        var json = new JsonObject();
-        json.addProperty("from", edge.from());
-        json.addProperty("to", edge.to());
-        json.add("steps", steps(edge.steps()));
-        return json;
-    }
-
-    private static JsonArray steps(Collection<TransitionLabel> labels) {
-        var all = new JsonArray();
-        labels.forEach(label -> all.add(label.text()));
-        return all;
+    private static Node node(StateMachine.Node node) {
+        return new Node(
+                Json.mapValues(node.values(), ValueText::shown),
+                node.states(),
+                node.initial(),
+                Json.list(node.staying(), Label::text));
     }
 }

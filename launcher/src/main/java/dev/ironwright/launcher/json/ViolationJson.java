@@ -1,25 +1,28 @@
 package dev.ironwright.launcher.json;
 
 import com.google.gson.JsonObject;
+import com.google.gson.annotations.SerializedName;
 
 import dev.ironwright.explorer.Report;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 import java.util.Optional;
 
-/// Builds one element of the `violations` array in the JSON output of `check --keep-going`.
-public final class ViolationJson {
+/// An element of `violations` in the output of `check --keep-going`.
+public record ViolationJson(
+        String verdict,
+        VerdictJson.Subject subject,
+        @SerializedName("beyond") List<String> violatedConstraints,
+        @Nullable JsonObject trace) {
 
-    private ViolationJson() {}
-
-    /// A finding with a trace to it.
-    ///
-    /// @param trace in the Informal Trace Format
-    public static JsonObject of(Report report, Optional<JsonObject> trace) {
-        var json = new JsonObject();
-        VerdictJson.addTo(json, report.verdict(), report.instance());
-        json.remove("complete");
-        json.add("beyond", PruningJson.texts(report.remarks().edge().beyond()));
-        json.add("trace", CheckJson.orNull(trace));
-        return json;
+    /// @param trace the counterexample, in the Informal Trace Format
+    public static ViolationJson of(Report report, Optional<JsonObject> trace) {
+        return new ViolationJson(
+                report.verdict().label(),
+                VerdictJson.Subject.of(report.verdict(), report.instance()),
+                report.remarks().edge().beyond(),
+                trace.orElse(null));
     }
 }

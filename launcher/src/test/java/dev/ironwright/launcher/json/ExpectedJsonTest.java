@@ -135,9 +135,10 @@ class ExpectedJsonTest {
     void timeoutsDuringLoadingMatchTheirFiles() throws IOException {
         var elapsed = Duration.ofSeconds(1);
         assertMatchesFile(
-                "induct-timeout", InductionJson.of("lock", "timed out", elapsed).toString());
+                "induct-timeout",
+                Json.write(InductionJson.undecided("lock", "timed out", elapsed)));
         assertMatchesFile(
-                "infer-timeout", InferenceJson.of("lock", "timed out", elapsed).toString());
+                "infer-timeout", Json.write(InferenceJson.undecided("lock", "timed out", elapsed)));
     }
 
     /// Runs a command, and returns its standard output.

@@ -15,8 +15,8 @@ import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
 import dev.ironwright.launcher.cli.common.TimeLimit;
 import dev.ironwright.launcher.console.Console;
-import dev.ironwright.launcher.json.CheckJson;
 import dev.ironwright.launcher.json.EstimateJson;
+import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.text.HeaderText;
 import dev.ironwright.launcher.text.ProgressText;
 import dev.ironwright.protocols.model.MistakeException;
@@ -94,7 +94,6 @@ public final class EstimateCommand implements Command {
         } catch (MistakeException e) {
             throw Failure.mistaken(e, ready.loaded().sources());
         }
-        var size = result.size();
         var applied = result.applied();
         var keep = applied.map(it -> keeping(it.advice(), choice, options.text("--network")));
         switch (options.format()) {
@@ -107,11 +106,8 @@ public final class EstimateCommand implements Command {
                 }
             }
             default -> {
-                var json = EstimateJson.of(ready.spec(), ready.instance(), size);
-                json.add("symbolicTrial", CheckJson.symbolicTrial(result.symbolic()));
-                applied.ifPresent(it ->
-                        json.add("applied", EstimateJson.applied(size, it, keep.orElseThrow())));
-                console.say(json.toString());
+                var json = EstimateJson.of(ready.spec(), ready.instance(), result, keep);
+                console.say(Json.write(json));
             }
         }
         return control.stopped() ? ExitCode.INTERRUPTED : ExitCode.OK;

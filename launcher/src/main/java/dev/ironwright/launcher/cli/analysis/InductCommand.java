@@ -15,6 +15,7 @@ import dev.ironwright.launcher.cli.common.TimeLimit;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.Interruption;
 import dev.ironwright.launcher.json.InductionJson;
+import dev.ironwright.launcher.json.Json;
 
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -76,7 +77,8 @@ public final class InductCommand implements Command {
             var spec = request.choice().spec();
             console.say(
                     json
-                            ? List.of(InductionJson.of(spec, why, limit.elapsed()).toString())
+                            ? List.of(
+                                    Json.write(InductionJson.undecided(spec, why, limit.elapsed())))
                             : new DocumentText(console.ink())
                                     .lines(InductionDocument.undecided(why)));
             return request.exitCode("unknown", Set.of(), control.stopped(), console);
@@ -84,7 +86,7 @@ public final class InductCommand implements Command {
         var report = decide(request, ready.get(), limit, control, console);
         console.say(
                 json
-                        ? List.of(InductionJson.of(ready.get().spec(), report).toString())
+                        ? List.of(Json.write(InductionJson.of(ready.get().spec(), report)))
                         : new DocumentText(console.ink())
                                 .lines(new InductionDocument(report).full()));
         return request.exitCode(report.verdict(), report.broken(), report.cancelled(), console);

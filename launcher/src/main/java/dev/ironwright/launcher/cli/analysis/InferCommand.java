@@ -13,6 +13,7 @@ import dev.ironwright.launcher.cli.common.TimeLimit;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.Interruption;
 import dev.ironwright.launcher.json.InferenceJson;
+import dev.ironwright.launcher.json.Json;
 
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -66,8 +67,9 @@ public final class InferCommand implements Command {
             console.say(
                     request.json()
                             ? List.of(
-                                    InferenceJson.of(request.choice().spec(), why, limit.elapsed())
-                                            .toString())
+                                    Json.write(
+                                            InferenceJson.undecided(
+                                                    request.choice().spec(), why, limit.elapsed())))
                             : new DocumentText(console.ink())
                                     .lines(InductionDocument.undecided(why)));
             return request.exitCode("unknown", Set.of(), control.stopped(), console);
@@ -79,7 +81,7 @@ public final class InferCommand implements Command {
                         console, control, line -> check.run(control, text -> line.say(() -> text)));
         console.say(
                 request.json()
-                        ? List.of(InferenceJson.of(ready.get().spec(), result).toString())
+                        ? List.of(Json.write(InferenceJson.of(ready.get().spec(), result)))
                         : new DocumentText(console.ink())
                                 .lines(new InferenceDocument(result).full()));
         return request.exitCode(

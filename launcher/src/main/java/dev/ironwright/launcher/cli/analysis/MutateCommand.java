@@ -1,9 +1,6 @@
 package dev.ironwright.launcher.cli.analysis;
 
-import com.google.gson.JsonObject;
-
 import dev.ironwright.explorer.Control;
-import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.mutate.MutationDocument;
 import dev.ironwright.invariants.internal.mutate.MutationTesting;
 import dev.ironwright.invariants.mutation.MutationReport;
@@ -17,8 +14,7 @@ import dev.ironwright.launcher.cli.common.Options;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
 import dev.ironwright.launcher.console.Console;
-import dev.ironwright.launcher.json.CheckJson;
-import dev.ironwright.launcher.json.ErrorJson;
+import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.MutationJson;
 import dev.ironwright.launcher.text.HeaderText;
 import dev.ironwright.launcher.text.ProgressText;
@@ -118,7 +114,7 @@ public final class MutateCommand implements Command {
                             .full()
                             .withNote(kept.map(SavedMutants::words)));
         } else {
-            console.say(json(ready, result, kept).toString());
+            console.say(Json.write(json(ready, result, kept)));
         }
         if (!result.originalPasses()) {
             return ExitCode.of(result.original().verdict());
@@ -131,16 +127,12 @@ public final class MutateCommand implements Command {
         console.out().flush();
     }
 
-    private static JsonObject json(
-            Ready ready, MutationReport result, Optional<SavedMutants> kept) {
+    private static Record json(Ready ready, MutationReport result, Optional<SavedMutants> kept) {
         if (result.originalPasses()) {
             return MutationJson.of(ready.spec(), result, kept.map(SavedMutants::json));
         }
-        var verdict = result.original().verdict();
-        var json = CheckJson.of(ready.spec(), result.original(), ready.trace(verdict));
-        if (verdict instanceof Verdict.Failed(var mistake, var _)) {
-            json.add("error", ErrorJson.of(mistake, Optional.of(ready.loaded().sources())));
-        }
-        return json;
+        var original = result.original();
+        return MutationJson.OriginalFails.of(
+                ready.spec(), original, ready.trace(original.verdict()), ready.loaded().sources());
     }
 }

@@ -1,10 +1,8 @@
 package dev.ironwright.launcher.cli.analysis;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
-
 import dev.ironwright.invariants.mutation.Trial;
 import dev.ironwright.invariants.report.Words;
+import dev.ironwright.launcher.json.MutationJson;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -33,15 +31,7 @@ record SavedMutants(Path folder, List<Trial> mutants, Map<String, Trial> student
                                 .formatted(Words.count(students.size(), "student"));
     }
 
-    JsonObject json() {
-        var json = new JsonObject();
-        json.addProperty("folder", folder.toString());
-        var ids = new JsonArray();
-        mutants.forEach(each -> ids.add(each.mutant().id()));
-        json.add("mutants", ids);
-        var all = new JsonObject();
-        students.forEach((name, each) -> all.addProperty(name, each.mutant().id()));
-        json.add("students", all);
-        return json;
+    MutationJson.Saved json() {
+        return MutationJson.Saved.of(folder, mutants, students);
     }
 }

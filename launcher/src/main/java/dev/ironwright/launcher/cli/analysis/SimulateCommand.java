@@ -1,12 +1,9 @@
 package dev.ironwright.launcher.cli.analysis;
 
-import com.google.gson.JsonObject;
-
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
-import dev.ironwright.explorer.WalkReport;
+import dev.ironwright.invariants.internal.simulate.Simulation;
 import dev.ironwright.invariants.internal.simulate.SimulationDocument;
 import dev.ironwright.invariants.internal.simulate.SimulationRequest;
 import dev.ironwright.invariants.options.CommandLineBuilder;
@@ -14,7 +11,6 @@ import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.cli.common.ModelChoice;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
 import dev.ironwright.launcher.cli.common.Options;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
@@ -24,7 +20,7 @@ import dev.ironwright.launcher.cli.trace.ScenarioFile;
 import dev.ironwright.launcher.cli.trace.StartState;
 import dev.ironwright.launcher.cli.trace.TraceFile;
 import dev.ironwright.launcher.console.Console;
-import dev.ironwright.launcher.json.ErrorJson;
+import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.SimulationJson;
 import dev.ironwright.launcher.text.HeaderText;
 
@@ -109,7 +105,10 @@ public final class SimulateCommand implements Command {
                                     .full()
                                     .withNote(written.note()));
             default -> {
-                console.say(json(ready, report, trace).toString());
+                var sources = ready.loaded().sources();
+                var json =
+                        SimulationJson.of(ready.spec(), ready.instance(), sources, report, trace);
+                console.say(Json.write(json));
                 written.note().ifPresent(console::note);
             }
         }
@@ -147,13 +146,5 @@ public final class SimulateCommand implements Command {
                 .option("--guided", options.text("--guided").filter("off"::equals))
                 .option("--from", options.text("--from"))
                 .toString();
-    }
-
-    private static JsonObject json(Ready ready, WalkReport report, Optional<JsonObject> trace) {
-        var json = SimulationJson.of(ready.spec(), ready.instance(), report, trace);
-        if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
-            json.add("error", ErrorJson.of(mistake, Optional.of(ready.loaded().sources())));
-        }
-        return json;
     }
 }

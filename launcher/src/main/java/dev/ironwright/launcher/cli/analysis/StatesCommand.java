@@ -22,6 +22,7 @@ import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.StatesJson;
 import dev.ironwright.launcher.text.StatesText;
 
@@ -101,7 +102,7 @@ public final class StatesCommand implements Command {
             console.note(save(machine, report, target.get()));
         }
         if (options.format() == Format.JSON) {
-            console.say(StatesJson.of(ready.spec(), machine, report).toString());
+            console.say(Json.write(StatesJson.of(ready.spec(), machine, report)));
         } else {
             console.say(new StatesText(console.ink()).lines(machine, report));
             target.ifPresent(file -> console.say("Saved to " + file.path() + "."));

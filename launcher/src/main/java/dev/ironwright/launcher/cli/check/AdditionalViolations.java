@@ -1,6 +1,5 @@
 package dev.ironwright.launcher.cli.check;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Report;
@@ -19,16 +18,15 @@ import java.util.stream.Stream;
 /// Exports the additional violations found by `check --keep-going`.
 record AdditionalViolations(Ready ready, Report report) {
 
-    /// All that breaks, the first included, for programs; empty when the search ended with it.
-    JsonArray json() {
-        var json = new JsonArray();
-        if (report.plan().keepsGoing()) {
-            Stream.concat(Stream.of(report), CheckDocument.further(report).stream())
-                    .filter(each -> each.verdict().counterexample().isPresent())
-                    .map(each -> ViolationJson.of(each, ready.trace(each.verdict())))
-                    .forEach(json::add);
+    /// Returns every violation, including the first. The list is empty without `--keep-going`.
+    List<ViolationJson> json() {
+        if (!report.plan().keepsGoing()) {
+            return List.of();
         }
-        return json;
+        return Stream.concat(Stream.of(report), CheckDocument.further(report).stream())
+                .filter(each -> each.verdict().counterexample().isPresent())
+                .map(each -> ViolationJson.of(each, ready.trace(each.verdict())))
+                .toList();
     }
 
     /// Writes the trace of each finding after the first to a file beside that of the first.

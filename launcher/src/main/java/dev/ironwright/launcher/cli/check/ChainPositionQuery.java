@@ -10,6 +10,7 @@ import dev.ironwright.launcher.cli.trace.StartState;
 import dev.ironwright.launcher.cli.trace.TraceCommand;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.ChainPositionJson;
+import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.text.ChainPositionText;
 import dev.ironwright.protocols.Chain;
 
@@ -29,7 +30,7 @@ record ChainPositionQuery(ParsedOptions given, Console console) {
         var courses = new ChainProgress(ready.instance()).along(asked);
         if (given.format() == Format.JSON) {
             var json = ChainPositionJson.of(spec, ready.instance(), courses, first);
-            console.say(json.toString());
+            console.say(Json.write(json));
         } else {
             console.say(
                     new ChainPositionText(ready.instance(), console.ink()).lines(courses, first));

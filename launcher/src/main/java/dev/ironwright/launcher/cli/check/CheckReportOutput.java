@@ -22,6 +22,7 @@ import dev.ironwright.launcher.ci.SarifJson;
 import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.json.Json;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Final;
@@ -79,7 +80,7 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
         console.say(
                 format == Format.JUNIT
                         ? JUnitXml.of(subject.model(), findings, time)
-                        : SarifJson.of(Version.NUMBER, subject, findings).toString());
+                        : Json.write(SarifJson.of(Version.NUMBER, subject, findings)));
     }
 
     /// Builds the report entries: one for each claim, and one for the search itself.

@@ -1,7 +1,5 @@
 package dev.ironwright.launcher.cli.check;
 
-import com.google.gson.JsonObject;
-
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.invariants.report.text.MistakeText;
 import dev.ironwright.launcher.ci.CheckSubject;
@@ -10,7 +8,7 @@ import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.CheckJson;
-import dev.ironwright.launcher.json.ErrorJson;
+import dev.ironwright.launcher.json.Json;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
@@ -29,7 +27,7 @@ public record FailureReport(Failure failure) {
             Format format, Optional<String> model, List<String> arguments, Console console) {
         print(console);
         if (format == Format.JSON) {
-            console.say(json(model).toString());
+            console.say(Json.write(json(model)));
         } else if (format.isReport()) {
             var subject = new CheckSubject(model.orElse("ironwright"), arguments);
             CheckReportOutput.fail(format, subject, findings(), console);
@@ -87,27 +85,13 @@ public record FailureReport(Failure failure) {
                 : Optional.of(new Span(file, diagnostic.line(), diagnostic.line()));
     }
 
-    private JsonObject json(Optional<String> model) {
-        var json = CheckJson.failed(model);
-        switch (failure.detail()) {
+    private CheckJson json(Optional<String> model) {
+        return switch (failure.detail()) {
             case Failure.General(var kind, var _) ->
-                    json.add("error", ErrorJson.of(kind, Failure.message(failure)));
-            case Failure.Uncompiled(var diagnostics) -> {
-                json.add("error", uncompiled(diagnostics));
-                json.add("errors", ErrorJson.ofTexts(diagnostics));
-            }
-            case Failure.Mistaken(var mistakes, var sources) -> {
-                json.add("error", ErrorJson.of(mistakes.getFirst(), sources));
-                json.add("errors", ErrorJson.of(mistakes, sources));
-            }
-        }
-        return json;
-    }
-
-    private static JsonObject uncompiled(List<Diagnostic> diagnostics) {
-        var first = diagnostics.getFirst();
-        var error = ErrorJson.of("does-not-compile", first.message());
-        ErrorJson.addPlace(error, first);
-        return error;
+                    CheckJson.failed(model, kind, Failure.message(failure));
+            case Failure.Uncompiled(var diagnostics) -> CheckJson.uncompilable(model, diagnostics);
+            case Failure.Mistaken(var mistakes, var sources) ->
+                    CheckJson.malformed(model, mistakes, sources);
+        };
     }
 }

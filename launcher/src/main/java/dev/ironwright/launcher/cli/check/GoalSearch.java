@@ -23,6 +23,7 @@ import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.Interruption;
 import dev.ironwright.launcher.console.ProgressLine;
 import dev.ironwright.launcher.json.GoalJson;
+import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.ObstacleJson;
 import dev.ironwright.launcher.text.HeaderText;
 import dev.ironwright.launcher.text.ProgressText;
@@ -60,9 +61,9 @@ record GoalSearch(CheckArguments request, Ready ready, ParsedOptions given) {
             tell(goal, way, told);
             written.note().ifPresent(told::say);
         } else {
-            var json = GoalJson.of(ready.spec(), ready.instance(), goal, way, trace);
-            ObstacleJson.addTo(json, obstacles, ready.instance(), ready::way);
-            console.say(json.toString());
+            var explanations = ObstacleJson.of(obstacles, ready.instance(), ready::way);
+            var json = GoalJson.of(ready.spec(), ready.instance(), goal, way, trace, explanations);
+            console.say(Json.write(json));
         }
         return written.exit() == ExitCode.OK ? ContinuationTarget.exit(way) : written.exit();
     }

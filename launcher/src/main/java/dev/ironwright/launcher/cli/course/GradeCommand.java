@@ -21,6 +21,7 @@ import dev.ironwright.launcher.grading.LabException;
 import dev.ironwright.launcher.grading.PublicLab;
 import dev.ironwright.launcher.grading.Sandbox;
 import dev.ironwright.launcher.grading.Submission;
+import dev.ironwright.launcher.json.Json;
 
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -105,7 +106,7 @@ public final class GradeCommand implements Command {
             throw Failure.interrupted();
         }
         if (given.format() == Format.JSON) {
-            console.say(GradeJson.of(grade).toString());
+            console.say(Json.write(GradeJson.of(grade)));
         } else {
             console.say(new GradeText(grade, console.ink()).lines());
         }
@@ -149,7 +150,7 @@ public final class GradeCommand implements Command {
             }
             console.say(table.summary(export.unassigned()));
         } else {
-            console.say(GradeJson.of(lab, grades, export.unassigned()).toString());
+            console.say(Json.write(GradeJson.of(lab, grades, export.unassigned())));
         }
         files.write(table);
         return ExitCode.OK;

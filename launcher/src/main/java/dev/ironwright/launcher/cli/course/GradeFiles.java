@@ -7,6 +7,7 @@ import dev.ironwright.launcher.grading.Grade;
 import dev.ironwright.launcher.grading.GradeJson;
 import dev.ironwright.launcher.grading.GradeTable;
 import dev.ironwright.launcher.grading.Submission;
+import dev.ironwright.launcher.json.Json;
 
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -98,7 +99,7 @@ record GradeFiles(
         }
         for (int i = 0; i < gradescope.size(); i++) {
             Grade grade = table.grades().get(i);
-            gradescope.get(i).write(GradeJson.gradescope(grade).toString());
+            gradescope.get(i).write(Json.write(GradeJson.gradescope(grade)));
         }
     }
 }

@@ -1,15 +1,10 @@
 package dev.ironwright.launcher.cli.server;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonNull;
-import com.google.gson.JsonObject;
-
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.conform.ConformanceResult;
 import dev.ironwright.invariants.conform.Logs;
 import dev.ironwright.invariants.conform.RecentSteps;
 import dev.ironwright.invariants.conform.UnreadableLogException;
-import dev.ironwright.invariants.itf.ItfTrace;
 import dev.ironwright.invariants.report.ModelWords;
 import dev.ironwright.invariants.report.StateDifference;
 import dev.ironwright.invariants.report.TraceTree;
@@ -28,6 +23,8 @@ import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.trace.TraceFile;
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.json.ConformanceJson;
+import dev.ironwright.launcher.json.Json;
 import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.runtime.StepLog;
 
@@ -113,7 +110,10 @@ public final class ConformCommand implements Command {
                 way.map(RecentSteps::trace)
                         .map(it -> ready.trace(it, label(answer), property(answer)));
         if (options.format() == Format.JSON) {
-            console.say(json(answer, ready, trace).toString());
+            var json =
+                    ConformanceJson.of(
+                            ready.spec(), ready.instance(), label(answer), answer, trace);
+            console.say(Json.write(json));
         } else {
             console.say(lines(answer, ready, claims.size(), folder, console));
         }
@@ -253,30 +253,5 @@ public final class ConformCommand implements Command {
             lines.addAll(text.changes(StateDifference.between(tree.before(i), step.after())));
         }
         return lines;
-    }
-
-    private static JsonObject json(
-            ConformanceResult answer, Ready ready, Optional<JsonObject> trace) {
-        var json = new JsonObject();
-        json.addProperty("model", ready.spec());
-        json.add("bounds", ItfTrace.bounds(ModelWords.bounds(ready.instance())));
-        json.addProperty("verdict", label(answer));
-        json.addProperty("hosts", answer.extent().hosts());
-        json.addProperty("steps", answer.extent().steps());
-        json.addProperty("asked", answer.extent().asked());
-        json.add("slowClaims", new Gson().toJsonTree(answer.extent().slow()));
-        var place =
-                switch (answer) {
-                    case ConformanceResult.Agrees _ -> null;
-                    case ConformanceResult.Differs differs -> differs.place();
-                    case ConformanceResult.Violated violated -> violated.place();
-                };
-        json.addProperty("place", place);
-        json.addProperty(
-                "what",
-                answer instanceof ConformanceResult.Differs differs ? differs.what() : null);
-        json.addProperty("property", property(answer).orElse(null));
-        json.add("trace", trace.isPresent() ? trace.get() : JsonNull.INSTANCE);
-        return json;
     }
 }

@@ -25,6 +25,7 @@ import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.EventLogJson;
+import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.ReductionJson;
 
 import picocli.CommandLine.Model.CommandSpec;
@@ -90,7 +91,7 @@ public final class ReduceCommand implements Command {
         checkExpected(options);
         var path = options.parameter(0).orElseThrow();
         var text = TraceCommand.read(path);
-        if (EventLogJson.looksLikeOne(text)) {
+        if (EventLogJson.isEventLog(text)) {
             return reduce(read(text), options, console);
         }
         return reduceTrace(ItfFile.read(text), options, console);
@@ -156,14 +157,14 @@ public final class ReduceCommand implements Command {
         if (breach.isPresent()) {
             console.say(
                     json
-                            ? List.of(ReductionJson.of(file, log, breach.get()).toString())
+                            ? List.of(Json.write(ReductionJson.of(file, log, breach.get())))
                             : text.lines(breach.get()));
             var verdict = REFUSED + ":" + breach.get().rule().label();
             return ending(verdict, ExitCode.ASSUMPTION, options, console);
         }
         var reduced = LiptonReduction.of(log);
         if (json) {
-            console.say(ReductionJson.of(file, log, reduced).toString());
+            console.say(Json.write(ReductionJson.of(file, log, reduced)));
             return ending(REDUCED, ExitCode.OK, options, console);
         }
         console.say(text.lines(log, reduced));

@@ -16,6 +16,7 @@ import dev.ironwright.launcher.cli.common.Options;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.ScenarioJson;
 import dev.ironwright.launcher.text.ScenarioText;
 import dev.ironwright.protocols.model.MistakeException;
@@ -104,8 +105,9 @@ public final class ScenarioCommand implements Command {
         var saved = kept.write(() -> same ? end.whole() : end.rebound(), console);
         if (options.format() == Format.JSON) {
             console.say(
-                    ScenarioJson.of(end.replayed(), end.way(), end.ready().instance(), trace)
-                            .toString());
+                    Json.write(
+                            ScenarioJson.of(
+                                    end.replayed(), end.way(), end.ready().instance(), trace)));
         }
         written.note().ifPresent(console::note);
         return Stream.of(end.exit(), written.exit(), saved)
@@ -118,7 +120,7 @@ public final class ScenarioCommand implements Command {
         var all = new ScenarioList(ScenarioChoice.builtIn());
         switch (options.format()) {
             case TEXT -> console.say(all.lines(console.ink()));
-            default -> console.say(all.json().toString());
+            default -> console.say(all.json());
         }
         return ExitCode.OK;
     }

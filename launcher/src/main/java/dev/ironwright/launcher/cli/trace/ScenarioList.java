@@ -1,11 +1,9 @@
 package dev.ironwright.launcher.cli.trace;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
-
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.cli.trace.ScenarioChoice.BuiltIn;
+import dev.ironwright.launcher.json.Json;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -32,17 +30,12 @@ record ScenarioList(List<BuiltIn> all) {
         return lines;
     }
 
-    JsonObject json() {
-        var scenarios = new JsonArray();
-        for (var each : all) {
-            var scenario = new JsonObject();
-            scenario.addProperty("model", each.model());
-            scenario.addProperty("name", each.name());
-            scenario.addProperty("title", each.title());
-            scenarios.add(scenario);
-        }
-        var json = new JsonObject();
-        json.add("scenarios", scenarios);
-        return json;
+    String json() {
+        var entries = all.stream().map(it -> new EntryJson(it.model(), it.name(), it.title()));
+        return Json.write(new ScenariosJson(entries.toList()));
     }
+
+    record ScenariosJson(List<EntryJson> scenarios) {}
+
+    record EntryJson(String model, String name, String title) {}
 }

@@ -1,0 +1,28 @@
+package dev.ironwright.launcher.json;
+
+import dev.ironwright.invariants.reduction.IoEvent;
+
+import java.util.Optional;
+
+/// An I/O event, as it appears in event logs and in the output of `reduce`.
+record EventJson(String host, int step, String kind, Optional<PacketKeys> packet) {
+
+    record PacketKeys(String source, String destination, String message) implements Json.Section {
+        static PacketKeys of(IoEvent.Parcel packet) {
+            return new PacketKeys(packet.source(), packet.destination(), packet.message());
+        }
+    }
+
+    static EventJson of(IoEvent event) {
+        return switch (event) {
+            case IoEvent.Received(var host, var step, var packet) ->
+                    new EventJson(host, step, "receive", Optional.of(PacketKeys.of(packet)));
+            case IoEvent.Sent(var host, var step, var packet) ->
+                    new EventJson(host, step, "send", Optional.of(PacketKeys.of(packet)));
+            case IoEvent.ReadClock(var host, var step) ->
+                    new EventJson(host, step, "clock", Optional.empty());
+            case IoEvent.FoundNothing(var host, var step) ->
+                    new EventJson(host, step, "empty", Optional.empty());
+        };
+    }
+}

@@ -1,0 +1,138 @@
+package dev.ironwright.launcher.json;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.TypeAdapter;
+import com.google.gson.annotations.SerializedName;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonWriter;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.lang.reflect.RecordComponent;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+
+/// Serializes records as compact JSON, with one key for each component, in declaration order.
+///
+/// - A null component is written as `null`.
+/// - An empty [Optional] is omitted together with its key.
+/// - The keys of a [Section] are written directly into the enclosing object.
+/// - [SerializedName] overrides the name of a key.
+///
+/// Component names are part of the documented output, so renaming one is a breaking change.
+public final class Json {
+    private static final Gson GSON =
+            new GsonBuilder()
+                    .serializeNulls()
+                    .serializeSpecialFloatingPointValues()
+                    .disableHtmlEscaping()
+                    .registerTypeHierarchyAdapter(Record.class, new RecordAdapter())
+                    .create();
+
+    /// A group of keys that appears in the enclosing object instead of a nested one.
+    public interface Section {}
+
+    private Json() {}
+
+    /// Returns the record as one line of JSON.
+    public static String write(Record record) {
+        return GSON.toJson(record);
+    }
+
+    /// Converts each element of a collection.
+    static <T, R> List<R> list(Collection<T> elements, Function<? super T, R> convert) {
+        return elements.stream().map(convert).toList();
+    }
+
+    /// Returns a map with an entry for each element, in the order of the collection.
+    static <T, V> Map<String, V> map(
+            Collection<T> elements, Function<T, String> key, Function<T, V> value) {
+        var map = new LinkedHashMap<String, V>();
+        elements.forEach(element -> map.put(key.apply(element), value.apply(element)));
+        return map;
+    }
+
+    /// Converts the values of a map, and keeps their order.
+    static <T, V> Map<String, V> mapValues(Map<String, T> map, Function<T, V> convert) {
+        return map(map.entrySet(), Map.Entry::getKey, entry -> convert.apply(entry.getValue()));
+    }
+
+    /// Returns a duration in seconds, truncated to milliseconds.
+    public static double seconds(Duration time) {
+        return time.toMillis() / 1e3;
+    }
+
+    /// Returns the name of a constant in lower case, with hyphens between the words.
+    static String label(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    static @Nullable Integer orNull(OptionalInt number) {
+        return number.isPresent() ? number.getAsInt() : null;
+    }
+
+    private static final class RecordAdapter extends TypeAdapter<Record> {
+        @Override
+        public void write(JsonWriter out, Record record) throws IOException {
+            out.beginObject();
+            writeComponents(out, record);
+            out.endObject();
+        }
+
+        private static void writeComponents(JsonWriter out, Object record) throws IOException {
+            for (var component : record.getClass().getRecordComponents()) {
+                var value = valueOf(component, record);
+                if (value instanceof Optional<?> optional) {
+                    if (optional.isEmpty()) {
+                        continue;
+                    }
+                    value = optional.get();
+                }
+                if (value instanceof Section) {
+                    writeComponents(out, value);
+                } else {
+                    out.name(key(component));
+                    GSON.toJson(value, adapterType(value), out);
+                }
+            }
+        }
+
+        private static String key(RecordComponent component) {
+            var name = component.getAccessor().getAnnotation(SerializedName.class);
+            return name == null ? component.getName() : name.value();
+        }
+
+        /// Maps all implementations of a collection to one type, so that Gson creates one adapter.
+        private static Class<?> adapterType(@Nullable Object value) {
+            return switch (value) {
+                case Collection<?> _ -> Collection.class;
+                case Map<?, ?> _ -> Map.class;
+                case null, default -> Object.class;
+            };
+        }
+
+        private static @Nullable Object valueOf(RecordComponent component, Object record) {
+            try {
+                var accessor = component.getAccessor();
+                accessor.setAccessible(true);
+                return accessor.invoke(record);
+            } catch (ReflectiveOperationException e) {
+                throw new LinkageError("cannot read " + component, e);
+            }
+        }
+
+        @Override
+        public Record read(JsonReader in) {
+            throw new UnsupportedOperationException("the output records are only written");
+        }
+    }
+}
