@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.invariants.estimate.SymbolicTrial;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,13 +153,21 @@ class SymbolicCheckTest {
         assertTrue(run.exit() != 0 && run.err().contains("search: symbolic"), run.err());
     }
 
+    /// The explicit searches cannot finish 10^12 states on any machine, and the trial has a budget
+    /// of states instead of time.
     @Test
     void aStoppedSearchAndAnEstimateRecommendSymbolicSearch() throws IOException {
         var model = counters("set: hosts=2\n");
 
-        for (var command : List.of("check", "estimate")) {
-            var run = Run.of(command, model, "--set", "hosts=12", "--max-time", "3s");
-            assertTrue(run.out().contains("Try --search symbolic."), run.out());
+        System.setProperty(SymbolicTrial.STATE_BUDGET, "10000000000000");
+        try {
+            var check = Run.of("check", model, "--set", "hosts=12", "--max-states", "100000");
+            var estimate = Run.of("estimate", model, "--set", "hosts=12", "--max-time", "3s");
+            for (var run : List.of(check, estimate)) {
+                assertTrue(run.out().contains("Try --search symbolic."), run.out());
+            }
+        } finally {
+            System.clearProperty(SymbolicTrial.STATE_BUDGET);
         }
     }
 

@@ -28,6 +28,10 @@ import java.util.Set;
 /// @param census the statistics of the trial
 /// @param conclusive whether the trial reached a verdict
 public record SymbolicTrial(Census census, boolean conclusive) {
+    /// The system property that replaces a trial's time limit with a number of states, so that a
+    /// test does not depend on the speed of the machine.
+    public static final String STATE_BUDGET = "ironwright.symbolicTrial.states";
+
     private static final Set<Verdict.Limit> RESOURCES =
             Set.of(
                     Verdict.Limit.STATES,
@@ -58,7 +62,8 @@ public record SymbolicTrial(Census census, boolean conclusive) {
                 report.verdict() instanceof Verdict.HoldsWithin within
                         && RESOURCES.contains(within.limit())
                         && explicit.symbolic().isEmpty()
-                        && explicit.elapsed().compareTo(MIN_SEARCH) >= 0
+                        && (explicit.elapsed().compareTo(MIN_SEARCH) >= 0
+                                || Long.getLong(STATE_BUDGET) != null)
                         && report.remarks().forecast().flatMap(Forecast::whyEndless).isEmpty();
         var time =
                 Comparators.max(
@@ -84,8 +89,12 @@ public record SymbolicTrial(Census census, boolean conclusive) {
                         .withOrder(Order.SYMBOLIC)
                         .withStorage(storage)
                         .withWorkers(plan.workers())
-                        .withDeadlock(plan.deadlock())
-                        .withMaxTime(plan.maxTime());
+                        .withDeadlock(plan.deadlock());
+        var budget = Long.getLong(STATE_BUDGET);
+        symbolic =
+                budget == null
+                        ? symbolic.withMaxTime(plan.maxTime())
+                        : symbolic.withMaxStates(budget);
         var rounds = new ArrayList<Census>();
         Report report;
         try {

@@ -25,6 +25,8 @@ public record ConformanceJson(
         @Nullable String property,
         @Nullable JsonObject trace) {
 
+    /// Converts the result of validating step logs.
+    ///
     /// @param trace the steps that lead to the mismatch or violation, in the Informal Trace Format
     public static ConformanceJson of(
             String model,

@@ -62,6 +62,8 @@ public record EstimateJson(
     record SearchSize(
             long distinctStates, boolean complete, @Nullable Double states, double seconds) {}
 
+    /// Converts the result of an estimation.
+    ///
     /// @param command the `check` command that is equivalent to the applied suggestion, if any
     public static EstimateJson of(
             String model, Instance instance, Estimation.Result result, Optional<String> command) {

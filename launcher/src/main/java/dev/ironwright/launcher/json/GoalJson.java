@@ -21,6 +21,8 @@ public record GoalJson(
         @Nullable JsonObject trace,
         List<ObstacleJson> obstacles) {
 
+    /// Converts the result of a search for a goal.
+    ///
     /// @param trace the path to the goal, in the Informal Trace Format
     public static GoalJson of(
             String model,

@@ -23,6 +23,8 @@ public record ObstacleJson(
     record DisabledStep(
             String action, @Nullable String host, @Nullable JsonElement packet, String reason) {}
 
+    /// Converts the obstacles of unreachable goals.
+    ///
     /// @param toItf returns an obstacle's trace in the Informal Trace Format
     public static List<ObstacleJson> of(
             List<GoalObstacle> obstacles,

@@ -42,6 +42,8 @@ public record ScenarioJson(
 
     record Continuation(boolean found, boolean complete, List<String> steps) {}
 
+    /// Converts the result of a replay.
+    ///
     /// @param search the result of the search for a continuation, if one was requested
     /// @param trace all steps, in the Informal Trace Format
     public static ScenarioJson of(

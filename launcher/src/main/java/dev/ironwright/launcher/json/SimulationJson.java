@@ -41,6 +41,8 @@ public record SimulationJson(
     record WalkCoverage(
             long hostStates, long localSteps, Map<String, Long> actions, List<String> goals) {}
 
+    /// Converts the result of a simulation.
+    ///
     /// @param trace the counterexample, in the Informal Trace Format
     public static SimulationJson of(
             String model,

@@ -17,6 +17,8 @@ public record ViolationJson(
         @SerializedName("beyond") List<String> violatedConstraints,
         @Nullable JsonObject trace) {
 
+    /// Converts the report of one violation.
+    ///
     /// @param trace the counterexample, in the Informal Trace Format
     public static ViolationJson of(Report report, Optional<JsonObject> trace) {
         return new ViolationJson(

@@ -9,27 +9,25 @@ public final class TimeBudget {
 
     private static final Duration MIN_REMAINING = Duration.ofMillis(1);
 
-    private final InductionLimits limits;
     private final Control control;
     private final long start;
     private final Duration end;
 
     /// Creates a budget that starts now.
     public TimeBudget(InductionLimits limits, Control control) {
-        this(limits, control, System.nanoTime(), limits.time());
+        this(control, System.nanoTime(), limits.time());
     }
 
-    private TimeBudget(InductionLimits limits, Control control, long start, Duration end) {
-        this.limits = limits;
+    private TimeBudget(Control control, long start, Duration end) {
         this.control = control;
         this.start = start;
         this.end = end;
     }
 
-    /// Returns a shorter budget that starts now and ends no later than this one.
-    public TimeBudget part(Duration maxDuration) {
-        var until = elapsed().plus(maxDuration);
-        return new TimeBudget(limits, control, start, until.compareTo(end) < 0 ? until : end);
+    /// A part of the time that begins now.
+    public TimeBudget part(Duration most) {
+        var until = elapsed().plus(most);
+        return new TimeBudget(control, start, until.compareTo(end) < 0 ? until : end);
     }
 
     public Duration elapsed() {
@@ -55,12 +53,7 @@ public final class TimeBudget {
         return left.compareTo(MIN_REMAINING) < 0 ? MIN_REMAINING : left;
     }
 
-    /// How long one problem may take.
-    public Duration forOne() {
-        return left().compareTo(limits.problem()) < 0 ? left() : limits.problem();
-    }
-
-    /// Returns the reason to report for an undecided obligation.
+    /// Why something was not decided.
     public String why() {
         if (control.stopped()) {
             return "the check was interrupted";
