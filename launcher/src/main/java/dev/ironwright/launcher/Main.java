@@ -21,15 +21,15 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        var words = List.of(args);
+        var arguments = List.of(args);
         var out = new ProcessOutput(new FileOutputStream(FileDescriptor.out));
         var err = new ProcessOutput(new FileOutputStream(FileDescriptor.err));
-        var console = new Console(stream(out), stream(err), ProcessEnvironment.ofProcess());
+        var console = new Console(utf8Stream(out), utf8Stream(err), ProcessEnvironment.ofProcess());
         var commands = new Commands(console);
-        if (!words.isEmpty() && !words.getFirst().equals("window")) {
-            Interruption.listen(() -> commands.leave(words, out));
+        if (!arguments.isEmpty() && !arguments.getFirst().equals("window")) {
+            Interruption.listen(() -> commands.leave(arguments, out));
         }
-        int exit = commands.run(words);
+        int exit = commands.run(arguments);
         Interruption.over();
         // YARN reports a driver that calls System.exit as failed, even with status 0.
         if (exit != 0 || !"cluster".equals(System.getProperty("spark.submit.deployMode"))) {
@@ -43,8 +43,8 @@ public final class Main {
                 .run(List.of(args));
     }
 
-    /// Uses UTF-8 in every locale, as JSON requires.
-    private static PrintStream stream(ProcessOutput output) {
+    /// Wraps an output in a buffered stream that uses UTF-8 in every locale, as JSON requires.
+    private static PrintStream utf8Stream(ProcessOutput output) {
         return new PrintStream(
                 new BufferedOutputStream(output, BUFFER), true, StandardCharsets.UTF_8);
     }

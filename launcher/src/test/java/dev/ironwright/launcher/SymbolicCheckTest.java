@@ -39,7 +39,7 @@ class SymbolicCheckTest {
     }
 
     @Test
-    void figuresThatDoNotApplyAreNull() {
+    void symbolicSearchReportsNullForExplicitOnlyStatistics() {
         var json =
                 Run.of(
                                 "check",
@@ -65,7 +65,7 @@ class SymbolicCheckTest {
     }
 
     @Test
-    void aCounterexampleIsThatOfTheExplicitSearch() {
+    void symbolicCounterexampleEqualsExplicitCounterexample() {
         var explicit = Run.of("check", "lock:ignores-epochs", "--format", "json");
         var symbolic =
                 Run.of("check", "lock:ignores-epochs", "--format", "json", "--search", "symbolic");
@@ -77,7 +77,7 @@ class SymbolicCheckTest {
     }
 
     @Test
-    void livenessClaimsAreNamedAndMakeTheVerdictInconclusive() {
+    void symbolicSearchListsLivenessClaimsAsUnsupportedAndIsInconclusive() {
         var explicit = Run.of("check", "lock", "--set", "fair=true", "--format", "json").json();
         var claim =
                 explicit.getAsJsonArray("temporal")
@@ -126,7 +126,7 @@ class SymbolicCheckTest {
     }
 
     @Test
-    void aConfigurationSelectsTheSearchUnlessAnOptionDoes() throws IOException {
+    void searchOptionOverridesSearchOrderOfConfiguration() throws IOException {
         var spec = counters("Many counters.\r\nsearch: symbolic\r\nset: hosts=20\r\n") + ":wide";
 
         var wide = Run.of("check", spec);
@@ -156,7 +156,7 @@ class SymbolicCheckTest {
     /// The explicit searches cannot finish 10^12 states on any machine, and the trial has a budget
     /// of states instead of time.
     @Test
-    void aStoppedSearchAndAnEstimateRecommendSymbolicSearch() throws IOException {
+    void incompleteCheckAndEstimateRecommendSymbolicSearch() throws IOException {
         var model = counters("set: hosts=2\n");
 
         System.setProperty(SymbolicTrial.STATE_BUDGET, "10000000000000");

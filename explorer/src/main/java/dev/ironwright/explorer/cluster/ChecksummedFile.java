@@ -27,7 +27,7 @@ import java.util.zip.CheckedOutputStream;
 /// @param name the file's path relative to the folder
 record ChecksummedFile(Path folder, String name) {
 
-    private static final int BUFFER = 1 << 16;
+    private static final int BUFFER_BYTES = 1 << 16;
 
     Path path() {
         return folder.resolve(name);
@@ -44,23 +44,23 @@ record ChecksummedFile(Path folder, String name) {
     /// @param durable whether to sync the file and its directory entry
     long write(LevelFiles.Writing content, boolean durable) {
         var parent = path().resolveSibling("");
-        var unfinished = folder.resolve(name + "." + UUID.randomUUID());
+        var temporaryFile = folder.resolve(name + "." + UUID.randomUUID());
         try {
             Folders.create(parent);
-            try (var file = Files.newOutputStream(unfinished)) {
+            try (var file = Files.newOutputStream(temporaryFile)) {
                 var checked = new CheckedOutputStream(file, newChecksum());
-                var out = new DataOutputStream(new BufferedOutputStream(checked, BUFFER));
+                var out = new DataOutputStream(new BufferedOutputStream(checked, BUFFER_BYTES));
                 content.to(out);
                 out.flush();
                 out.writeInt((int) checked.getChecksum().getValue());
                 out.flush();
             }
             if (durable) {
-                Folders.syncFile(unfinished);
+                Folders.syncFile(temporaryFile);
             }
-            long bytes = Files.size(unfinished);
+            long bytes = Files.size(temporaryFile);
             Files.move(
-                    unfinished,
+                    temporaryFile,
                     path(),
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
@@ -78,7 +78,7 @@ record ChecksummedFile(Path folder, String name) {
     DataInputStream open() throws IOException {
         long length = verify();
         var content = new Content(Files.newInputStream(path()), length);
-        return new DataInputStream(new BufferedInputStream(content, BUFFER));
+        return new DataInputStream(new BufferedInputStream(content, BUFFER_BYTES));
     }
 
     /// The bytes before the checksum. A remote stream may report no available bytes before its
@@ -100,8 +100,8 @@ record ChecksummedFile(Path folder, String name) {
 
         @Override
         public int read() throws IOException {
-            var one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+            var singleByte = new byte[1];
+            return read(singleByte, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(singleByte[0]);
         }
 
         @Override
@@ -125,7 +125,7 @@ record ChecksummedFile(Path folder, String name) {
     ///
     /// @throws CheckpointException if the file is missing or damaged
     long verify() {
-        try (var in = new BufferedInputStream(Files.newInputStream(path()), BUFFER)) {
+        try (var in = new BufferedInputStream(Files.newInputStream(path()), BUFFER_BYTES)) {
             long length = Math.max(0, Files.size(path()) - Integer.BYTES);
             var content = new CheckedInputStream(ByteStreams.limit(in, length), newChecksum());
             ByteStreams.exhaust(content);

@@ -10,30 +10,30 @@ import java.util.Map;
 /// @param nanos the elapsed search time
 public record FinishedLevel(int partitions, long nanos, List<Merged> merged) {
 
-    /// The same without values, which have a file of their own.
+    /// Returns a copy without the model values, which are stored in a separate file.
     public FinishedLevel withoutValues() {
         return new FinishedLevel(
                 partitions, nanos, merged.stream().map(Merged::withoutValues).toList());
     }
 
-    /// Everything that was told by those who found the states.
+    /// Returns the reports of all expansion tasks that contributed to this level.
     public List<Expanded> expanded() {
         return merged.stream().flatMap(each -> each.expanded().stream()).toList();
     }
 
-    /// How many states it has.
+    /// Returns the number of new states in this level.
     public long found() {
         return merged.stream().mapToLong(Merged::found).sum();
     }
 
-    static Expanded withoutValues(Expanded all) {
+    static Expanded withoutValues(Expanded report) {
         return new Expanded(
-                all.process(),
-                all.generated(),
-                all.cells(),
-                all.coverage(),
-                all.stopped(),
-                all.sightings(),
+                report.process(),
+                report.generated(),
+                report.cells(),
+                report.coverage(),
+                report.stopped(),
+                report.sightings(),
                 Map.of());
     }
 }

@@ -39,7 +39,7 @@ public record LevelFiles(Path folder) {
         return new LevelFiles(checkpoint.resolve(PRIMARY));
     }
 
-    /// The other of a checkpoint's two level folders, into which a recheck writes.
+    /// Returns the other of a checkpoint's two level folders, into which a recheck writes.
     public LevelFiles alternate() {
         return new LevelFiles(
                 folder.resolveSibling(folder.endsWith(PRIMARY) ? ALTERNATE : PRIMARY));
@@ -105,9 +105,10 @@ public record LevelFiles(Path folder) {
         void to(DataOutputStream out) throws IOException;
     }
 
-    /// Temporary levels do not outlive the search, so only those of a checkpoint are synced.
-    private long write(ChecksummedFile file, Writing writing) {
-        return file.write(writing, folder.endsWith(PRIMARY) || folder.endsWith(ALTERNATE));
+    /// Writes a file and returns its size. Only the levels of a checkpoint are synced to disk,
+    /// because temporary levels do not outlive the search.
+    private long write(ChecksummedFile file, Writing content) {
+        return file.write(content, folder.endsWith(PRIMARY) || folder.endsWith(ALTERNATE));
     }
 
     /// Writes the states of a partition, and returns the file size.
@@ -137,19 +138,19 @@ public record LevelFiles(Path folder) {
     /// Passes every fingerprint of a partition and level to `action`, including those of pruned
     /// states.
     public void fingerprints(int level, int partition, LongConsumer action) {
-        longs(file(level, partition, "found"), 2, action);
-        longs(file(level, partition, "left"), 1, action);
+        forEachLong(file(level, partition, "found"), 2, action);
+        forEachLong(file(level, partition, "left"), 1, action);
     }
 
-    /// Calls back for every `step`-th word of a file.
-    private static void longs(ChecksummedFile file, int step, LongConsumer action) {
+    /// Passes every `stride`-th long of a file to `action`, starting with the first.
+    private static void forEachLong(ChecksummedFile file, int stride, LongConsumer action) {
         try (var channel = Channels.newChannel(file.open())) {
             var bytes = ByteBuffer.allocate(1 << 16);
             while (channel.read(bytes) >= 0) {
                 bytes.flip();
-                while (bytes.remaining() >= step * Long.BYTES) {
+                while (bytes.remaining() >= stride * Long.BYTES) {
                     action.accept(bytes.getLong());
-                    bytes.position(bytes.position() + (step - 1) * Long.BYTES);
+                    bytes.position(bytes.position() + (stride - 1) * Long.BYTES);
                 }
                 bytes.compact();
             }
@@ -164,9 +165,9 @@ public record LevelFiles(Path folder) {
         try (var in = file(level, partition, "found").open()) {
             while (in.available() > 0) {
                 long state = in.readLong();
-                long from = in.readLong();
+                long predecessor = in.readLong();
                 if (state == fingerprint) {
-                    return OptionalLong.of(from);
+                    return OptionalLong.of(predecessor);
                 }
             }
             return OptionalLong.empty();

@@ -22,16 +22,17 @@ public record LevelTask(
         long stepNanos)
         implements Serializable {
 
-    /// Another number than that of the fingerprint set, so that a partition fills all of its segments.
-    private static final long SPREAD = 0xD1B54A32D192ED03L;
+    /// The hash multiplier. It differs from that of the fingerprint set, so that the states of
+    /// one partition spread over all segments of the set.
+    private static final long HASH_MULTIPLIER = 0xD1B54A32D192ED03L;
 
-    /// The files of the levels.
+    /// Returns the level files of the search.
     public LevelFiles files() {
         return new LevelFiles(Locations.path(folder));
     }
 
-    /// The partition to which a state belongs.
+    /// Returns the partition that owns a state.
     public int partitionOf(long fingerprint) {
-        return (int) Math.unsignedMultiplyHigh(fingerprint * SPREAD, partitions);
+        return (int) Math.unsignedMultiplyHigh(fingerprint * HASH_MULTIPLIER, partitions);
     }
 }

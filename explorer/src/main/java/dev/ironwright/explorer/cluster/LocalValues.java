@@ -19,63 +19,64 @@ public final class LocalValues {
         this.equivalence = equivalence;
     }
 
-    /// The word by which other processes know a value.
+    /// Registers a value, and returns the hash that identifies it in all processes.
     ///
-    /// @throws dev.ironwright.protocols.model.MistakeException when another value has the same
-    public long wordOf(Object value) {
-        long word = StableHash.of(value);
-        learn(word, value);
-        return word;
+    /// @throws dev.ironwright.protocols.model.MistakeException if a different value has the
+    /// same hash
+    public long hashOf(Object value) {
+        long hash = StableHash.of(value);
+        learn(hash, value);
+        return hash;
     }
 
-    /// Takes in a value that another process told of.
+    /// Registers a value that another process published.
     ///
-    /// @throws dev.ironwright.protocols.model.MistakeException when another value has the same word, or
-    ///     this one has another here
-    public void tell(long word, Object value) {
-        if (StableHash.of(value) != word) {
-            throw refused(
+    /// @throws dev.ironwright.protocols.model.MistakeException if a different value has the
+    /// same hash, or this process computes another hash for the value
+    public void registerPublished(long hash, Object value) {
+        if (StableHash.of(value) != hash) {
+            throw hashError(
                     value,
                     "cluster processes compute different hashes for the value " + value,
                     "Its hashCode() may depend on an enum or on object identity. Make"
                             + " the class a record.");
         }
-        learn(word, value);
+        learn(hash, value);
     }
 
-    private void learn(long word, Object value) {
-        var known = values.putIfAbsent(word, value);
-        if (known != null && !known.equals(value)) {
-            throw refused(
+    private void learn(long hash, Object value) {
+        var existing = values.putIfAbsent(hash, value);
+        if (existing != null && !existing.equals(value)) {
+            throw hashError(
                     value,
                     "a cluster search cannot distinguish two values with the same hash:"
-                            + " %s and %s".formatted(value, known),
+                            + " %s and %s".formatted(value, existing),
                     "Their hashCode() results collide. Make the class a record, which"
                             + " gets a 64-bit hash.");
         }
-        if (known != null && !equivalence.equivalent(known, value)) {
-            throw refused(
+        if (existing != null && !equivalence.equivalent(existing, value)) {
+            throw hashError(
                     value,
                     "a cluster search cannot distinguish equal values that behave differently:"
-                            + " %s and %s".formatted(value, known),
+                            + " %s and %s".formatted(value, existing),
                     "Use a List where order matters and Set.copyOf or Map.copyOf elsewhere,"
                             + " and compare values with equals.");
         }
     }
 
-    private static RuntimeException refused(Object value, String what, String usualCause) {
+    private static RuntimeException hashError(Object value, String message, String usualCause) {
         return new Mistake(
                         Mistake.Kind.MALFORMED,
                         Mistake.Site.of(value.getClass(), "hashCode"),
-                        what,
+                        message,
                         usualCause)
                 .asException();
     }
 
-    /// The value behind a word that was told before.
-    public Object value(long word) {
+    /// Returns the registered value with the given hash.
+    public Object value(long hash) {
         return Objects.requireNonNull(
-                values.get(word),
-                () -> "no cluster process published the value with hash " + Long.toHexString(word));
+                values.get(hash),
+                () -> "no cluster process published the value with hash " + Long.toHexString(hash));
     }
 }

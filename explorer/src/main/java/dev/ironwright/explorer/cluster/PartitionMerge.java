@@ -16,97 +16,97 @@ import java.util.List;
 /// writes the new states to the next level's files.
 public final class PartitionMerge {
 
-    /// A block with so many states is written.
-    private static final int MANY = 1 << 16;
+    /// The number of states at which a block is written.
+    private static final int BLOCK_STATES = 1 << 16;
 
     private final LevelTask task;
     private final int partition;
-    private final HeapSet before;
-    private final HeapSet last;
+    private final HeapSet earlierLevels;
+    private final HeapSet nextLevel;
     private final ValueCoding coding;
     private final long[] byAction;
     private final long[] leftOut;
     private final List<Expanded> expanded = new ArrayList<>();
-    private long found;
+    private long newStateCount;
 
     /// The visited fingerprints of one partition.
     ///
-    /// @param before the fingerprints up to the level being expanded
-    /// @param last receives the fingerprints of the next level
-    public record Known(HeapSet before, HeapSet last) {}
+    /// @param earlierLevels the fingerprints up to the level being expanded
+    /// @param nextLevel receives the fingerprints of the next level
+    public record VisitedSets(HeapSet earlierLevels, HeapSet nextLevel) {}
 
     public PartitionMerge(
             LevelTask task,
             int partition,
-            Known known,
+            VisitedSets known,
             ValueCoding coding,
             int actions,
             int constraints) {
         this.task = task;
         this.partition = partition;
-        before = known.before;
-        last = known.last;
+        earlierLevels = known.earlierLevels;
+        nextLevel = known.nextLevel;
         this.coding = coding;
         byAction = new long[actions + 1];
         leftOut = new long[constraints];
     }
 
     /// Writes the files of the partition in the next level.
-    public Merged write(Iterator<PartitionData> parcels) {
-        var inner = new long[1];
+    public Merged write(Iterator<PartitionData> incoming) {
+        var nestedBytes = new long[1];
         long bytes =
                 task.files()
                         .writeLeftOut(
                                 task.level() + 1,
                                 partition,
-                                left -> inner[0] = write(parcels, left));
+                                prunedOut -> nestedBytes[0] = write(incoming, prunedOut));
         return new Merged(
-                found,
+                newStateCount,
                 Arrays.stream(byAction).boxed().toList(),
                 Arrays.stream(leftOut).boxed().toList(),
-                bytes + inner[0],
+                bytes + nestedBytes[0],
                 expanded);
     }
 
-    private long write(Iterator<PartitionData> parcels, DataOutputStream left) {
-        var inner = new long[1];
+    private long write(Iterator<PartitionData> incoming, DataOutputStream prunedOut) {
+        var nestedBytes = new long[1];
         long bytes =
                 task.files()
                         .writeFound(
                                 task.level() + 1,
                                 partition,
-                                pairs -> inner[0] = write(parcels, left, pairs));
-        return bytes + inner[0];
+                                pairs -> nestedBytes[0] = write(incoming, prunedOut, pairs));
+        return bytes + nestedBytes[0];
     }
 
     private long write(
-            Iterator<PartitionData> parcels, DataOutputStream left, DataOutputStream pairs) {
+            Iterator<PartitionData> incoming, DataOutputStream prunedOut, DataOutputStream pairs) {
         return task.files()
                 .writeStates(
                         task.level() + 1,
                         partition,
-                        states -> merge(parcels, new Outputs(states, pairs, left)));
+                        states -> merge(incoming, new Outputs(states, pairs, prunedOut)));
     }
 
     private record Outputs(
             DataOutputStream states, DataOutputStream pairs, DataOutputStream leftOut) {}
 
-    private void merge(Iterator<PartitionData> parcels, Outputs out) throws IOException {
-        var fresh = new StateBlock();
-        while (parcels.hasNext()) {
-            var parcel = parcels.next();
-            if (parcel.states()) {
-                add(read(parcel.content()), fresh, out);
-                if (fresh.size() >= MANY) {
-                    out.states.write(fresh.toBytes());
-                    fresh = new StateBlock();
+    private void merge(Iterator<PartitionData> incoming, Outputs out) throws IOException {
+        var newStates = new StateBlock();
+        while (incoming.hasNext()) {
+            var data = incoming.next();
+            if (data.states()) {
+                add(read(data.content()), newStates, out);
+                if (newStates.size() >= BLOCK_STATES) {
+                    out.states.write(newStates.toBytes());
+                    newStates = new StateBlock();
                 }
             } else {
-                expanded.add(coding.read(parcel.content(), Expanded.class));
+                expanded.add(coding.read(data.content(), Expanded.class));
             }
         }
-        if (fresh.size() > 0) {
-            out.states.write(fresh.toBytes());
+        if (newStates.size() > 0) {
+            out.states.write(newStates.toBytes());
         }
     }
 
@@ -118,21 +118,21 @@ public final class PartitionMerge {
         }
     }
 
-    private void add(StateBlock block, StateBlock to, Outputs out) throws IOException {
-        var adder = to.adder(block.names());
+    private void add(StateBlock block, StateBlock target, Outputs out) throws IOException {
+        var adder = target.adder(block.names());
         var state = new int[block.width()];
         for (var chunk : block.chunks()) {
             for (int i = 0; i < chunk.size(); i++) {
                 long fingerprint = chunk.fingerprint(i);
-                if (!before.contains(fingerprint) && last.add(fingerprint)) {
+                if (!earlierLevels.contains(fingerprint) && nextLevel.add(fingerprint)) {
                     chunk.get(i, state, state.length);
-                    var mark = block.names().name(0, state[0]);
-                    if (StateOrigin.isLeftOut(mark)) {
-                        count(StateOrigin.constraints(mark));
+                    var origin = block.names().name(0, state[0]);
+                    if (StateOrigin.isPruned(origin)) {
+                        countPruned(StateOrigin.constraints(origin));
                         out.leftOut.writeLong(fingerprint);
                     } else {
-                        found++;
-                        byAction[StateOrigin.action(mark)]++;
+                        newStateCount++;
+                        byAction[StateOrigin.action(origin)]++;
                         out.pairs.writeLong(fingerprint);
                         out.pairs.writeLong(chunk.predecessor(i));
                         adder.add(
@@ -147,7 +147,7 @@ public final class PartitionMerge {
         }
     }
 
-    private void count(long constraints) {
+    private void countPruned(long constraints) {
         for (int i = 0; i < leftOut.length; i++) {
             leftOut[i] += constraints >>> i & 1;
         }

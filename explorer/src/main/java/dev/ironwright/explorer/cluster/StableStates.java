@@ -24,7 +24,7 @@ public final class StableStates {
     private final Tables tables;
     private final LocalValues values;
     private final int firstChannel;
-    private final Map<Interner, Integer> verified = new HashMap<>();
+    private final Map<Interner, Integer> verifiedCounts = new HashMap<>();
 
     public StableStates(Tables tables, LocalValues values) {
         this.tables = tables;
@@ -32,12 +32,12 @@ public final class StableStates {
         firstChannel = tables.hosts() + 3;
     }
 
-    /// The column behind all of a state's.
+    /// Returns the number of columns of a state vector.
     public int columns() {
         return firstChannel + tables.hosts() * tables.hosts();
     }
 
-    /// The column of a slot.
+    /// Returns the process-independent column of a local slot.
     public int column(int slot) {
         if (slot < tables.firstChannelSlot()) {
             return slot;
@@ -46,7 +46,7 @@ public final class StableStates {
         return firstChannel + channel.from() * tables.hosts() + channel.to();
     }
 
-    /// The slot of a column.
+    /// Returns the local slot of a column, allocating its channel if necessary.
     public int slot(int column) {
         if (column < firstChannel) {
             return column;
@@ -73,13 +73,13 @@ public final class StableStates {
     }
 
     private void verify(Interner slot) {
-        for (int id = verified.getOrDefault(slot, 0); id < slot.size(); id++) {
-            var _ = values.wordOf(slot.value(id));
+        for (int id = verifiedCounts.getOrDefault(slot, 0); id < slot.size(); id++) {
+            var _ = values.hashOf(slot.value(id));
         }
-        verified.put(slot, slot.size());
+        verifiedCounts.put(slot, slot.size());
     }
 
-    /// What an id stands for.
+    /// Returns the process-independent name of a local value id.
     public ImmutableLongArray name(int slot, int id) {
         synchronized (tables) {
             if (slot >= tables.firstChannelSlot()) {
@@ -88,7 +88,7 @@ public final class StableStates {
             var value = value(slot, id);
             return value == null
                     ? ImmutableLongArray.of()
-                    : ImmutableLongArray.of(values.wordOf(value));
+                    : ImmutableLongArray.of(values.hashOf(value));
         }
     }
 
@@ -106,21 +106,21 @@ public final class StableStates {
     }
 
     private ImmutableLongArray contentName(Channel channel, int content) {
-        var words =
+        var hashes =
                 channel.packets(content).stream()
-                        .mapToLong(packet -> values.wordOf(packet.message()));
+                        .mapToLong(packet -> values.hashOf(packet.message()));
         boolean ordered = tables.instance().setup().network().ordered();
-        return ImmutableLongArray.copyOf(ordered ? words : words.sorted());
+        return ImmutableLongArray.copyOf(ordered ? hashes : hashes.sorted());
     }
 
-    /// The id of what a name stands for, a new one when this process has not met it.
+    /// Returns the local id for a name, assigning one if the value is new to this process.
     public int id(int slot, ImmutableLongArray name) {
         synchronized (tables) {
             if (slot >= tables.firstChannelSlot()) {
                 return tables.channelAt(slot)
                         .contentOf(
                                 name.stream()
-                                        .<Message>mapToObj(w -> (Message) values.value(w))
+                                        .<Message>mapToObj(hash -> (Message) values.value(hash))
                                         .toList());
             }
             return name.isEmpty() ? 0 : id(slot, values.value(name.get(0)));

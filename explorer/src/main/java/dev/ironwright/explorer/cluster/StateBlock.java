@@ -26,11 +26,11 @@ public final class StateBlock {
     /// identifiers.
     public interface Names {
 
-        /// What the slot at this place is for, the same in every process.
-        int column(int place);
+        /// Returns the process-independent column of the slot at an index.
+        int column(int index);
 
-        /// The name of what has this id there.
-        ImmutableLongArray name(int place, int id);
+        /// Returns the process-independent name of a value id in the slot at an index.
+        ImmutableLongArray name(int index, int id);
     }
 
     /// The dictionary of values for one component of the state vector. Number 0 denotes an
@@ -38,15 +38,15 @@ public final class StateBlock {
     private static final class Column {
         final int number;
         final List<ImmutableLongArray> names = new ArrayList<>();
-        final Map<ImmutableLongArray, Integer> places = new HashMap<>();
+        final Map<ImmutableLongArray, Integer> numberOfName = new HashMap<>();
 
         Column(int number) {
             this.number = number;
-            place(ImmutableLongArray.of());
+            numberOf(ImmutableLongArray.of());
         }
 
-        int place(ImmutableLongArray name) {
-            var known = places.putIfAbsent(name, names.size());
+        int numberOf(ImmutableLongArray name) {
+            var known = numberOfName.putIfAbsent(name, names.size());
             if (known == null) {
                 names.add(name);
                 return names.size() - 1;
@@ -58,48 +58,48 @@ public final class StateBlock {
     private static final PackedLayout EMPTY = new PackedLayout(new int[0]);
 
     private final List<Column> columns = new ArrayList<>();
-    private final Map<Integer, Integer> placeOfColumn = new HashMap<>();
+    private final Map<Integer, Integer> indexOfColumn = new HashMap<>();
     private final List<Chunk> chunks = new ArrayList<>();
     private int[] state = new int[16];
     private int size;
 
-    /// The number of states.
+    /// Returns the number of states.
     public int size() {
         return size;
     }
 
-    /// The states, by the numbers of this block.
+    /// Returns the states, encoded with this block's dictionary.
     public List<Chunk> chunks() {
         return chunks;
     }
 
-    /// How many slots the states have.
+    /// Returns the number of slots in each state.
     public int width() {
         return columns.size();
     }
 
-    /// What the numbers of this block stand for.
+    /// Returns the mapping from this block's numbers to process-independent names.
     public Names names() {
         return new Names() {
             @Override
-            public int column(int place) {
-                return columns.get(place).number;
+            public int column(int index) {
+                return columns.get(index).number;
             }
 
             @Override
-            public ImmutableLongArray name(int place, int id) {
-                return columns.get(place).names.get(id);
+            public ImmutableLongArray name(int index, int id) {
+                return columns.get(index).names.get(id);
             }
         };
     }
 
-    /// Every name that occurs in a column.
-    public List<ImmutableLongArray> namesAt(int place) {
-        return columns.get(place).names;
+    /// Returns all names that occur in the column at an index.
+    public List<ImmutableLongArray> namesAt(int index) {
+        return columns.get(index).names;
     }
 
-    private int placeOf(int column) {
-        return placeOfColumn.computeIfAbsent(
+    private int indexOf(int column) {
+        return indexOfColumn.computeIfAbsent(
                 column,
                 _ -> {
                     columns.add(new Column(column));
@@ -115,9 +115,9 @@ public final class StateBlock {
     public final class Adder {
 
         private final Names names;
-        private int[] placeAt = new int[0];
+        private int[] columnOfSlot = new int[0];
 
-        /// For each slot and id the number in this block and 1, or 0 when it has none yet.
+        /// This block's number plus 1 for each slot and id, or 0 if none is assigned yet.
         private int[][] numbers = new int[0][];
 
         private Adder(Names names) {
@@ -126,47 +126,49 @@ public final class StateBlock {
 
         /// Adds a state.
         ///
-        /// @param from the fingerprint of the state before
-        /// @param asleep the hosts whose steps need not be taken from it, as a set of bits
-        /// @param used how many slots `ids` has; others are empty
+        /// @param from the fingerprint of its predecessor
+        ///
+        /// @param asleep its sleep set: a bit for each host whose steps need not be explored
+        ///
+        /// @param used the number of slots in `ids`; the remaining slots are empty
         public void add(long fingerprint, long from, long asleep, int[] ids, int used) {
-            if (used > placeAt.length) {
-                takeIn(used);
+            if (used > columnOfSlot.length) {
+                addSlots(used);
             }
             Arrays.fill(state, 0, columns.size(), 0);
-            for (int place = 0; place < used; place++) {
-                int id = ids[place];
-                var known = numbers[place];
+            for (int index = 0; index < used; index++) {
+                int id = ids[index];
+                var known = numbers[index];
                 int number = id < known.length ? known[id] : 0;
-                state[placeAt[place]] = (number == 0 ? learn(place, id) : number) - 1;
+                state[columnOfSlot[index]] = (number == 0 ? learn(index, id) : number) - 1;
             }
             put(fingerprint, asleep);
             chunks.getLast().reached(from);
             size++;
         }
 
-        private void takeIn(int used) {
-            int before = placeAt.length;
-            placeAt = Arrays.copyOf(placeAt, used);
+        private void addSlots(int used) {
+            int oldLength = columnOfSlot.length;
+            columnOfSlot = Arrays.copyOf(columnOfSlot, used);
             numbers = Arrays.copyOf(numbers, used);
-            for (int place = before; place < used; place++) {
-                placeAt[place] = placeOf(names.column(place));
-                numbers[place] = new int[4];
+            for (int index = oldLength; index < used; index++) {
+                columnOfSlot[index] = indexOf(names.column(index));
+                numbers[index] = new int[4];
             }
         }
 
-        private int learn(int place, int id) {
-            var known = numbers[place];
+        private int learn(int index, int id) {
+            var known = numbers[index];
             if (id >= known.length) {
                 known = Arrays.copyOf(known, Math.max(2 * known.length, id + 1));
-                numbers[place] = known;
+                numbers[index] = known;
             }
-            known[id] = columns.get(placeAt[place]).place(names.name(place, id)) + 1;
+            known[id] = columns.get(columnOfSlot[index]).numberOf(names.name(index, id)) + 1;
             return known[id];
         }
     }
 
-    /// Adds states of one process or of one other block.
+    /// Returns an adder for the states of one process or of one other block.
     public Adder adder(Names names) {
         return new Adder(names);
     }
@@ -189,7 +191,7 @@ public final class StateBlock {
         }
     }
 
-    /// The block as bytes.
+    /// Serializes this block.
     public byte[] toBytes() {
         var bytes = new ByteArrayOutputStream();
         try (var out = new DataOutputStream(bytes)) {
@@ -217,22 +219,22 @@ public final class StateBlock {
         return bytes.toByteArray();
     }
 
-    /// The block of these bytes.
+    /// Reads a serialized block.
     ///
-    /// @throws dev.ironwright.explorer.store.DamageException when its checksums are wrong
+    /// @throws dev.ironwright.explorer.store.DamageException if a checksum does not match
     public static StateBlock read(DataInputStream in) throws IOException {
         var block = new StateBlock();
         int size = in.readInt();
         int columns = in.readInt();
         for (int i = 0; i < columns; i++) {
-            var column = block.columns.get(block.placeOf(in.readInt()));
+            var column = block.columns.get(block.indexOf(in.readInt()));
             int names = in.readInt();
             for (int j = 0; j < names; j++) {
-                var words = new long[in.readInt()];
-                for (int k = 0; k < words.length; k++) {
-                    words[k] = in.readLong();
+                var hashes = new long[in.readInt()];
+                for (int k = 0; k < hashes.length; k++) {
+                    hashes[k] = in.readLong();
                 }
-                column.place(ImmutableLongArray.copyOf(words));
+                column.numberOf(ImmutableLongArray.copyOf(hashes));
             }
         }
         int chunks = in.readInt();

@@ -8,30 +8,30 @@ public final class StateOrigin {
 
     private StateOrigin() {}
 
-    /// Of a state to which an action led.
+    /// Returns the tag of a state that an action produced.
     ///
-    /// @param action its place in the model, or -1 when no action did
+    /// @param action the action's index in the model, or -1 if no action produced the state
     public static ImmutableLongArray found(int action) {
         return ImmutableLongArray.of(action + 1);
     }
 
-    /// Of a state that constraints leave out.
+    /// Returns the tag of a pruned state.
     ///
-    /// @param constraints a set of bits by their places among all constraints
+    /// @param constraints a bit set of the indexes of the violated constraints
     public static ImmutableLongArray leftOut(long constraints) {
         return ImmutableLongArray.of(0, constraints);
     }
 
-    static boolean isLeftOut(ImmutableLongArray mark) {
-        return mark.length() == 2;
+    static boolean isPruned(ImmutableLongArray origin) {
+        return origin.length() == 2;
     }
 
-    /// The place of the action behind that of none.
-    static int action(ImmutableLongArray mark) {
-        return (int) mark.get(0);
+    /// Returns the index of the tag's action plus 1, or 0 if no action produced the state.
+    static int action(ImmutableLongArray origin) {
+        return (int) origin.get(0);
     }
 
-    static long constraints(ImmutableLongArray mark) {
-        return mark.get(1);
+    static long constraints(ImmutableLongArray origin) {
+        return origin.get(1);
     }
 }

@@ -29,7 +29,7 @@ import java.util.Optional;
 /// `Optional` and to records that do not implement `Serializable`.
 public final class ValueCoding {
 
-    private final ClassLoader classes;
+    private final ClassLoader classLoader;
     private final StateEquivalence equivalence;
 
     /// Creates the coding for the values of a model.
@@ -37,8 +37,8 @@ public final class ValueCoding {
         this(model.type().getClassLoader(), StateEquivalence.of(model));
     }
 
-    ValueCoding(ClassLoader classes, StateEquivalence equivalence) {
-        this.classes = classes;
+    ValueCoding(ClassLoader classLoader, StateEquivalence equivalence) {
+        this.classLoader = classLoader;
         this.equivalence = equivalence;
     }
 
@@ -63,32 +63,33 @@ public final class ValueCoding {
     private record Written(Class<?> type, @Nullable Object[] components) implements Serializable {
 
         static Written of(Record value) {
-            var written =
+            var values =
                     Records.components(value.getClass()).stream()
                             .map(it -> Records.get(it, value))
                             .toArray();
-            return new Written(value.getClass(), written);
+            return new Written(value.getClass(), values);
         }
 
-        /// What is read in place of this.
+        /// Reconstructs the record when this proxy is deserialized.
         private Object readResolve() throws InvalidClassException {
             try {
-                return Records.constructor(type).newInstance(migrated());
+                return Records.constructor(type).newInstance(migratedComponents());
             } catch (InvocationTargetException e) {
-                throw refused(Objects.requireNonNullElse(e.getCause(), e));
+                throw reconstructionError(Objects.requireNonNullElse(e.getCause(), e));
             } catch (ReflectiveOperationException | IllegalArgumentException e) {
-                throw refused(e);
+                throw reconstructionError(e);
             }
         }
 
-        /// Levels saved by earlier releases lack `ClaimCoverage.hiddenCopies`.
-        private @Nullable Object[] migrated() {
+        /// Returns the record's components, adding `ClaimCoverage.hiddenCopies` if the level
+        /// was saved by an earlier release that lacked it.
+        private @Nullable Object[] migratedComponents() {
             return type == Coverage.ClaimCoverage.class && components.length == 3
                     ? new @Nullable Object[] {components[0], components[1], components[2], false}
                     : components;
         }
 
-        private InvalidClassException refused(Throwable cause) {
+        private InvalidClassException reconstructionError(Throwable cause) {
             return new InvalidClassException(
                     type.getName(), "cannot reconstruct the record from its components", cause);
         }
@@ -112,7 +113,8 @@ public final class ValueCoding {
         @Override
         protected Object replaceObject(Object value) throws IOException {
             var constant =
-                    classes.equals(value.getClass().getClassLoader()) && !(value instanceof Enum<?>)
+                    classLoader.equals(value.getClass().getClassLoader())
+                                    && !(value instanceof Enum<?>)
                             ? equivalence.comparedConstant(value)
                             : null;
             if (constant != null) {
@@ -138,14 +140,15 @@ public final class ValueCoding {
         protected Class<?> resolveClass(ObjectStreamClass description)
                 throws IOException, ClassNotFoundException {
             try {
-                return Class.forName(description.getName(), false, classes);
+                return Class.forName(description.getName(), false, classLoader);
             } catch (ClassNotFoundException _) {
                 return super.resolveClass(description); // int.class and the like
             }
         }
     }
 
-    /// Lets in what values are made of: classes of the model, and collections and values of libraries.
+    /// Restricts deserialization to the classes of the model and of Ironwright, and to the
+    /// value and collection classes of the supported libraries.
     private ObjectInputFilter.Status filter(ObjectInputFilter.FilterInfo info) {
         var type = info.serialClass();
         if (type == null) {
@@ -154,22 +157,22 @@ public final class ValueCoding {
         while (type.isArray()) {
             type = type.getComponentType();
         }
-        var home = type.getPackageName();
-        boolean wanted =
+        var packageName = type.getPackageName();
+        boolean allowed =
                 type.isPrimitive()
-                        || Objects.equals(type.getClassLoader(), classes)
-                        || home.matches("java\\.(lang|util|math|time)")
-                        || home.equals("com.google.common.collect")
-                        || home.equals("com.google.common.primitives")
-                        || home.equals("org.pcollections")
-                        || home.startsWith("dev.ironwright.");
-        return wanted ? ObjectInputFilter.Status.ALLOWED : ObjectInputFilter.Status.REJECTED;
+                        || Objects.equals(type.getClassLoader(), classLoader)
+                        || packageName.matches("java\\.(lang|util|math|time)")
+                        || packageName.equals("com.google.common.collect")
+                        || packageName.equals("com.google.common.primitives")
+                        || packageName.equals("org.pcollections")
+                        || packageName.startsWith("dev.ironwright.");
+        return allowed ? ObjectInputFilter.Status.ALLOWED : ObjectInputFilter.Status.REJECTED;
     }
 
-    /// The bytes of a value.
+    /// Serializes a value.
     ///
-    /// @throws dev.ironwright.protocols.model.MistakeException when it holds something that cannot be
-    ///     written
+    /// @throws dev.ironwright.protocols.model.MistakeException if it contains an object that
+    /// is not serializable
     public byte[] write(Object value) {
         var bytes = new ByteArrayOutputStream();
         try (var out = new Output(bytes)) {
@@ -190,7 +193,7 @@ public final class ValueCoding {
         return bytes.toByteArray();
     }
 
-    /// The value of these bytes.
+    /// Deserializes a value.
     public <T> T read(byte[] bytes, Class<T> type) {
         try (var in = new Input(new ByteArrayInputStream(bytes))) {
             return type.cast(in.readObject());

@@ -34,7 +34,7 @@ final class BackwardSearch {
     private final TransitionSets transitions;
     private final IntList layers;
     private final List<BitSet> changedLevels;
-    private final Queue<Link> open = new PriorityQueue<>(NEAREST);
+    private final Queue<Link> queue = new PriorityQueue<>(NEAREST);
     private final Set<ImmutableIntArray> visited = new HashSet<>();
 
     /// A state that may be a predecessor of `next`.
@@ -55,9 +55,9 @@ final class BackwardSearch {
     ///
     /// @param targets states of the last layer, or successors of them
     List<int[]> pathInto(int targets) {
-        add(shallowest(relation, earliest(targets)), null);
+        add(shallowest(relation, targetsInEarliestLayer(targets)), null);
         while (true) {
-            var link = open.remove();
+            var link = queue.remove();
             var key = ImmutableIntArray.copyOf(link.state);
             if (visited.contains(key)
                     || link.next != null && !leadsTo(link.state, link.next.state)) {
@@ -76,11 +76,11 @@ final class BackwardSearch {
         }
     }
 
-    private int earliest(int targets) {
+    private int targetsInEarliestLayer(int targets) {
         for (int i = 0; i < layers.size(); i++) {
-            int early = diagrams.intersection(targets, layers.get(i));
-            if (early != EMPTY) {
-                return early;
+            int inLayer = diagrams.intersection(targets, layers.get(i));
+            if (inLayer != EMPTY) {
+                return inLayer;
             }
         }
         return targets;
@@ -99,11 +99,12 @@ final class BackwardSearch {
         return tuple;
     }
 
-    /// Also records the total depth of the node's shallowest tuple.
+    /// Returns the first edge of the node's tuple with the smallest total depth, and stores
+    /// that depth in `depths`.
     private static long shallowestEdge(
             TransitionRelation relation, int node, int level, Map<Integer, Long> depths) {
         long best = 0;
-        long least = Long.MAX_VALUE;
+        long minDepth = Long.MAX_VALUE;
         for (long edge : relation.diagrams.edges(node)) {
             int child = NodeTable.child(edge);
             if (!depths.containsKey(child)) {
@@ -112,16 +113,17 @@ final class BackwardSearch {
             long depth =
                     relation.levels.get(level).depth(NodeTable.label(edge))
                             + Objects.requireNonNull(depths.get(child));
-            if (depth < least) {
-                least = depth;
+            if (depth < minDepth) {
+                minDepth = depth;
                 best = edge;
             }
         }
-        depths.put(node, least);
+        depths.put(node, minDepth);
         return best;
     }
 
-    /// Adds the states of a set that differ from a link's by known moves of the changed levels.
+    /// Queues the candidate predecessors of `next`: the states in `node` from which known
+    /// moves of the `changed` levels lead to it.
     private void addCandidates(Link next, BitSet changed, int node, int level, int[] state) {
         if (node == EMPTY) {
             return;
@@ -152,7 +154,7 @@ final class BackwardSearch {
             depth += relation.levels.get(level).depth(state[level]);
         }
         diagrams.spend(state.length);
-        open.add(new Link(state, layer, depth, next == null ? 0 : next.steps + 1, next));
+        queue.add(new Link(state, layer, depth, next == null ? 0 : next.steps + 1, next));
     }
 
     private boolean leadsTo(int[] state, int[] next) {

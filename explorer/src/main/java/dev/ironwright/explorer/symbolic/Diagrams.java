@@ -220,10 +220,10 @@ final class Diagrams {
         int i = 0;
         int j = 0;
         while (i < left.length || j < right.length) {
-            int one = i < left.length ? label(left[i]) : Integer.MAX_VALUE;
-            int other = j < right.length ? label(right[j]) : Integer.MAX_VALUE;
-            int a = one <= other ? child(left[i++]) : EMPTY;
-            int b = other <= one ? child(right[j++]) : EMPTY;
+            int leftLabel = i < left.length ? label(left[i]) : Integer.MAX_VALUE;
+            int rightLabel = j < right.length ? label(right[j]) : Integer.MAX_VALUE;
+            int a = leftLabel <= rightLabel ? child(left[i++]) : EMPTY;
+            int b = rightLabel <= leftLabel ? child(right[j++]) : EMPTY;
             int child =
                     switch (operation) {
                         case UNION -> union(a, b);
@@ -231,7 +231,7 @@ final class Diagrams {
                         case DIFFERENCE -> difference(a, b);
                     };
             if (child != EMPTY) {
-                stack[to++] = edge(Math.min(one, other), child);
+                stack[to++] = edge(Math.min(leftLabel, rightLabel), child);
             }
         }
         top = from;
@@ -282,7 +282,8 @@ final class Diagrams {
         return current;
     }
 
-    /// Merges all nodes at once, which avoids an intermediate result for each of them.
+    /// Returns the union of several diagrams. Merging them in one pass avoids an intermediate
+    /// diagram for each.
     private int unionOf(int[] all) {
         if (all.length == 1) {
             return all[0];
@@ -299,8 +300,8 @@ final class Diagrams {
     /// Returns the child of the edge with this label, or [NodeTable#EMPTY].
     int follow(int node, int label) {
         var edges = nodes.edges(node);
-        int at = ~Arrays.binarySearch(edges, edge(label, EMPTY));
-        return at < edges.length && label(edges[at]) == label ? child(edges[at]) : EMPTY;
+        int index = ~Arrays.binarySearch(edges, edge(label, EMPTY));
+        return index < edges.length && label(edges[index]) == label ? child(edges[index]) : EMPTY;
     }
 
     boolean contains(int set, int[] tuple) {

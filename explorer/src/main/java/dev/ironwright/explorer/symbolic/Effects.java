@@ -57,13 +57,15 @@ final class Effects {
     /// Returns the effect of a transition on the levels from `first` on.
     int of(Row row, int transition, int first) {
         operations.clear();
-        int at = row.start[transition];
-        add(SET, row.host, row.code[at + Row.HOST]);
-        add(SET, row.channel, row.code[at + Row.CHANNEL]);
+        int offset = row.start[transition];
+        add(SET, row.host, row.code[offset + Row.HOST]);
+        add(SET, row.channel, row.code[offset + Row.CHANNEL]);
         add(TAKE, row.channel, row.consumed);
-        add(SET, row.other, row.code[at + Row.SHARED]);
-        add(SET, tables.environmentSlot(), row.code[at + Row.ENVIRONMENT]);
-        for (int i = 0, send = at + Row.SENDS + 1; i < row.code[at + Row.SENDS]; i++, send += 2) {
+        add(SET, row.other, row.code[offset + Row.SHARED]);
+        add(SET, tables.environmentSlot(), row.code[offset + Row.ENVIRONMENT]);
+        for (int i = 0, send = offset + Row.SENDS + 1;
+                i < row.code[offset + Row.SENDS];
+                i++, send += 2) {
             add(SEND, row.code[send], row.code[send + 1]);
         }
         var event = row.event(transition);

@@ -53,9 +53,9 @@ final class Firing {
     void fire(int level, int context, int value, int child, Sink sink) {
         for (var group : relation.groupsAt(level)) {
             if (group.actor == level) {
-                var above = relation.contexts.inputs(context, group);
-                if (above.length > 0 && !group.isIdle()) {
-                    act(group, above, value, child, sink);
+                var upperInputs = relation.contexts.inputs(context, group);
+                if (upperInputs.length > 0 && !group.isIdle()) {
+                    fireAction(group, upperInputs, value, child, sink);
                 }
                 continue;
             }
@@ -73,17 +73,17 @@ final class Firing {
         }
     }
 
-    private void act(StepGroup group, int[] above, int value, int child, Sink sink) {
+    private void fireAction(StepGroup group, int[] upperInputs, int value, int child, Sink sink) {
         if (group.last == group.actor) {
-            diagrams.spend(above.length);
-            for (int input : above) {
+            diagrams.spend(upperInputs.length);
+            for (int input : upperInputs) {
                 emit(group, value, group.moves(value, input), child, sink);
             }
             return;
         }
         var parts = relation.splitter.split(group, child, group.actor + 1);
-        diagrams.spend(above.length * parts.length / 2);
-        for (int input : above) {
+        diagrams.spend(upperInputs.length * parts.length / 2);
+        for (int input : upperInputs) {
             for (int i = 0; i < parts.length; i += 2) {
                 var moves = group.moves(value, group.inputs.join(input, parts[i]));
                 emit(group, value, moves, parts[i + 1], sink);
@@ -102,7 +102,8 @@ final class Firing {
         }
     }
 
-    /// Delivers a packet from an upper level, which the caller removes there.
+    /// Returns the diagram that results from delivering a packet in all tuples of a node. The
+    /// packet is stored in a higher level, from which the caller removes it.
     private int deliver(StepGroup group, int packet, int node, int level) {
         var cache = delivered.computeIfAbsent(group, _ -> diagrams.newCache());
         int known = cache.get(packet, node);
@@ -110,11 +111,11 @@ final class Firing {
             return known;
         }
         var result = diagrams.builder();
-        int[] above = {packet};
+        int[] upperInputs = {packet};
         Sink sink = result::add;
         for (long edge : diagrams.edges(node)) {
             if (level == group.actor) {
-                act(group, above, label(edge), child(edge), sink);
+                fireAction(group, upperInputs, label(edge), child(edge), sink);
             } else {
                 result.add(label(edge), deliver(group, packet, child(edge), level + 1));
             }
@@ -124,7 +125,7 @@ final class Firing {
 
     /// Applies an effect to all tuples of a node.
     private int apply(int effect, int node, int level) {
-        if (effect == Effects.NONE || keepsOnlyGhost(effect)) {
+        if (effect == Effects.NONE || preservesConstantGhost(effect)) {
             return node;
         }
         int known = applied.get(effect, node);
@@ -133,8 +134,9 @@ final class Firing {
                 : applied.put(effect, node, computeApplied(effect, node, level));
     }
 
-    /// Avoids a lookup for each node while the ghost variables have never changed.
-    private boolean keepsOnlyGhost(int effect) {
+    /// Returns true if the effect touches only the ghost variables and preserves their only
+    /// known value. This shortcut avoids a cache lookup for each node.
+    private boolean preservesConstantGhost(int effect) {
         return relation.effects.level(effect) == relation.ghostLevel
                 && relation.levels.get(relation.ghostLevel).size() == 1
                 && relation.effects.move(effect, 0) == 0;
@@ -144,7 +146,7 @@ final class Firing {
         var effects = relation.effects;
         int target = effects.level(effect);
         if (target == relation.ghostLevel
-                && keepsAll(effect, diagrams.below(node, target - level))) {
+                && preservesAllValues(effect, diagrams.below(node, target - level))) {
             return node;
         }
         var result = diagrams.builder();
@@ -161,7 +163,7 @@ final class Firing {
         return result.build();
     }
 
-    private boolean keepsAll(int effect, int node) {
+    private boolean preservesAllValues(int effect, int node) {
         for (long edge : diagrams.edges(node)) {
             if (relation.effects.move(effect, label(edge)) != label(edge)) {
                 return false;

@@ -116,8 +116,10 @@ final class Level {
     /// Returns a value and those with a known move to it.
     int[] origins(int value) {
         var found = IntStream.builder().add(value);
-        for (int at = lastMoveInto.getOrZero(value / 2); at != 0; at = previousMove.get(at - 1)) {
-            found.add(sources.get(at - 1));
+        for (int entry = lastMoveInto.getOrZero(value / 2);
+                entry != 0;
+                entry = previousMove.get(entry - 1)) {
+            found.add(sources.get(entry - 1));
         }
         return found.build().distinct().toArray();
     }

@@ -26,15 +26,15 @@ final class LevelView {
     private final int[] after;
 
     /// The id of each label's list of views, plus 1.
-    private final IntList byLabel = new IntList();
+    private final IntList viewListOfLabel = new IntList();
 
     private final Sequences lists = new Sequences();
 
     /// Numbers sequences of keys, one element at a time.
-    private final PairMap folds = new PairMap();
+    private final PairMap keyIds = new PairMap();
 
-    private final IntList viewOfFold = new IntList();
-    private final IntList listOfFold = new IntList();
+    private final IntList viewOfKey = new IntList();
+    private final IntList viewListOfKey = new IntList();
     private final List<Example> examples = new ArrayList<>();
 
     /// A label and packets that yield a view.
@@ -69,10 +69,10 @@ final class LevelView {
 
     /// Returns the views of a label. The array must not be modified.
     int[] of(int label) {
-        int list = byLabel.getOrZero(label) - 1;
+        int list = viewListOfLabel.getOrZero(label) - 1;
         if (list < 0) {
             list = compute(label);
-            byLabel.set(label, list + 1);
+            viewListOfLabel.set(label, list + 1);
         }
         return lists.get(list);
     }
@@ -86,30 +86,32 @@ final class LevelView {
         }
         int withChannels = key;
         for (int i = 0; !quantified.isEmpty() && i < outgoing.size(); i++) {
-            withChannels = fold(withChannels, after[outgoing.get(i).slot()]);
+            withChannels = extendKey(withChannels, after[outgoing.get(i).slot()]);
         }
-        if (listOfFold.getOrZero(withChannels) == 0) {
+        if (viewListOfKey.getOrZero(withChannels) == 0) {
             var views = new IntList();
             addViews(label, key, new ArrayList<>(), views);
-            listOfFold.set(withChannels, lists.id(views.toArray()) + 1);
+            viewListOfKey.set(withChannels, lists.id(views.toArray()) + 1);
         }
-        return listOfFold.get(withChannels) - 1;
+        return viewListOfKey.get(withChannels) - 1;
     }
 
     private int append(int key, Input input) {
         return switch (input) {
             case Input.Value(int slot, boolean earlier, var keyOf) ->
-                    fold(key, keyOf.applyAsInt((earlier ? before : after)[slot]));
-            case Input.Equality(int slot) -> fold(key, isEqual(slot) ? 1 : 0);
+                    extendKey(key, keyOf.applyAsInt((earlier ? before : after)[slot]));
+            case Input.Equality(int slot) -> extendKey(key, isEqual(slot) ? 1 : 0);
             case Input.AllPackets(var reader, boolean earlier) -> {
-                int folded = key;
+                int extended = key;
                 for (var channel : outgoing) {
                     int content = (earlier ? before : after)[channel.slot()];
                     if (reader.covers(channel)) {
-                        folded = fold(folded, content == 0 ? 0 : reader.view(channel, content));
+                        extended =
+                                extendKey(
+                                        extended, content == 0 ? 0 : reader.view(channel, content));
                     }
                 }
-                yield folded;
+                yield extended;
             }
             case Input.EachPacket _ -> key;
         };
@@ -120,14 +122,15 @@ final class LevelView {
                 || tables.value(slot, before[slot]).equals(tables.value(slot, after[slot]));
     }
 
-    /// Adds a view for each choice of the remaining packets.
+    /// Recursively chooses a packet for each remaining packet parameter of the claim, and adds
+    /// the view of each combination to `views`.
     private void addViews(int label, int key, List<Packet<?>> chosen, IntList views) {
         if (chosen.size() == quantified.size()) {
-            if (viewOfFold.getOrZero(key) == 0) {
+            if (viewOfKey.getOrZero(key) == 0) {
                 examples.add(new Example(label, List.copyOf(chosen)));
-                viewOfFold.set(key, examples.size());
+                viewOfKey.set(key, examples.size());
             }
-            views.add(viewOfFold.get(key) - 1);
+            views.add(viewOfKey.get(key) - 1);
             return;
         }
         var type = quantified.get(chosen.size()).type();
@@ -136,20 +139,21 @@ final class LevelView {
                     channel.content(after[channel.slot()]).stream().distinct().toArray()) {
                 if (type.isInstance(channel.packet(message).message())) {
                     chosen.add(channel.packet(message));
-                    addViews(label, fold(fold(key, channel.to()), message), chosen, views);
+                    addViews(
+                            label, extendKey(extendKey(key, channel.to()), message), chosen, views);
                     chosen.removeLast();
                 }
             }
         }
     }
 
-    private int fold(int prefix, int key) {
-        int folded = folds.get(prefix, key);
-        if (folded == PairMap.ABSENT) {
-            folded = folds.size() + 1;
-            folds.put(prefix, key, folded);
+    private int extendKey(int prefix, int key) {
+        int extended = keyIds.get(prefix, key);
+        if (extended == PairMap.ABSENT) {
+            extended = keyIds.size() + 1;
+            keyIds.put(prefix, key, extended);
         }
-        return folded;
+        return extended;
     }
 
     /// Writes a part of a step that yields a view to the arguments of a claim.

@@ -47,15 +47,16 @@ final class Projections {
         Projection result = null;
         for (int index = levels.size() - 1; index >= 0; index--) {
             int level = index;
-            var here = inputs.stream().filter(input -> reads(input, level)).distinct().toList();
-            if (!here.isEmpty()) {
+            var levelInputs =
+                    inputs.stream().filter(input -> reads(input, level)).distinct().toList();
+            if (!levelInputs.isEmpty()) {
                 var view =
                         views.computeIfAbsent(
-                                new ViewKey(level, Set.copyOf(here)),
-                                _ -> new LevelView(tables, levels.get(level), here));
+                                new ViewKey(level, Set.copyOf(levelInputs)),
+                                _ -> new LevelView(tables, levels.get(level), levelInputs));
                 suffix.add(view);
-                var fresh = new Projection(projections.size(), view, result);
-                result = projections.computeIfAbsent(List.copyOf(suffix), _ -> fresh);
+                var candidate = new Projection(projections.size(), view, result);
+                result = projections.computeIfAbsent(List.copyOf(suffix), _ -> candidate);
             }
         }
         return result;

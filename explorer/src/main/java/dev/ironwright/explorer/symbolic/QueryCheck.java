@@ -38,10 +38,10 @@ final class QueryCheck {
     /// The projected tuples that have been evaluated, and those for which the claim is false.
     private int evaluated;
 
-    private int failed;
+    private int failingTuples;
 
     /// The projected tuples for which the claim throws, and the first such error.
-    private int threw;
+    private int throwingTuples;
 
     private Optional<Mistake> error = Optional.empty();
 
@@ -59,7 +59,8 @@ final class QueryCheck {
         var _ = refresh();
     }
 
-    /// Adopts the current inputs of the query. Returns true if they have changed.
+    /// Discards the cached results and recomputes the projection if the query's inputs have
+    /// changed. Returns true in that case.
     private boolean refresh() {
         if (query.version() == version) {
             return false;
@@ -68,8 +69,8 @@ final class QueryCheck {
         inputs = query.inputs();
         projection = projections.of(inputs);
         evaluated = EMPTY;
-        failed = EMPTY;
-        threw = EMPTY;
+        failingTuples = EMPTY;
+        throwingTuples = EMPTY;
         error = Optional.empty();
         return true;
     }
@@ -79,23 +80,24 @@ final class QueryCheck {
         var _ = refresh();
         do {
             int all = projections.project(projection, set);
-            int fresh = diagrams.difference(all, evaluated);
-            if (fresh != EMPTY && !changesInputs(set, fresh)) {
+            int unevaluated = diagrams.difference(all, evaluated);
+            if (unevaluated != EMPTY && !adjustReadTracking(set, unevaluated)) {
                 var results = new TupleEvaluation(query, projection, resources);
-                results.add(fresh);
-                failed = diagrams.union(failed, results.failed());
-                threw = diagrams.union(threw, results.threw());
+                results.add(unevaluated);
+                failingTuples = diagrams.union(failingTuples, results.failed());
+                throwingTuples = diagrams.union(throwingTuples, results.threw());
                 error = error.or(results::error);
-                evaluated = diagrams.union(evaluated, fresh);
+                evaluated = diagrams.union(evaluated, unevaluated);
             }
         } while (refresh());
     }
 
-    /// Starts or abandons read tracking if there are many tuples.
-    private boolean changesInputs(int set, int fresh) {
-        var tuples = diagrams.count(fresh);
-        int many = optimizations.threshold(MANY_TUPLES, 1);
-        if (!optimizations.enabled() || tuples.compareTo(BigInteger.valueOf(many)) < 0) {
+    /// Turns the tracking of field reads on if there are many new tuples, or off if it saves
+    /// too few evaluations. Returns true if this changed the query's inputs.
+    private boolean adjustReadTracking(int set, int unevaluated) {
+        var tuples = diagrams.count(unevaluated);
+        int threshold = optimizations.threshold(MANY_TUPLES, 1);
+        if (!optimizations.enabled() || tuples.compareTo(BigInteger.valueOf(threshold)) < 0) {
             return false;
         }
         if (query.narrow()) {
@@ -106,21 +108,21 @@ final class QueryCheck {
             return false;
         }
         var untracked = diagrams.count(projections.project(projections.of(complete), set));
-        boolean useless = tuples.multiply(TRACKING_COST).compareTo(untracked) > 0;
-        if (useless) {
+        boolean trackingTooCostly = tuples.multiply(TRACKING_COST).compareTo(untracked) > 0;
+        if (trackingTooCostly) {
             query.widen();
         }
-        return useless;
+        return trackingTooCostly;
     }
 
     /// Returns the subset in which the claim is false, after [#evaluate] for the same set.
     int failing(int set) {
-        return projections.select(projection, set, failed);
+        return projections.select(projection, set, failingTuples);
     }
 
     /// Returns the subset in which the claim throws, after [#evaluate] for the same set.
     int throwing(int set) {
-        return projections.select(projection, set, threw);
+        return projections.select(projection, set, throwingTuples);
     }
 
     /// Returns the first error that the claim has raised.
@@ -149,7 +151,7 @@ final class QueryCheck {
 
     void roots(IntConsumer into) {
         into.accept(evaluated);
-        into.accept(failed);
-        into.accept(threw);
+        into.accept(failingTuples);
+        into.accept(throwingTuples);
     }
 }

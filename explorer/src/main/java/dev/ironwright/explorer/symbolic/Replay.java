@@ -119,8 +119,8 @@ final class Replay implements StateSink {
 
     private List<Integer> ordinalsTo(long state) {
         var path = new ArrayList<Integer>();
-        for (int at = (int) state; at >= 0; at = predecessors.get(at)) {
-            path.add(ordinals.get(at));
+        for (int current = (int) state; current >= 0; current = predecessors.get(current)) {
+            path.add(ordinals.get(current));
         }
         return path.reversed();
     }

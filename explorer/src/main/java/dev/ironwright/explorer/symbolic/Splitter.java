@@ -56,9 +56,12 @@ final class Splitter {
         try {
             for (long edge : diagrams.edges(node)) {
                 int value = NodeTable.label(edge);
-                var own = group.inputs.of(level, value);
-                var below = own.length == 0 ? own : split(group, NodeTable.child(edge), level + 1);
-                for (int input : own) {
+                var levelInputs = group.inputs.of(level, value);
+                var below =
+                        levelInputs.length == 0
+                                ? levelInputs
+                                : split(group, NodeTable.child(edge), level + 1);
+                for (int input : levelInputs) {
                     for (int i = 0; i < below.length; i += 2) {
                         buffer(byInput, group.inputs.join(input, below[i]), used)
                                 .add(NodeTable.edge(value, below[i + 1]));

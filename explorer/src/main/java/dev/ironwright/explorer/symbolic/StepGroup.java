@@ -116,36 +116,39 @@ final class StepGroup {
     private int learn(int value, int input) {
         var effects = learning.effects;
         var pairs = new IntList();
-        for (int own : inputs.of(actor, value)) {
-            var all = outcomes(own, input);
+        for (int actorInput : inputs.of(actor, value)) {
+            var all = outcomes(actorInput, input);
             for (int i = 0; i < all.length; i += 2) {
                 int effect = all[i];
                 var kind = Level.Kind.of(all[i + 1]);
-                boolean here = effects.level(effect) == actor;
+                boolean changesActor = effects.level(effect) == actor;
                 pairs.add(
-                        here ? effects.apply(effect, value, kind) : level.move(value, value, kind));
-                pairs.add(here ? effects.rest(effect) : effect);
+                        changesActor
+                                ? effects.apply(effect, value, kind)
+                                : level.move(value, value, kind));
+                pairs.add(changesActor ? effects.rest(effect) : effect);
             }
         }
         return store(pairs);
     }
 
-    /// Returns pairs of an effect and the ordinal of its kind.
-    private int[] outcomes(int own, int input) {
-        int list = outcomes.get(input, own);
+    /// Returns the cached transitions for two inputs, as pairs of an effect id and the ordinal
+    /// of its [Level.Kind].
+    private int[] outcomes(int actorInput, int input) {
+        int list = outcomes.get(input, actorInput);
         if (list == PairMap.ABSENT) {
-            list = store(evaluate(own, input));
-            outcomes.put(input, own, list);
+            list = store(evaluate(actorInput, input));
+            outcomes.put(input, actorInput, list);
         }
         return lists.get(list);
     }
 
     @SuppressWarnings("EnumOrdinal")
-    private IntList evaluate(int own, int input) {
+    private IntList evaluate(int actorInput, int input) {
         learning.diagrams.spend(EVALUATION);
         var pairs = new IntList();
         try {
-            var row = inputs.row(own, input);
+            var row = inputs.row(actorInput, input);
             if (row != null) {
                 learning.onRow.accept(row);
                 for (int t = 0; t < row.size(); t++) {

@@ -90,9 +90,9 @@ final class StepInputs {
             if (source.input() instanceof StepInput.Delivery delivery
                     && delivery.channel().slot() == slot) {
                 delivering = delivery.channel();
-            } else if (relevant(slot, state[slot]) != 0) {
+            } else if (representative(slot, state[slot]) != 0) {
                 assigned.add(slot);
-                assigned.add(relevant(slot, state[slot]));
+                assigned.add(representative(slot, state[slot]));
             }
         }
         int rest = assignments.id(assigned.toArray());
@@ -105,8 +105,9 @@ final class StepInputs {
                 .toArray();
     }
 
-    /// Maps all channel contents that an inbox action cannot distinguish to one of them.
-    private int relevant(int slot, int id) {
+    /// Returns one representative id for all channel contents that an inbox action cannot
+    /// distinguish. Other ids are returned unchanged.
+    private int representative(int slot, int id) {
         if (id == 0
                 || slot < tables.firstChannelSlot()
                 || !(source.input() instanceof StepInput.Inbox(var _, InboxReader reader))) {

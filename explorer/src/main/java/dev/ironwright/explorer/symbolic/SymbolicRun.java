@@ -116,7 +116,7 @@ public final class SymbolicRun {
         }
         frontier = reached;
         layers.add(reached);
-        measure();
+        updateSize();
     }
 
     /// Runs one round.
@@ -134,19 +134,19 @@ public final class SymbolicRun {
         if (saturates && findings.any()) {
             return;
         }
-        int fresh =
+        int newStates =
                 diagrams.difference(
                         engine.transitions.targets(steps), diagrams.union(reached, pruned));
-        int excluded = violatingConstraints(fresh);
+        int excluded = violatingConstraints(newStates);
         pruned = diagrams.union(pruned, excluded);
         check(Kind.INVARIANT, excluded);
-        frontier = diagrams.difference(fresh, excluded);
+        frontier = diagrams.difference(newStates, excluded);
         if (frontier != EMPTY && findings.failure().isEmpty()) {
             addFrontier();
             check(Kind.INVARIANT, frontier);
             checkGoals();
         }
-        measure();
+        updateSize();
     }
 
     private void addFrontier() {
@@ -161,7 +161,7 @@ public final class SymbolicRun {
         layers.add(reached);
     }
 
-    private void measure() {
+    private void updateSize() {
         var counts = IntStream.of(prunedBy.toArray()).mapToObj(this::count).toList();
         size =
                 new Size(
@@ -188,7 +188,7 @@ public final class SymbolicRun {
                 confirmError(replay(statesOf(result.throwing(), onSteps), onSteps), result.error());
             } else if (result.failing() != EMPTY) {
                 var _ = replay(statesOf(result.failing(), onSteps), onSteps);
-                confirm(findings.any());
+                requireReproduced(findings.any());
             }
         }
     }
@@ -222,7 +222,7 @@ public final class SymbolicRun {
             var result = goals.get(goal).on(frontier);
             if (result.failing() != EMPTY) {
                 var _ = replay(result.failing(), false);
-                confirm(findings.met(goal) || findings.any());
+                requireReproduced(findings.met(goal) || findings.any());
             } else if (result.throwing() != EMPTY) {
                 long state = replay(result.throwing(), false);
                 if (!findings.met(goal)) {
@@ -236,32 +236,33 @@ public final class SymbolicRun {
         if (!engine.context.plan().deadlock()) {
             return;
         }
-        int stuck = diagrams.difference(frontier, engine.transitions.sourcesOfSteps(steps));
+        int withoutSuccessors =
+                diagrams.difference(frontier, engine.transitions.sourcesOfSteps(steps));
         for (var finalClaim : engine.claims.of(Kind.FINAL)) {
-            var result = finalClaim.on(stuck);
+            var result = finalClaim.on(withoutSuccessors);
             if (result.throwing() != EMPTY) {
                 confirmError(replay(result.throwing(), true), result.error());
                 return;
             }
-            stuck = result.failing();
+            withoutSuccessors = result.failing();
         }
-        stuck = diagrams.difference(stuck, clockBlocked);
-        int blocked = blockedByClocks(stuck);
+        withoutSuccessors = diagrams.difference(withoutSuccessors, clockBlocked);
+        int blocked = blockedByClocks(withoutSuccessors);
         clockBlocked = diagrams.union(clockBlocked, blocked);
-        int deadlocked = diagrams.difference(stuck, blocked);
+        int deadlocked = diagrams.difference(withoutSuccessors, blocked);
         if (deadlocked != EMPTY) {
             var _ = replay(deadlocked, true);
-            confirm(findings.any());
+            requireReproduced(findings.any());
         }
     }
 
     /// Returns the states in which a later clock tick would enable an action.
-    private int blockedByClocks(int stuck) {
+    private int blockedByClocks(int withoutSuccessors) {
         var tables = engine.context.tables();
         var blocked = new ArrayList<int[]>();
         if (tables.instance().setup().faults().clocks().isPresent()) {
             diagrams.forEach(
-                    stuck,
+                    withoutSuccessors,
                     state -> {
                         diagrams.spend(StepGroup.EVALUATION);
                         if (tables.waitsForClocks(engine.relation.levels.decode(state))) {
@@ -281,15 +282,16 @@ public final class SymbolicRun {
         return replay.follow(expandsLast ? path : path.subList(0, path.size() - 1), !saturates);
     }
 
-    /// Reports an error that the replay has not repeated, such as that of an impure step.
+    /// Records a model error from the symbolic step if the explicit replay did not reproduce
+    /// it, as happens with an impure step.
     private void confirmError(long state, Optional<Mistake> error) {
         if (!findings.any()) {
             findings.failed(new Findings.Failure(error.orElseThrow(), state, -1));
         }
     }
 
-    private static void confirm(boolean repeated) {
-        if (!repeated) {
+    private static void requireReproduced(boolean reproduced) {
+        if (!reproduced) {
             throw new IllegalStateException(
                     "a result of the symbolic search did not recur when its trace was replayed");
         }

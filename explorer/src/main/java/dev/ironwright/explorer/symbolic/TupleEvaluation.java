@@ -26,10 +26,10 @@ final class TupleEvaluation {
     private static final int MAX_BATCH = 1 << 16;
 
     /// The number of tuples that a worker takes at once.
-    private static final int SHARE = 16;
+    private static final int TUPLES_PER_TAKE = 16;
 
     /// The work that an evaluation counts as.
-    private static final int EVALUATION = 32;
+    private static final int EVALUATION_WORK = 32;
 
     private final ClaimQuery query;
     private final List<LevelView> views = new ArrayList<>();
@@ -83,7 +83,7 @@ final class TupleEvaluation {
     }
 
     private void flush() {
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         var fails = new boolean[batch.size()];
         var errors = new ConcurrentSkipListMap<Integer, Mistake>();
         var next = new AtomicInteger();
@@ -93,17 +93,17 @@ final class TupleEvaluation {
         } else {
             task.run();
         }
-        failed = with(failed, IntStream.range(0, fails.length).filter(i -> fails[i]));
-        threw = with(threw, errors.keySet().stream().mapToInt(i -> i));
+        failed = addTuples(failed, IntStream.range(0, fails.length).filter(i -> fails[i]));
+        threw = addTuples(threw, errors.keySet().stream().mapToInt(i -> i));
         error = error.or(() -> errors.values().stream().findFirst());
-        resources.diagrams.spend(EVALUATION * batch.size());
+        resources.diagrams.spend(EVALUATION_WORK * batch.size());
         batch.clear();
-        if (System.nanoTime() - began < BATCH_NANOS) {
+        if (System.nanoTime() - startNanos < BATCH_NANOS) {
             batchSize = Math.min(MAX_BATCH, 2 * batchSize);
         }
     }
 
-    private int with(int set, IntStream indexes) {
+    private int addTuples(int set, IntStream indexes) {
         var diagrams = resources.diagrams;
         return diagrams.union(set, diagrams.setOf(indexes.mapToObj(batch::get).toList()));
     }
@@ -112,8 +112,10 @@ final class TupleEvaluation {
         var before = new int[resources.width];
         var state = new int[resources.width];
         var packets = new ArrayList<Packet<?>>();
-        for (int from = next.getAndAdd(SHARE); from < fails.length; from = next.getAndAdd(SHARE)) {
-            for (int i = from; i < Math.min(from + SHARE, fails.length); i++) {
+        for (int from = next.getAndAdd(TUPLES_PER_TAKE);
+                from < fails.length;
+                from = next.getAndAdd(TUPLES_PER_TAKE)) {
+            for (int i = from; i < Math.min(from + TUPLES_PER_TAKE, fails.length); i++) {
                 var tuple = batch.get(i);
                 for (int level = 0; level < tuple.length; level++) {
                     views.get(level).load(tuple[level], before, state, packets);

@@ -12,14 +12,15 @@ import java.util.stream.IntStream;
 /// depend on earlier reads, so the CPU can overlap cache misses.
 public final class RandomReads {
 
-    private static final long NANOS = 1_000_000_000L;
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final int BATCH = 1 << 20;
 
     private RandomReads() {}
 
-    /// Prints reads a second.
+    /// Prints the total number of reads per second.
     ///
-    /// @param args the table's length in words of 8 bytes, a power of two, and the number of threads
+    /// @param args the table's length in 8-byte words, which must be a power of two, and the
+    /// number of threads
     public static void main(String[] args) throws InterruptedException, ExecutionException {
         measure(new long[Integer.parseInt(args[0])], Integer.parseInt(args[1]), System.out);
     }
@@ -32,7 +33,8 @@ public final class RandomReads {
         try (var pool = Executors.newFixedThreadPool(threads)) {
             double sum = 0;
             var tasks =
-                    IntStream.range(0, threads).mapToObj(t -> pool.submit(() -> rate(table, t)));
+                    IntStream.range(0, threads)
+                            .mapToObj(t -> pool.submit(() -> readsPerSecond(table, t)));
             for (var task : tasks.toList()) {
                 sum += task.get();
             }
@@ -40,31 +42,32 @@ public final class RandomReads {
         }
     }
 
-    /// Reads for a second to warm up and for two to measure; gives reads a second.
-    private static double rate(long[] table, int seed) {
-        long place = new SplittableRandom(seed).nextLong();
-        long end = System.nanoTime() + NANOS;
+    /// Returns one thread's reads per second, measured for two seconds after one second of
+    /// warm-up.
+    private static double readsPerSecond(long[] table, int seed) {
+        long randomState = new SplittableRandom(seed).nextLong();
+        long end = System.nanoTime() + NANOS_PER_SECOND;
         while (System.nanoTime() < end) {
-            place = read(table, place);
+            randomState = read(table, randomState);
         }
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         long reads = 0;
-        while (System.nanoTime() - began < 2 * NANOS) {
-            place = read(table, place);
+        while (System.nanoTime() - startNanos < 2 * NANOS_PER_SECOND) {
+            randomState = read(table, randomState);
             reads += BATCH;
         }
-        double seconds = (System.nanoTime() - began) / 1e9;
-        return place == 0 ? 0 : reads / seconds;
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
+        return randomState == 0 ? 0 : reads / seconds;
     }
 
     private static long read(long[] table, long from) {
         int mask = table.length - 1;
-        long place = from;
-        long seen = 0;
+        long randomState = from;
+        long checksum = 0;
         for (int i = 0; i < BATCH; i++) {
-            place = place * 0x5851F42D4C957F2DL + 0x14057B7EF767814FL;
-            seen += table[(int) (place >>> 33) & mask];
+            randomState = randomState * 0x5851F42D4C957F2DL + 0x14057B7EF767814FL;
+            checksum += table[(int) (randomState >>> 33) & mask];
         }
-        return place + (seen & 1);
+        return randomState + (checksum & 1);
     }
 }

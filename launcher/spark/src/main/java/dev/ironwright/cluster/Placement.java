@@ -16,23 +16,23 @@ import java.util.function.Supplier;
 final class Placement {
 
     private final int partitions;
-    private final Supplier<List<Executor>> live;
+    private final Supplier<List<Executor>> liveExecutors;
     private final Map<Integer, Executor> owners = new HashMap<>();
     private final Map<Integer, String> lastMerged = new HashMap<>();
     private List<Executor> executors = List.of();
     private int moves;
 
-    /// @param live supplies the registered executors
-    Placement(int partitions, Supplier<List<Executor>> live) {
+    /// @param liveExecutors supplies the registered executors
+    Placement(int partitions, Supplier<List<Executor>> liveExecutors) {
         this.partitions = partitions;
-        this.live = live;
+        this.liveExecutors = liveExecutors;
     }
 
     /// Returns the executor for a partition's tasks, or empty while there are no executors.
     synchronized Optional<Executor> owner(int partition) {
-        var now = live.get();
-        if (!now.equals(executors)) {
-            executors = now;
+        var current = liveExecutors.get();
+        if (!current.equals(executors)) {
+            executors = current;
             rebalance();
         }
         return Optional.ofNullable(owners.get(partition));
@@ -40,8 +40,8 @@ final class Placement {
 
     /// Records where Spark merged a partition. That executor now has its states.
     synchronized void mergedOn(int partition, String id) {
-        var before = lastMerged.put(partition, id);
-        if (before != null && !before.equals(id)) {
+        var previousId = lastMerged.put(partition, id);
+        if (previousId != null && !previousId.equals(id)) {
             moves++;
         }
         executors.stream()

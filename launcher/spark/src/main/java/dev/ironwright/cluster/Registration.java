@@ -15,23 +15,23 @@ import java.util.regex.Pattern;
 final class Registration {
 
     /// Without an expected size, the cluster is complete once no executor joins for this long.
-    static final Duration QUIET = Duration.ofSeconds(3);
+    static final Duration QUIET_PERIOD = Duration.ofSeconds(3);
 
     private static final Pattern LOCAL_CLUSTER = Pattern.compile("local-cluster\\[\\s*(\\d+).*");
 
     private final int expectedCores;
     private final int expectedExecutors;
     private final Duration maxWait;
-    private @Nullable Duration first;
-    private Duration last = Duration.ZERO;
-    private int known;
+    private @Nullable Duration firstRegistration;
+    private Duration lastRegistration = Duration.ZERO;
+    private int executorCount;
 
     Registration(SparkConf settings) {
         var master = settings.get("spark.master");
-        var processes = LOCAL_CLUSTER.matcher(master);
+        var localCluster = LOCAL_CLUSTER.matcher(master);
         expectedCores = settings.getInt("spark.cores.max", 0);
-        if (processes.matches()) {
-            expectedExecutors = Integer.parseInt(processes.group(1));
+        if (localCluster.matches()) {
+            expectedExecutors = Integer.parseInt(localCluster.group(1));
         } else if (master.startsWith("local")) {
             expectedExecutors = 1;
         } else {
@@ -47,19 +47,19 @@ final class Registration {
     ///
     /// @param now the time since the context started
     boolean isComplete(List<Executor> executors, Duration now) {
-        if (executors.size() > known) {
-            last = now;
+        if (executors.size() > executorCount) {
+            lastRegistration = now;
         }
-        known = executors.size();
+        executorCount = executors.size();
         if (executors.isEmpty()) {
             return false;
         }
-        first = first == null ? now : first;
-        if (now.minus(first).compareTo(maxWait) >= 0) {
+        firstRegistration = firstRegistration == null ? now : firstRegistration;
+        if (now.minus(firstRegistration).compareTo(maxWait) >= 0) {
             return true;
         }
         if (expectedCores == 0 && expectedExecutors == 0) {
-            return now.minus(last).compareTo(QUIET) >= 0;
+            return now.minus(lastRegistration).compareTo(QUIET_PERIOD) >= 0;
         }
         return expectedCores > 0 && cores(executors) >= expectedCores
                 || expectedExecutors > 0 && executors.size() >= expectedExecutors;

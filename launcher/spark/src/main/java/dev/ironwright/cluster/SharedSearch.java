@@ -20,29 +20,30 @@ import java.util.concurrent.ConcurrentHashMap;
 record SharedSearch(String id, PortableInstance protocol, SerializableConfiguration hadoop)
         implements Serializable {
 
-    /// What this process takes part with.
-    private static final Map<String, Part> PARTS = new ConcurrentHashMap<>();
+    /// This process's worker for each search, by search id.
+    private static final Map<String, LocalWorker> WORKERS = new ConcurrentHashMap<>();
 
     /// One executor's search worker, and the serializer for its results.
-    record Part(ClusterMember member, ValueCoding coding) {}
+    record LocalWorker(ClusterMember member, ValueCoding coding) {}
 
-    /// The part of this process, made when it is first asked for. Those of earlier searches are forgotten.
-    Part part() {
-        var known = PARTS.get(id);
+    /// Returns this process's worker, creating it on first use and discarding those of earlier
+    /// searches.
+    LocalWorker localWorker() {
+        var known = WORKERS.get(id);
         if (known != null) {
             return known;
         }
         synchronized (SharedSearch.class) {
-            PARTS.keySet().removeIf(each -> !each.equals(id));
-            return PARTS.computeIfAbsent(id, _ -> begin());
+            WORKERS.keySet().removeIf(each -> !each.equals(id));
+            return WORKERS.computeIfAbsent(id, _ -> createWorker());
         }
     }
 
-    private Part begin() {
+    private LocalWorker createWorker() {
         SparkProvider.use(hadoop.value());
         var instance = protocol.instance();
         var tables = new Tables(instance);
-        return new Part(
+        return new LocalWorker(
                 new ClusterMember(tables, new Claims(tables)), new ValueCoding(instance.model()));
     }
 }

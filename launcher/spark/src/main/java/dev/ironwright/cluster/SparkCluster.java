@@ -58,10 +58,10 @@ final class SparkCluster implements Cluster {
     @SuppressWarnings("ArrayRecordComponent")
     private record Result(int partition, String executor, byte[] merged) implements Serializable {}
 
-    /// @param given the user's Spark settings
-    SparkCluster(ClusterOptions options, Instance instance, SparkConf given) {
+    /// @param userSettings the user's Spark settings
+    SparkCluster(ClusterOptions options, Instance instance, SparkConf userSettings) {
         this.options = options;
-        var settings = SparkSettings.of(given, options.master(), instance.model().name());
+        var settings = SparkSettings.of(userSettings, options.master(), instance.model().name());
         registration = new Registration(settings);
         spark = new JavaSparkContext(settings);
         clock = Stopwatch.createStarted();
@@ -136,7 +136,7 @@ final class SparkCluster implements Cluster {
                                 (partition, found) -> merge(shared.value(), task, partition, found),
                                 true)
                         .collectAsync();
-        var answer =
+        var future =
                 CompletableFuture.supplyAsync(() -> {
                     try {
                         var results = job.get();
@@ -149,25 +149,25 @@ final class SparkCluster implements Cluster {
                     }
                 });
         var _ =
-                answer.whenComplete((_, _) -> {
-                    if (answer.isCancelled()) {
+                future.whenComplete((_, _) -> {
+                    if (future.isCancelled()) {
                         job.cancel(true);
                     }
                 });
-        return answer;
+        return future;
     }
 
     private static Iterator<Tuple2<Integer, PartitionData>> expand(
             SharedSearch search, LevelTask task, int partition) {
         return Iterators.transform(
-                search.part().member().expand(task, partition),
-                parcel -> new Tuple2<>(parcel.to(), parcel));
+                search.localWorker().member().expand(task, partition),
+                data -> new Tuple2<>(data.to(), data));
     }
 
     private static Iterator<Result> merge(
             SharedSearch search, LevelTask task, int partition, Iterator<PartitionData> found) {
-        var part = search.part();
-        var merged = part.coding().write(part.member().merge(task, partition, found));
+        var worker = search.localWorker();
+        var merged = worker.coding().write(worker.member().merge(task, partition, found));
         return List.of(new Result(partition, SparkEnv.get().executorId(), merged)).iterator();
     }
 

@@ -43,8 +43,8 @@ public final class SparkProvider implements ClusterProvider {
         hadoop = configuration;
     }
 
-    /// The driver reads a checkpoint before it has a Spark context, so it applies the
-    /// `spark.hadoop.*` settings itself.
+    /// Returns the Hadoop configuration. The driver reads a checkpoint before it has a Spark
+    /// context, so this method applies the `spark.hadoop.*` settings itself.
     private static synchronized Configuration hadoopConfiguration() {
         if (hadoop == null) {
             var configuration = new Configuration();

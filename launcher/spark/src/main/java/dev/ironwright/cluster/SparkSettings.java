@@ -10,9 +10,10 @@ final class SparkSettings {
 
     private SparkSettings() {}
 
-    static SparkConf of(SparkConf given, String master, String model) {
+    static SparkConf of(SparkConf userSettings, String master, String model) {
         var settings =
-                given.clone()
+                userSettings
+                        .clone()
                         .setAppName("Ironwright " + model)
                         .setIfMissing("spark.master", master)
                         .setIfMissing("spark.ui.enabled", "false")
@@ -24,11 +25,11 @@ final class SparkSettings {
                         .setIfMissing("spark.locality.wait.process", "30s")
                         .setIfMissing("spark.locality.wait.node", "0")
                         .setIfMissing("spark.locality.wait.rack", "0");
-        var others = settings.contains(LISTENERS) ? settings.get(LISTENERS) + "," : "";
-        settings.set(LISTENERS, others + ExecutorListener.class.getName());
+        var existingListeners = settings.contains(LISTENERS) ? settings.get(LISTENERS) + "," : "";
+        settings.set(LISTENERS, existingListeners + ExecutorListener.class.getName());
         var effective = settings.get("spark.master");
         if (effective.startsWith("local")) {
-            // All processes are on this machine, where all classes are.
+            // All processes run on this machine, so they can share its class path.
             settings.setIfMissing("spark.driver.host", "127.0.0.1")
                     .setIfMissing(
                             "spark.executor.extraClassPath", System.getProperty("java.class.path"));

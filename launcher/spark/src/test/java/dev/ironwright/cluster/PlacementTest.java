@@ -33,12 +33,12 @@ class PlacementTest {
     }
 
     @Test
-    void loadIsProportionalToCores() {
+    void partitionsAreAssignedInProportionToExecutorCores() {
         assertEquals(List.of(2, 6), loads());
     }
 
     @Test
-    void onlyTheShareOfAnExecutorThatJoinsOrLeavesMoves() {
+    void executorJoiningOrLeavingMovesOnlyItsOwnPartitions() {
         var before = owners();
         live.add(LATE);
         assertEquals(List.of(1, 3, 4), loads());
@@ -52,7 +52,7 @@ class PlacementTest {
     }
 
     @Test
-    void aPartitionStaysWhereSparkMovedIt() {
+    void partitionMergedOnAnotherExecutorIsReassignedToThatExecutor() {
         int partition = owners().indexOf(SMALL);
         placement.mergedOn(partition, SMALL.id());
         placement.mergedOn(partition, LARGE.id());

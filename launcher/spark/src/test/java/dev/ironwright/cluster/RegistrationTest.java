@@ -22,11 +22,11 @@ class RegistrationTest {
         "'local-cluster[2,2,1024]', unused, 1 9, 9",
         "local[2], unused, 0, 0",
     })
-    void theSearchStartsWhenTheClusterIsComplete(
+    void registrationCompletesAtExpectedSizeOrAfterTimeout(
             String master, String setting, String arrivals, int start) {
         var settings = new SparkConf(false).setMaster(master);
-        var pair = setting.split("=", 2);
-        settings.set(pair[0], pair[pair.length - 1]);
+        var keyAndValue = setting.split("=", 2);
+        settings.set(keyAndValue[0], keyAndValue[keyAndValue.length - 1]);
         var registration = new Registration(settings);
         var times = List.of(arrivals.split(" "));
         var executors = new ArrayList<Executor>();

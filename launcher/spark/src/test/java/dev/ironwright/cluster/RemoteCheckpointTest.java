@@ -28,17 +28,17 @@ class RemoteCheckpointTest {
 
     @TempDir Path folder;
 
-    private static String run(int exit, String... words) {
+    private static String run(int exit, String... arguments) {
         var bytes = new ByteArrayOutputStream();
         var stream = new PrintStream(bytes, true, UTF_8);
-        int status = Main.run(words, stream, stream);
+        int status = Main.run(arguments, stream, stream);
         var output = bytes.toString(UTF_8).replaceAll("\\s+", " ");
         assertEquals(exit, status, output);
         return output;
     }
 
-    private static String check(int exit, String url, String... more) {
-        var words =
+    private static String check(int exit, String url, String... extraArguments) {
+        var arguments =
                 Stream.of(
                         "check",
                         "paxos:small-quorum",
@@ -46,11 +46,12 @@ class RemoteCheckpointTest {
                         "local[2]",
                         "--checkpoint",
                         url);
-        return run(exit, Stream.concat(words, Stream.of(more)).toArray(String[]::new));
+        return run(
+                exit, Stream.concat(arguments, Stream.of(extraArguments)).toArray(String[]::new));
     }
 
     @Test
-    void aSearchResumesAfterACrashWhileItsManifestWasReplaced() throws Exception {
+    void searchResumesAfterCrashDuringManifestReplacement() throws Exception {
         var local = folder.resolve("größe 100%");
         var url = MockFileSystem.url(local);
         var _ = check(78, url, "--max-depth", "3", "--partitions", "5");
@@ -64,7 +65,7 @@ class RemoteCheckpointTest {
     }
 
     @Test
-    void aCopiedCheckpointResumesAtAUrlAndDamageIsDetected() throws Exception {
+    void localCheckpointResumesFromUrlAndDamagedLevelIsRejected() throws Exception {
         var url = MockFileSystem.url(folder);
         var _ = check(78, "file:" + folder, "--max-depth", "3");
         var _ = run(78, "resume", url, "--max-depth", "4");
@@ -73,7 +74,7 @@ class RemoteCheckpointTest {
     }
 
     @Test
-    void oneSearchAtATimeUsesAFolder() {
+    void remoteCheckpointInUseCannotBeDiscarded() {
         var remote = Locations.path(MockFileSystem.url(folder.resolve("a/b")));
         try (var _ = CheckpointFolder.create(remote)) {
             var error =
@@ -86,7 +87,7 @@ class RemoteCheckpointTest {
     }
 
     @Test
-    void anUnknownFileSystemIsRejected() throws Exception {
+    void checkpointUrlWithUnknownSchemeIsRejected() throws Exception {
         var _ = MockFileSystem.url(folder);
         assertTrue(
                 check(151, "unknown:///search")
@@ -103,7 +104,7 @@ class RemoteCheckpointTest {
         "./hdfs:/a, false",
         "run:1, false"
     })
-    void aUrlStartsWithAScheme(String location, boolean isUrl) {
+    void locationIsUrlOnlyIfItStartsWithAScheme(String location, boolean isUrl) {
         assertEquals(isUrl, Locations.isUrl(location));
     }
 }

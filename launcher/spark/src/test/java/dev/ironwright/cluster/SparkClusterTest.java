@@ -27,15 +27,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// worker.
 class SparkClusterTest {
 
-    /// From this level on a worker is lost, once the level is being expanded.
-    private static final int DEPTH_OF_LOSS = 4;
+    /// A worker is killed while the first level of at least this depth is being expanded.
+    private static final int KILL_DEPTH = 4;
 
     @ParameterizedTest
     @CsvSource({
         "paxos-votes, maxBallot, 2, 185369, 25",
         "iron-rsl, , , 86350, 0",
     })
-    void countsAreKnown(String model, String bound, String value, long distinct, int depth) {
+    void sparkSearchFindsExpectedStateCountAndDepth(
+            String model, String bound, String value, long distinct, int depth) {
         var settings = bound == null ? Map.<String, String>of() : Map.of(bound, value);
         var report =
                 check("local[2]", Searches.instance(model, settings), Progress.Listener.SILENT);
@@ -44,38 +45,42 @@ class SparkClusterTest {
     }
 
     @Test
-    void theShortestTraceIsThatOfOneProcess() {
+    void sparkSearchFindsSameCounterexampleAsSingleProcess() {
         var instance = Searches.instance("paxos:small-quorum", Map.of());
-        var alone = Checker.check(instance, Searches.PLAN, new Control(), Progress.Listener.SILENT);
-        assertTrue(alone.verdict() instanceof Verdict.Violated);
+        var singleProcess =
+                Checker.check(instance, Searches.PLAN, new Control(), Progress.Listener.SILENT);
+        assertTrue(singleProcess.verdict() instanceof Verdict.Violated);
         assertEquals(
-                alone.verdict(), check("local[2]", instance, Progress.Listener.SILENT).verdict());
+                singleProcess.verdict(),
+                check("local[2]", instance, Progress.Listener.SILENT).verdict());
     }
 
     @Test
-    void anotherWorkerDoesWhatALostOneDid() throws IOException {
+    void searchCompletesWithCorrectCountsAfterWorkerIsKilled() throws IOException {
         StandaloneCluster.markSparkHome();
-        var lost = new AtomicBoolean();
+        var workerKilled = new AtomicBoolean();
         var depth = new AtomicInteger();
         var report =
                 check(
                         "local-cluster[2,1,1024]",
                         Searches.COMMIT,
                         progress -> {
-                            // The second word of a level comes while it is being expanded.
-                            if (progress instanceof Progress.Snapshot now
-                                    && now.census().depth() >= DEPTH_OF_LOSS
-                                    && depth.getAndSet(now.census().depth()) == now.census().depth()
-                                    && !lost.getAndSet(true)) {
-                                loseWorker();
+                            // The second snapshot of a level arrives while the level is being
+                            // expanded.
+                            if (progress instanceof Progress.Snapshot snapshot
+                                    && snapshot.census().depth() >= KILL_DEPTH
+                                    && depth.getAndSet(snapshot.census().depth())
+                                            == snapshot.census().depth()
+                                    && !workerKilled.getAndSet(true)) {
+                                killWorker();
                             }
                         });
-        assertTrue(lost.get());
+        assertTrue(workerKilled.get());
         Searches.assertComplete(report);
     }
 
     @Test
-    void aResumedSearchKeepsItsPartitionsOnASmallerCluster(@TempDir Path folder) {
+    void checkpointResumesToCompletionOnSmallerCluster(@TempDir Path folder) {
         var silent = Progress.Listener.SILENT;
         try (var cluster = Searches.connect("local[3]", Searches.COMMIT, new SparkConf())) {
             var plan = Searches.saved(folder.toString(), Origin.ANEW).withMaxDepth(5);
@@ -88,7 +93,7 @@ class SparkClusterTest {
     }
 
     /// Kills one of the processes that expand states.
-    private static void loseWorker() {
+    private static void killWorker() {
         var worker =
                 ProcessHandle.current()
                         .descendants()

@@ -35,7 +35,8 @@ class StandaloneTest {
                 .set("spark.executor.extraJavaOptions", "-XX:TieredStopAtLevel=1");
     }
 
-    /// Adds a worker once the search is running and has the given number of executors.
+    /// Returns a listener that adds a worker once the search is running and has the given
+    /// number of executors.
     private static Progress.Listener addWorker(StandaloneCluster spark, int executors, int cores) {
         var added = new AtomicBoolean();
         return progress -> {
@@ -49,7 +50,7 @@ class StandaloneTest {
     }
 
     @Test
-    void lateWorkersSizeTheSearchAndKeepTheirPartitions() throws Exception {
+    void searchWaitsForLateWorkersAndDerivesPartitionCountFromTheirCores() throws Exception {
         var url = MockFileSystem.url(folder.resolve("search"));
         try (var spark = new StandaloneCluster(folder)) {
             try (var cluster = Searches.connect(spark.url(), Searches.COMMIT, settings())) {
@@ -84,7 +85,7 @@ class StandaloneTest {
     }
 
     @Test
-    void aDriverInClusterDeployModeFinishes() throws Exception {
+    void checkSubmittedInClusterDeployModeFinishesSuccessfully() throws Exception {
         var jar = folder.resolve("empty.jar");
         new JarOutputStream(Files.newOutputStream(jar), new Manifest()).close();
         try (var spark = new StandaloneCluster(folder)) {

@@ -26,16 +26,16 @@ public final class Build {
     /// The exit codes for a failed Maven build and for an I/O error.
     private static final int FAILED = 1;
 
-    private static final int SYSTEM = 153;
+    private static final int IO_ERROR = 153;
 
     private static final boolean WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
 
-    private static final String CHECK = "ironwright.aot";
-    private static final String WINDOW = "window.aot";
-    private static final int MOST_MINUTES = 3;
+    private static final String CHECK_CACHE = "ironwright.aot";
+    private static final String WINDOW_CACHE = "window.aot";
+    private static final int TRAINING_TIMEOUT_MINUTES = 3;
 
     /// The model checked in the training run for the ahead-of-time cache.
-    private static final String TRAINED =
+    private static final String TRAINING_MODEL =
             "samples/src/main/java/dev/ironwright/samples/twophasecommit";
 
     private static final Pattern MODULE =
@@ -73,11 +73,12 @@ public final class Build {
             err.println("Ironwright is out of date and cannot build itself in " + target + ":");
             err.println("  " + e.getClass().getSimpleName() + ": " + e.getMessage());
             err.println("Make this folder writable, or let its owner run ./ironwright once.");
-            return SYSTEM;
+            return IO_ERROR;
         }
     }
 
-    /// Concurrent starts wait for one build. The OS releases the lock even after a crash.
+    /// Builds if necessary while holding a file lock, so that concurrent starts wait for one
+    /// build. The OS releases the lock even after a crash.
     private int buildUnderLock() throws IOException, InterruptedException {
         Files.createDirectories(app);
         try (var file = open(target.resolve("build.lock"));
@@ -96,21 +97,22 @@ public final class Build {
         return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
-    /// True when a source or a pom is newer than what was built.
+    /// Returns true if a source file or POM is newer than the last build.
     private boolean isStale() throws IOException {
         if (!Files.exists(stamp)) {
             return true;
         }
-        var built = Files.getLastModifiedTime(stamp);
+        var buildTime = Files.getLastModifiedTime(stamp);
         for (var source : sources()) {
-            if (Files.getLastModifiedTime(source).compareTo(built) > 0) {
+            if (Files.getLastModifiedTime(source).compareTo(buildTime) > 0) {
                 return true;
             }
         }
         return false;
     }
 
-    /// The poms, and all below `src/main` of each module; folders too, as a file may have gone.
+    /// Returns each module's POM and everything under its `src/main`. Folders are included,
+    /// because their modification times reveal deleted files.
     private List<Path> sources() throws IOException {
         var sources = new ArrayList<Path>();
         for (var module : modules()) {
@@ -125,7 +127,7 @@ public final class Build {
         return sources;
     }
 
-    /// The folders with a pom, at most two below the root.
+    /// Returns the folders that contain a `pom.xml`, up to two levels below the root.
     private List<Path> modules() throws IOException {
         try (var folders =
                 Files.find(root, 2, (path, _) -> Files.exists(path.resolve("pom.xml")))) {
@@ -134,9 +136,9 @@ public final class Build {
     }
 
     private int build() throws IOException, InterruptedException {
-        dateToday();
-        var begun = FileTime.from(Instant.now());
-        for (var old : List.of(stamp, app.resolve(CHECK), app.resolve(WINDOW))) {
+        resetFutureTimestamps();
+        var startTime = FileTime.from(Instant.now());
+        for (var old : List.of(stamp, app.resolve(CHECK_CACHE), app.resolve(WINDOW_CACHE))) {
             Files.deleteIfExists(old);
         }
         clear(app.resolve("lib"));
@@ -156,14 +158,15 @@ public final class Build {
         }
         train();
         // An edit made while Maven ran counts as newer.
-        var done = Files.createFile(app.resolve("stamp.new"));
-        Files.setLastModifiedTime(done, begun);
-        Files.move(done, stamp, StandardCopyOption.REPLACE_EXISTING);
+        var newStamp = Files.createFile(app.resolve("stamp.new"));
+        Files.setLastModifiedTime(newStamp, startTime);
+        Files.move(newStamp, stamp, StandardCopyOption.REPLACE_EXISTING);
         return 0;
     }
 
-    /// A source dated in the future would be newer than any build.
-    private void dateToday() throws IOException {
+    /// Resets modification times that are in the future, which would make every build look
+    /// stale.
+    private void resetFutureTimestamps() throws IOException {
         var now = FileTime.from(Instant.now());
         for (var source : sources()) {
             if (Files.getLastModifiedTime(source).compareTo(now) > 0) {
@@ -210,13 +213,13 @@ public final class Build {
         }
         err.println();
         if (process.waitFor() != 0) {
-            tellErrors(log);
+            printErrors(log);
             return false;
         }
         return true;
     }
 
-    private void tellErrors(Path log) throws IOException {
+    private void printErrors(Path log) throws IOException {
         err.println("The build of Ironwright failed:");
         try (var lines = Files.lines(log)) {
             lines.filter(ERROR.asMatchPredicate())
@@ -227,7 +230,8 @@ public final class Build {
         err.println("Full log: " + log);
     }
 
-    /// A jar that only names the others, in a fixed order, so that the scripts need no class path.
+    /// Writes a jar whose manifest lists the libraries in a fixed order, so that the start
+    /// scripts need no class path.
     private void writeJar() throws IOException, InterruptedException {
         var manifest = new Manifest();
         var attributes = manifest.getMainAttributes();
@@ -241,19 +245,19 @@ public final class Build {
         new JarOutputStream(Files.newOutputStream(app.resolve("ironwright.jar")), manifest).close();
     }
 
-    /// The commit that this is built from, with `-dirty` when files were changed since; empty outside of a
-    /// repository.
+    /// Returns the current Git commit, with `-dirty` if there are uncommitted changes, or an
+    /// empty string outside a repository.
     private String commit() throws InterruptedException {
         var command = List.of("git", "describe", "--always", "--dirty", "--exclude=*");
         try {
             var git = new ProcessBuilder(command).directory(root.toFile());
             var process = git.redirectError(ProcessBuilder.Redirect.DISCARD).start();
             try (var out = process.inputReader(StandardCharsets.UTF_8)) {
-                var said = String.join("", out.lines().toList());
-                return process.waitFor() == 0 ? said : "";
+                var output = String.join("", out.lines().toList());
+                return process.waitFor() == 0 ? output : "";
             }
         } catch (IOException e) {
-            // There is no git.
+            // Git is not installed.
             return "";
         }
     }
@@ -268,26 +272,27 @@ public final class Build {
                         List.of("-cp", app.resolve("ironwright.jar").toString()),
                         List.of(
                                 "dev.ironwright.launcher.Training",
-                                root.resolve(TRAINED).toString()));
+                                root.resolve(TRAINING_MODEL).toString()));
         var window =
                 Stream.of(
                         List.of("--module-path", app.resolve("javafx").toString()),
                         List.of("--add-modules", "javafx.controls"),
                         List.of("--enable-native-access=javafx.graphics"),
-                        // Without a screen, and closed as soon as it is drawn.
+                        // The window runs headless, and closes after its first frame.
                         List.of("-Dglass.platform=Headless", "-Dprism.order=sw"),
                         List.of("-Dironwright.closes=true", "-Duser.home=" + target),
                         program);
-        var checking = train(CHECK, check.flatMap(List::stream));
-        var opening = train(WINDOW, window.flatMap(List::stream));
-        keep(CHECK, checking);
-        keep(WINDOW, opening);
+        var checkTraining = train(CHECK_CACHE, check.flatMap(List::stream));
+        var windowTraining = train(WINDOW_CACHE, window.flatMap(List::stream));
+        awaitTraining(CHECK_CACHE, checkTraining);
+        awaitTraining(WINDOW_CACHE, windowTraining);
         Files.writeString(app.resolve("ironwright.place"), app + "\n");
     }
 
-    /// Keeps the cache only if its training run succeeds in time.
-    private void keep(String cache, Process run) throws IOException, InterruptedException {
-        if (!run.waitFor(MOST_MINUTES, TimeUnit.MINUTES) || run.exitValue() != 0) {
+    /// Waits for a training run, and deletes its ahead-of-time cache if the run fails or times
+    /// out.
+    private void awaitTraining(String cache, Process run) throws IOException, InterruptedException {
+        if (!run.waitFor(TRAINING_TIMEOUT_MINUTES, TimeUnit.MINUTES) || run.exitValue() != 0) {
             run.destroyForcibly().waitFor();
             Files.deleteIfExists(app.resolve(cache));
         }

@@ -21,11 +21,11 @@ public final class Documentation {
     public static List<Path> files(Path root) throws IOException {
         var files = new ArrayList<>(List.of(Path.of("samples", "README.md")));
         for (var folder : List.of("course", "docs", "samples/replacement")) {
-            files.addAll(below(root, folder, _ -> true));
+            files.addAll(filesUnder(root, folder, _ -> true));
         }
-        files.addAll(below(root, "samples/src/main/java", file -> file.endsWith("README.md")));
+        files.addAll(filesUnder(root, "samples/src/main/java", file -> file.endsWith("README.md")));
         for (int i = 0; i < files.size(); i++) {
-            linked(root, files.get(i)).stream()
+            linkedFiles(root, files.get(i)).stream()
                     .filter(it -> !files.contains(it))
                     .forEach(files::add);
         }
@@ -33,7 +33,7 @@ public final class Documentation {
     }
 
     /// Returns the files that a page links to, including those in linked folders.
-    private static List<Path> linked(Path root, Path page) throws IOException {
+    private static List<Path> linkedFiles(Path root, Path page) throws IOException {
         var files = new ArrayList<Path>();
         if (page.toString().endsWith(".md")) {
             var text = new String(Files.readAllBytes(root.resolve(page)), StandardCharsets.UTF_8);
@@ -43,18 +43,18 @@ public final class Documentation {
                         && !target.startsWith("..")
                         && !target.toString().isEmpty()
                         && Files.exists(root.resolve(target))) {
-                    files.addAll(below(root, target.toString(), _ -> true));
+                    files.addAll(filesUnder(root, target.toString(), _ -> true));
                 }
             }
         }
         return files;
     }
 
-    private static List<Path> below(Path root, String folder, Predicate<Path> wanted)
+    private static List<Path> filesUnder(Path root, String folder, Predicate<Path> filter)
             throws IOException {
         try (var files = Files.walk(root.resolve(folder))) {
             return files.filter(Files::isRegularFile)
-                    .filter(wanted)
+                    .filter(filter)
                     .map(root::relativize)
                     .sorted()
                     .toList();

@@ -33,13 +33,13 @@ public final class Packages {
 
     private static final boolean WINDOWS = System.getProperty("os.name").startsWith("Windows");
 
-    private static final String START = WINDOWS ? "ironwright.cmd" : "ironwright";
+    private static final String START_SCRIPT = WINDOWS ? "ironwright.cmd" : "ironwright";
 
-    private static final Pattern NUMBER = Pattern.compile("<version>([^<]+)");
+    private static final Pattern VERSION_ELEMENT = Pattern.compile("<version>([^<]+)");
 
     private final Path root;
     private final Path sources;
-    private final Path built;
+    private final Path buildOutput;
     private final Path packages;
     private final Path folder;
     private final String version;
@@ -47,7 +47,7 @@ public final class Packages {
     private Packages(Path root) throws IOException {
         this.root = root;
         sources = root.resolve("launcher/src/package");
-        built = root.resolve("launcher/target/ironwright");
+        buildOutput = root.resolve("launcher/target/ironwright");
         packages = root.resolve("launcher/target/packages");
         folder = packages.resolve("ironwright");
         version = version(root);
@@ -55,7 +55,7 @@ public final class Packages {
 
     static String version(Path root) throws IOException {
         var file = root.resolve("pom.xml");
-        var number = NUMBER.matcher(Files.readString(file));
+        var number = VERSION_ELEMENT.matcher(Files.readString(file));
         if (!number.find()) {
             throw new IOException("cannot find the project version in " + file);
         }
@@ -79,16 +79,16 @@ public final class Packages {
         if (!new Build(root, System.err).maven("-Pstart,cluster", "launcher/spark")) {
             System.exit(1);
         }
-        new Packages(root).make();
+        new Packages(root).buildAll();
     }
 
-    private void make() throws IOException, InterruptedException {
+    private void buildAll() throws IOException, InterruptedException {
         delete(packages);
-        layOut();
+        stageFiles();
         var archive =
                 archiveName(version, System.getProperty("os.name"), System.getProperty("os.arch"));
         zip(packages.resolve(archive + "-no-runtime.zip"));
-        addJava();
+        addJavaRuntime();
         if (WINDOWS) {
             zip(packages.resolve(archive + ".zip"));
         } else {
@@ -97,17 +97,17 @@ public final class Packages {
             System.out.println(file);
         }
         if (Files.isExecutable(Path.of("/usr/bin/dpkg-deb"))) {
-            debian();
+            buildDebianPackage();
         }
         delete(folder);
     }
 
-    /// Copies everything except the Java runtime.
-    private void layOut() throws IOException, InterruptedException {
+    /// Copies all of the package's files, except the Java runtime, into the staging folder.
+    private void stageFiles() throws IOException, InterruptedException {
         copy(sources.resolve("ironwright"), folder.resolve("bin/ironwright"));
         copy(root.resolve("ironwright.cmd"), folder.resolve("bin/ironwright.cmd"));
         for (var part : List.of("ironwright.jar", "lib", "javafx", "maven")) {
-            copy(built.resolve(part), folder.resolve("app").resolve(part));
+            copy(buildOutput.resolve(part), folder.resolve("app").resolve(part));
         }
         copy(root.resolve(SPARK_JAR), folder.resolve("app/spark/ironwright-cluster.jar"));
         for (var option :
@@ -125,23 +125,26 @@ public final class Packages {
         for (var file : Documentation.files(root)) {
             copy(root.resolve(file), folder.resolve(file));
         }
-        write("share/man/man1/ironwright.1", "manual");
-        write("share/bash-completion/completions/ironwright", "completion", "bash");
-        write("share/zsh/vendor-completions/_ironwright", "completion", "zsh");
-        write("share/fish/vendor_completions.d/ironwright.fish", "completion", "fish");
+        saveOutput("share/man/man1/ironwright.1", "manual");
+        saveOutput("share/bash-completion/completions/ironwright", "completion", "bash");
+        saveOutput("share/zsh/vendor-completions/_ironwright", "completion", "zsh");
+        saveOutput("share/fish/vendor_completions.d/ironwright.fish", "completion", "fish");
     }
 
-    /// Saves the output of a command of the packaged program.
-    private void write(String name, String... words) throws IOException, InterruptedException {
+    /// Runs the packaged program with the given arguments, and saves its output as a file of
+    /// the package.
+    private void saveOutput(String name, String... arguments)
+            throws IOException, InterruptedException {
         var file = folder.resolve(name);
         Files.createDirectories(file.getParent());
-        var command = new ArrayList<>(List.of(folder.resolve("bin/" + START).toString()));
-        command.addAll(List.of(words));
+        var command = new ArrayList<>(List.of(folder.resolve("bin/" + START_SCRIPT).toString()));
+        command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
-        end(builder.redirectOutput(file.toFile()), command);
+        runToCompletion(builder.redirectOutput(file.toFile()), command);
     }
 
-    /// Keeps the permissions, which `java.util.zip` does not.
+    /// Zips the staging folder. Uses the zip file system, because `java.util.zip` drops POSIX
+    /// permissions.
     private void zip(Path archive) throws IOException {
         var options = Map.of("create", "true", "enablePosixFileAttributes", "true");
         try (var zip = FileSystems.newFileSystem(URI.create("jar:" + archive.toUri()), options);
@@ -157,7 +160,7 @@ public final class Packages {
         System.out.println(archive);
     }
 
-    private void addJava() throws IOException, InterruptedException {
+    private void addJavaRuntime() throws IOException, InterruptedException {
         run(
                 packages,
                 Path.of(System.getProperty("java.home"), "bin", "jlink").toString(),
@@ -171,7 +174,7 @@ public final class Packages {
                 folder.resolve("runtime").toString());
     }
 
-    private void debian() throws IOException, InterruptedException {
+    private void buildDebianPackage() throws IOException, InterruptedException {
         var tree = packages.resolve("debian");
         var home = tree.resolve("usr/lib/ironwright");
         copy(folder, home);
@@ -259,10 +262,10 @@ public final class Packages {
             throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        end(builder.redirectError(ProcessBuilder.Redirect.INHERIT), List.of(command));
+        runToCompletion(builder.redirectError(ProcessBuilder.Redirect.INHERIT), List.of(command));
     }
 
-    private static void end(ProcessBuilder builder, List<String> command)
+    private static void runToCompletion(ProcessBuilder builder, List<String> command)
             throws IOException, InterruptedException {
         int exit = builder.start().waitFor();
         if (exit != 0) {

@@ -22,13 +22,13 @@ final class StackMaps {
 
     private StackMaps() {}
 
-    /// Changes the jar in place.
+    /// Adds stack map frames to the classes of a jar, in place.
     static void add(Path library) throws IOException {
-        var changed = library.resolveSibling(library.getFileName() + ".part");
-        var place = new URL[] {library.toUri().toURL()};
+        var rewritten = library.resolveSibling(library.getFileName() + ".part");
+        var classPath = new URL[] {library.toUri().toURL()};
         try (var jar = new JarFile(library.toFile());
-                var loader = new URLClassLoader(place);
-                var out = new JarOutputStream(Files.newOutputStream(changed), manifest(jar))) {
+                var loader = new URLClassLoader(classPath);
+                var out = new JarOutputStream(Files.newOutputStream(rewritten), manifest(jar))) {
             var classes = classFile(loader);
             for (var entry : jar.stream().toList()) {
                 if (entry.getName().equals(JarFile.MANIFEST_NAME)) {
@@ -38,10 +38,13 @@ final class StackMaps {
                 var copy = new JarEntry(entry.getName());
                 copy.setLastModifiedTime(entry.getLastModifiedTime());
                 out.putNextEntry(copy);
-                out.write(entry.getName().endsWith(".class") ? newer(classes, content) : content);
+                out.write(
+                        entry.getName().endsWith(".class")
+                                ? upgradeClass(classes, content)
+                                : content);
             }
         }
-        Files.move(changed, library, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(rewritten, library, StandardCopyOption.REPLACE_EXISTING);
     }
 
     private static Manifest manifest(JarFile jar) throws IOException {
@@ -59,7 +62,7 @@ final class StackMaps {
                 ClassFile.ClassHierarchyResolverOption.of(resolver));
     }
 
-    private static byte[] newer(ClassFile classes, byte[] content) {
+    private static byte[] upgradeClass(ClassFile classes, byte[] content) {
         var old = classes.parse(content);
         if (old.majorVersion() >= ClassFile.JAVA_6_VERSION) {
             return content;

@@ -8,7 +8,7 @@ import java.util.Optional;
 /// One entry of a CI report: the result for a claim, or for the search as a whole.
 ///
 /// @param name the name of the claim or of the failed phase
-/// @param about the claim's doc comment; may be empty
+/// @param description the claim's doc comment; may be empty
 /// @param message the outcome in one sentence; empty if the claim holds
 /// @param detail the counterexample as text
 /// @param claim the claim's source location, if known
@@ -16,24 +16,24 @@ import java.util.Optional;
 public record Finding(
         String name,
         Outcome outcome,
-        String about,
+        String description,
         String message,
         List<String> detail,
         Optional<Span> claim,
-        List<Place> steps) {
+        List<StepLocation> steps) {
 
     /// The status of an entry in a CI report.
     public enum Outcome {
         HOLDS,
         FAILS,
-        /// The search or the model itself failed, so that there is no answer.
+        /// The search or the model failed, so there is no verdict.
         ERROR,
-        /// Nothing was found against it, but not all was explored.
+        /// No violation was found, but the search was incomplete.
         UNDECIDED
     }
 
     /// A step of a counterexample, with the source location of its action.
-    public record Place(String step, Span span) {}
+    public record StepLocation(String step, Span span) {}
 
     public Finding {
         detail = List.copyOf(detail);

@@ -48,7 +48,7 @@ public final class JUnitXml {
     private static void write(Suite suite, XMLStreamWriter xml) throws XMLStreamException {
         var findings = suite.findings();
         xml.writeStartElement("testsuite");
-        xml.writeAttribute("name", plain(suite.model()));
+        xml.writeAttribute("name", sanitize(suite.model()));
         xml.writeAttribute("tests", "" + findings.size());
         xml.writeAttribute("failures", count(findings, Finding.Outcome.FAILS));
         xml.writeAttribute("errors", count(findings, Finding.Outcome.ERROR));
@@ -70,38 +70,38 @@ public final class JUnitXml {
             throws XMLStreamException {
         xml.writeCharacters("\n  ");
         xml.writeStartElement("testcase");
-        xml.writeAttribute("classname", plain(model));
-        xml.writeAttribute("name", plain(finding.name()));
+        xml.writeAttribute("classname", sanitize(model));
+        xml.writeAttribute("name", sanitize(finding.name()));
         switch (finding.outcome()) {
             case HOLDS -> {}
-            case FAILS -> wrong("failure", finding, xml);
-            case ERROR -> wrong("error", finding, xml);
+            case FAILS -> writeFailure("failure", finding, xml);
+            case ERROR -> writeFailure("error", finding, xml);
             case UNDECIDED -> {
                 xml.writeStartElement("skipped");
-                xml.writeCharacters(plain(finding.message()));
+                xml.writeCharacters(sanitize(finding.message()));
                 xml.writeEndElement();
             }
         }
         xml.writeEndElement();
     }
 
-    private static void wrong(String element, Finding finding, XMLStreamWriter xml)
+    private static void writeFailure(String element, Finding finding, XMLStreamWriter xml)
             throws XMLStreamException {
         xml.writeStartElement(element);
-        xml.writeAttribute("message", plain(finding.message()));
-        xml.writeCharacters(plain(String.join("\n", finding.detail())));
+        xml.writeAttribute("message", sanitize(finding.message()));
+        xml.writeCharacters(sanitize(String.join("\n", finding.detail())));
         xml.writeEndElement();
     }
 
-    /// Without the characters that XML cannot hold, not even escaped.
-    private static String plain(String text) {
+    /// Replaces each character that XML forbids, even when escaped, with U+FFFD.
+    private static String sanitize(String text) {
         return text.codePoints()
-                .map(each -> isOfXml(each) ? each : 0xfffd)
+                .map(each -> isXmlCharacter(each) ? each : 0xfffd)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
     }
 
-    private static boolean isOfXml(int character) {
+    private static boolean isXmlCharacter(int character) {
         return character == '\t'
                 || character == '\n'
                 || character == '\r'

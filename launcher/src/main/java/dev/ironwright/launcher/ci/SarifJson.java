@@ -96,7 +96,10 @@ public record SarifJson(@SerializedName("$schema") String schema, String version
 
     private static Rule rule(Finding finding) {
         var description =
-                message(finding.about().isBlank() ? finding.name() : finding.about().strip());
+                message(
+                        finding.description().isBlank()
+                                ? finding.name()
+                                : finding.description().strip());
         return new Rule(finding.name(), description, description, description);
     }
 

@@ -46,7 +46,7 @@ import java.util.function.Supplier;
 /// Parses a command line, dispatches it to the named command, and reports any failure.
 public final class Commands {
 
-    private static final Map<String, Supplier<Command>> ALL =
+    private static final Map<String, Supplier<Command>> COMMANDS =
             ImmutableMap.<String, Supplier<Command>>builder()
                     .put("window", WindowCommand::new)
                     .put("list", ListCommand::new)
@@ -83,86 +83,87 @@ public final class Commands {
     }
 
     /// Runs a command line and returns its exit code.
-    public int run(List<String> words) {
-        var end = end(words);
+    public int run(List<String> arguments) {
+        var exitCode = runReportingFailures(arguments);
         console.err().flush();
         if (console.out().checkError()) {
             console.note("The output is incomplete, because writing to standard output failed.");
             return ExitCode.SYSTEM.number();
         }
-        return end.number();
+        return exitCode.number();
     }
 
-    /// Says that an interrupt came before there was a result.
+    /// Reports an interrupt that arrived before the command had a result.
     ///
-    /// @return whether the process may end; not while a program's object is being written
-    public boolean leave(List<String> words, ProcessOutput out) {
-        if (new RawArguments(words).format() == Format.TEXT || out.claim()) {
-            report(Failure.interrupted(), words);
+    /// @return whether the process may exit; false while machine-readable output is being
+    /// written
+    public boolean leave(List<String> arguments, ProcessOutput out) {
+        if (new RawArguments(arguments).format() == Format.TEXT || out.claim()) {
+            report(Failure.interrupted(), arguments);
             console.out().flush();
             return true;
         }
         return false;
     }
 
-    private ExitCode end(List<String> words) {
+    private ExitCode runReportingFailures(List<String> arguments) {
         try {
-            return dispatch(words);
+            return dispatch(arguments);
         } catch (IOException | RuntimeException | Error e) {
-            return report(e, words);
+            return report(e, arguments);
         }
     }
 
-    private ExitCode report(Throwable thrown, List<String> words) {
+    private ExitCode report(Throwable thrown, List<String> arguments) {
         var failure =
                 thrown instanceof OutOfMemoryError error
-                        ? Failure.outOfMemory(error, hasMemoryOption(words))
+                        ? Failure.outOfMemory(error, hasMemoryOption(arguments))
                         : Failure.of(thrown);
-        var rawArguments = new RawArguments(words);
+        var rawArguments = new RawArguments(arguments);
         new FailureReport(failure)
-                .tell(rawArguments.format(), rawArguments.model(), words, console);
-        var debugs = words.contains("--debug") || console.around().debugs();
-        if (failure.exit() == ExitCode.SYSTEM && debugs) {
+                .report(rawArguments.format(), rawArguments.model(), arguments, console);
+        var debug = arguments.contains("--debug") || console.around().debugs();
+        if (failure.exit() == ExitCode.SYSTEM && debug) {
             thrown.printStackTrace(console.err());
         }
         return failure.exit();
     }
 
-    private static boolean hasMemoryOption(List<String> words) {
-        return !words.isEmpty()
-                && ALL.containsKey(words.getFirst())
-                && described(words.getFirst()).findOption("--memory") != null;
+    private static boolean hasMemoryOption(List<String> arguments) {
+        return !arguments.isEmpty()
+                && COMMANDS.containsKey(arguments.getFirst())
+                && specOf(arguments.getFirst()).findOption("--memory") != null;
     }
 
-    private ExitCode dispatch(List<String> words) throws IOException {
-        if (words.isEmpty()) {
+    private ExitCode dispatch(List<String> arguments) throws IOException {
+        if (arguments.isEmpty()) {
             return WindowCommand.open(List.of(), console); // it opens sooner when nothing is parsed
         }
-        var name = words.getFirst();
-        var rest = words.subList(1, words.size());
-        if (HELP.contains(name) && !rest.isEmpty()) {
-            return dispatch(List.of(rest.getFirst(), "--help"));
+        var name = arguments.getFirst();
+        var commandArguments = arguments.subList(1, arguments.size());
+        if (HELP.contains(name) && !commandArguments.isEmpty()) {
+            return dispatch(List.of(commandArguments.getFirst(), "--help"));
         }
         if (HELP.contains(name)) {
-            console.say(Overview.lines(console.ink()));
+            console.print(Overview.lines(console.style()));
             return ExitCode.OK;
         }
         if (VERSION.contains(name)) {
-            console.say("Ironwright " + Version.text());
+            console.print("Ironwright " + Version.text());
             return ExitCode.OK;
         }
-        return run(name, rest);
+        return run(name, commandArguments);
     }
 
-    private ExitCode run(String name, List<String> rest) throws IOException {
-        var known = Optional.ofNullable(ALL.get(name));
-        var command = known.orElseThrow(() -> UsageErrors.unknown(name)).get();
-        var line = new CommandLine(described(name, command));
+    private ExitCode run(String name, List<String> commandArguments) throws IOException {
+        var factory = Optional.ofNullable(COMMANDS.get(name));
+        var command = factory.orElseThrow(() -> UsageErrors.unknown(name)).get();
+        var commandLine = new CommandLine(specOf(name, command));
         try {
-            var parsed = line.parseArgs(rest.toArray(String[]::new));
+            var parsed = commandLine.parseArgs(commandArguments.toArray(String[]::new));
             if (parsed.isUsageHelpRequested()) {
-                var colours = console.ink() == AnsiStyle.ANSI ? Ansi.ON : Ansi.OFF;
-                console.say(line.getUsageMessage(colours).lines().toList());
+                var colours = console.style() == AnsiStyle.ANSI ? Ansi.ON : Ansi.OFF;
+                console.print(commandLine.getUsageMessage(colours).lines().toList());
                 return ExitCode.OK;
             }
             return command.run(new ParsedOptions(parsed), console);
@@ -171,17 +172,17 @@ public final class Commands {
         }
     }
 
-    /// The names of the commands, in the order in which one would try them.
+    /// Returns the command names in the order of the help text.
     static List<String> names() {
-        return List.copyOf(ALL.keySet());
+        return List.copyOf(COMMANDS.keySet());
     }
 
-    /// The description of a command with what all have: its name and help.
-    public static CommandSpec described(String name) {
-        return described(name, Optional.ofNullable(ALL.get(name)).orElseThrow().get());
+    /// Returns a command's specification, including its name and the common options.
+    public static CommandSpec specOf(String name) {
+        return specOf(name, Optional.ofNullable(COMMANDS.get(name)).orElseThrow().get());
     }
 
-    private static CommandSpec described(String name, Command command) {
+    private static CommandSpec specOf(String name, Command command) {
         var spec = command.spec().name("ironwright " + name);
         spec.usageMessage().width(100).synopsisHeading("").abbreviateSynopsis(true);
         if (ClassPathOption.COMMANDS.contains(name)) {

@@ -26,9 +26,9 @@ final class CompletionCommand implements Command {
 
     private static final List<String> SHELLS = List.of("bash", "zsh", "fish");
 
-    /// Bash breaks words at colons, which stand inside the names of seeded bugs; and a model may
-    /// also be a file.
-    private static final String WITH_COLONS =
+    /// Extends the generated script to seeded bug names, which bash would split at the colon,
+    /// and to model files.
+    private static final String COLON_SUPPORT =
             """
 
             _complete_ironwright_with_colons() {
@@ -82,8 +82,8 @@ final class CompletionCommand implements Command {
         var shell = given.parameter(0).orElseThrow();
         switch (shell) {
             case "bash" -> console.out().print(bash());
-            case "zsh" -> console.say(new ZshCompletion(commands()).lines());
-            case "fish" -> console.say(new FishCompletion(commands()).lines());
+            case "zsh" -> console.print(new ZshCompletion(commands()).lines());
+            case "fish" -> console.print(new FishCompletion(commands()).lines());
             default -> throw OptionException.noSuchValue("completion", shell, "one of " + SHELLS);
         }
         return ExitCode.OK;
@@ -92,11 +92,11 @@ final class CompletionCommand implements Command {
     private static String bash() {
         var all = CommandSpec.create().name("ironwright");
         commands().forEach((name, spec) -> all.addSubcommand(name, spec.name(name)));
-        return AutoComplete.bash("ironwright", new CommandLine(all)) + WITH_COLONS;
+        return AutoComplete.bash("ironwright", new CommandLine(all)) + COLON_SUPPORT;
     }
 
     private static Map<String, CommandSpec> commands() {
-        var proposals =
+        var candidatesByLabel =
                 Map.of(
                         Options.MODEL,
                         models(),
@@ -104,15 +104,18 @@ final class CompletionCommand implements Command {
                         ScenarioChoice.builtIn().stream().map(BuiltIn::name).toList());
         var commands = ImmutableMap.<String, CommandSpec>builder();
         Commands.names()
-                .forEach(
-                        name -> commands.put(name, proposing(proposals, Commands.described(name))));
+                .forEach(name ->
+                        commands.put(
+                                name, withCandidates(candidatesByLabel, Commands.specOf(name))));
         return commands.buildOrThrow();
     }
 
-    /// Proposes the built-in models where a model is wanted, and scenarios likewise.
-    private static CommandSpec proposing(Map<String, List<String>> proposals, CommandSpec spec) {
+    /// Sets the completion candidates of the positional parameters whose labels occur in the
+    /// map.
+    private static CommandSpec withCandidates(
+            Map<String, List<String>> candidatesByLabel, CommandSpec spec) {
         for (var parameter : List.copyOf(spec.positionalParameters())) {
-            var words = proposals.get(parameter.paramLabel());
+            var words = candidatesByLabel.get(parameter.paramLabel());
             if (words != null) {
                 spec.remove(parameter);
                 spec.addPositional(parameter.toBuilder().completionCandidates(words).build());
@@ -121,7 +124,7 @@ final class CompletionCommand implements Command {
         return spec;
     }
 
-    /// The built-in models and their variants.
+    /// Returns the names of the built-in models and their variants.
     private static List<String> models() {
         return Library.builtIn().entries().stream()
                 .flatMap(entry ->

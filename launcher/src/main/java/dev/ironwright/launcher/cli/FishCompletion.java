@@ -33,7 +33,7 @@ record FishCompletion(Map<String, CommandSpec> commands) {
         }
         for (var parameter : spec.positionalParameters()) {
             if (parameter.completionCandidates() != null) {
-                var words = "-a " + words(parameter.completionCandidates());
+                var words = "-a " + quoteList(parameter.completionCandidates());
                 lines.add(complete(condition, words, quoted(parameter.paramLabel())));
             }
         }
@@ -47,17 +47,17 @@ record FishCompletion(Map<String, CommandSpec> commands) {
         }
         return option.completionCandidates() == null
                 ? name + " -r"
-                : name + " -x -a " + words(option.completionCandidates());
+                : name + " -x -a " + quoteList(option.completionCandidates());
     }
 
-    private static String words(Iterable<String> candidates) {
+    private static String quoteList(Iterable<String> candidates) {
         var words = new ArrayList<String>();
         candidates.forEach(words::add);
         return words.stream().collect(joining(" ", "'", "'"));
     }
 
-    private static String complete(String condition, String what, String description) {
-        return "complete -c ironwright -n %s %s -d %s".formatted(condition, what, description);
+    private static String complete(String condition, String arguments, String description) {
+        return "complete -c ironwright -n %s %s -d %s".formatted(condition, arguments, description);
     }
 
     private static String quoted(String text) {

@@ -42,15 +42,15 @@ final class ListCommand implements Command {
                     Loader.discover(
                             Path.of(options.parameter(0).get()), ClassPathOption.of(options));
             switch (options.format()) {
-                case TEXT -> found.forEach(console::say);
-                default -> console.say(Json.write(new ListJson.Protocols(found)));
+                case TEXT -> found.forEach(console::print);
+                default -> console.print(Json.write(new ListJson.Protocols(found)));
             }
             return ExitCode.OK;
         }
         var entries = Library.builtIn().entries();
         switch (options.format()) {
-            case TEXT -> console.say(new ListText(console.ink()).lines(entries));
-            default -> console.say(Json.write(ListJson.of(entries)));
+            case TEXT -> console.print(new ListText(console.style()).lines(entries));
+            default -> console.print(Json.write(ListJson.of(entries)));
         }
         return ExitCode.OK;
     }

@@ -38,36 +38,36 @@ final class ManualCommand implements Command {
         page.add("Without a command, Ironwright opens the workbench window.");
         page.add(".SH COMMANDS");
         for (var name : Commands.names()) {
-            describe(name, Commands.described(name), page);
+            describe(name, Commands.specOf(name), page);
         }
         page.add(".SH EXIT STATUS");
         for (var code : ExitCode.values()) {
             page.add(".TP");
             page.add(".B " + code.number());
-            page.add(text(code.meaning()));
+            page.add(escapeTroff(code.meaning()));
         }
-        console.say(page);
+        console.print(page);
         return ExitCode.OK;
     }
 
     private static void describe(String name, CommandSpec spec, List<String> page) {
         page.add(".SS " + name);
-        page.add(text(String.join(" ", spec.usageMessage().description())));
+        page.add(escapeTroff(String.join(" ", spec.usageMessage().description())));
         for (var parameter : spec.positionalParameters()) {
             page.add(".TP");
-            page.add(".I " + text(parameter.paramLabel()));
-            page.add(text(String.join(" ", parameter.description())));
+            page.add(".I " + escapeTroff(parameter.paramLabel()));
+            page.add(escapeTroff(String.join(" ", parameter.description())));
         }
         for (var option : spec.options()) {
             if (!option.hidden()) {
                 page.add(".TP");
-                page.add(".B " + text(names(option)));
-                page.add(text(String.join(" ", option.description())));
+                page.add(".B " + escapeTroff(names(option)));
+                page.add(escapeTroff(String.join(" ", option.description())));
             }
         }
         var examples = Arrays.stream(spec.usageMessage().footer()).filter(it -> it.startsWith(" "));
         page.addAll(List.of(".PP", ".nf"));
-        examples.map(ManualCommand::text).forEach(page::add);
+        examples.map(ManualCommand::escapeTroff).forEach(page::add);
         page.add(".fi");
     }
 
@@ -77,8 +77,8 @@ final class ManualCommand implements Command {
     }
 
     /// Escapes a line for troff.
-    private static String text(String line) {
-        var plain = line.replace("\\", "\\e").replace("-", "\\-");
-        return plain.startsWith(".") || plain.startsWith("'") ? "\\&" + plain : plain;
+    private static String escapeTroff(String line) {
+        var escaped = line.replace("\\", "\\e").replace("-", "\\-");
+        return escaped.startsWith(".") || escaped.startsWith("'") ? "\\&" + escaped : escaped;
     }
 }

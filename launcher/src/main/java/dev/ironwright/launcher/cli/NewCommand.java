@@ -50,18 +50,18 @@ final class NewCommand implements Command {
         var folder = folder(given.parameter(0).orElseThrow());
         var template = Template.of(given.choice("--template", Template.labels()));
         var project = new NewProject(name(folder), template, Version.NUMBER);
-        refuseTaken(folder);
+        requireEmptyOrAbsent(folder);
         project.writeTo(folder);
-        console.say("Written to " + folder + ":");
-        project.texts().keySet().forEach(path -> console.say("  " + path));
+        console.print("Written to " + folder + ":");
+        project.texts().keySet().forEach(path -> console.print("  " + path));
         if (project.includesLibraries()) {
-            console.say("  maven-repository/ (Ironwright's libraries)");
+            console.print("  maven-repository/ (Ironwright's libraries)");
         }
-        console.say("");
-        console.say("Next:");
+        console.print("");
+        console.print("Next:");
         var source = folder.resolve(project.source()).toString();
-        console.say("  " + new CommandLineBuilder("check").parameter(source));
-        console.say("  mvn test, in the project's folder and with JDK 25");
+        console.print("  " + new CommandLineBuilder("check").parameter(source));
+        console.print("  mvn test, in the project's folder and with JDK 25");
         return ExitCode.OK;
     }
 
@@ -82,7 +82,7 @@ final class NewCommand implements Command {
         }
     }
 
-    private static void refuseTaken(Path folder) throws IOException {
+    private static void requireEmptyOrAbsent(Path folder) throws IOException {
         if (Files.exists(folder) && !Files.isDirectory(folder)) {
             throw Failure.refused("a file with this name already exists: " + folder, ADVICE);
         }

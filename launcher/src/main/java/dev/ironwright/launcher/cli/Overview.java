@@ -24,17 +24,17 @@ final class Overview {
         lines.add(style.strong("./ironwright") + " without arguments opens the window. Commands:");
         lines.add("");
         for (var name : Commands.names()) {
-            var summary = Commands.described(name).usageMessage().description()[0];
+            var summary = Commands.specOf(name).usageMessage().description()[0];
             var head = "  " + style.strong(padded(name, 10)) + "  ";
             lines.addAll(LineWrapper.fold(head, "", List.of(summary)));
         }
         if (Program.isCheckout()) {
             lines.add(
-                    ofCheckout(
+                    checkoutCommandLine(
                             style,
                             "bench",
                             "Runs the benchmarks, including a comparison with SPIN."));
-            lines.add(ofCheckout(style, "package", "Builds installable packages."));
+            lines.add(checkoutCommandLine(style, "package", "Builds installable packages."));
         }
         lines.add("");
         lines.add("Run ./ironwright COMMAND --help for a command's options. To get started:");
@@ -57,8 +57,8 @@ final class Overview {
         return lines;
     }
 
-    /// A command of the start script.
-    private static String ofCheckout(AnsiStyle style, String name, String summary) {
+    /// Formats the help line of a command that only a checkout's start script provides.
+    private static String checkoutCommandLine(AnsiStyle style, String name, String summary) {
         return "  " + style.strong(padded(name, 10)) + "  " + summary;
     }
 }

@@ -11,8 +11,11 @@ import java.util.Optional;
 record RawArguments(List<String> words) {
 
     Format format() {
-        var at = words.indexOf("--format");
-        var next = at >= 0 && at + 1 < words.size() ? words.get(at + 1) : "";
+        var formatIndex = words.indexOf("--format");
+        var next =
+                formatIndex >= 0 && formatIndex + 1 < words.size()
+                        ? words.get(formatIndex + 1)
+                        : "";
         return Arrays.stream(Format.values())
                 .filter(format -> format == Format.JSON || format.isReport() && isCheck())
                 .filter(format ->
@@ -21,12 +24,12 @@ record RawArguments(List<String> words) {
                 .orElse(Format.TEXT);
     }
 
-    /// The command that writes reports for continuous integration.
+    /// Returns true if the command is `check`, the only one that supports CI report formats.
     private boolean isCheck() {
         return words.getFirst().equals("check");
     }
 
-    /// The word behind the command, unless it is an option.
+    /// Returns the argument after the command name, unless it is an option.
     Optional<String> model() {
         return words.stream().skip(1).findFirst().filter(word -> !word.startsWith("-"));
     }

@@ -68,29 +68,31 @@ final class ResumeCommand implements Command {
         var saved = CheckpointFolder.read(folder);
         var type = saved.subject().getOrDefault("model", "");
         var words = CheckpointArguments.words(saved.request(), type, given.options());
-        var line = new CommandLine(Commands.described("check")).setOverwrittenOptionsAllowed(true);
-        var asked = new ParsedOptions(line.parseArgs(words.toArray(String[]::new)));
-        if (ClusterProcess.isNeeded(asked)) {
-            return new ClusterProcess(console).run("resume", given, asked);
+        var line = new CommandLine(Commands.specOf("check")).setOverwrittenOptionsAllowed(true);
+        var effectiveOptions = new ParsedOptions(line.parseArgs(words.toArray(String[]::new)));
+        if (ClusterProcess.isNeeded(effectiveOptions)) {
+            return new ClusterProcess(console).run("resume", given, effectiveOptions);
         }
-        var request = CheckArguments.of(asked);
-        var goingOn = request.resuming(folder, words, asked);
+        var request = CheckArguments.of(effectiveOptions);
+        var resumed = request.resuming(folder, words, effectiveOptions);
         try {
-            return CheckCommand.run(goingOn, asked, console);
+            return CheckCommand.run(resumed, effectiveOptions, console);
         } catch (CheckpointException e) {
-            if (!e.isOfChange() || Library.builtIn().entry(nameOf(words.getFirst())).isEmpty()) {
+            if (!e.isOfChange()
+                    || Library.builtIn().entry(withoutVariant(words.getFirst())).isEmpty()) {
                 throw e;
             }
             console.note(
                     ("The built-in model %s has changed since the checkpoint, so the"
                                     + " search starts again.")
                             .formatted(words.getFirst()));
-            return CheckCommand.run(request.beginningAnew(folder, words, asked), asked, console);
+            return CheckCommand.run(
+                    request.restarting(folder, words, effectiveOptions), effectiveOptions, console);
         }
     }
 
-    /// The protocol without the variant.
-    private static String nameOf(String spec) {
+    /// Returns a model argument without its `:variant` suffix.
+    private static String withoutVariant(String spec) {
         return spec.split(":", 2)[0];
     }
 }

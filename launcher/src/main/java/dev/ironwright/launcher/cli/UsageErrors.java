@@ -32,7 +32,8 @@ final class UsageErrors {
             return Failure.refused(message, "Did you mean ./ironwright scenario " + name + "?");
         }
         return ClosestName.to(name, Commands.names())
-                .map(near -> Failure.refused(message, "Did you mean ./ironwright " + near + "?"))
+                .map(suggestion ->
+                        Failure.refused(message, "Did you mean ./ironwright " + suggestion + "?"))
                 .orElseGet(() ->
                         Failure.refused(
                                 message,
@@ -50,25 +51,26 @@ final class UsageErrors {
                 || ScenarioChoice.builtIn().stream().anyMatch(each -> each.name().equals(name));
     }
 
-    /// The options of a command do not parse.
+    /// Returns the failure for a command whose arguments cannot be parsed.
     static Failure of(String command, ParameterException thrown) {
         var help = "./ironwright " + command + " --help explains the options.";
         if (thrown instanceof UnmatchedArgumentException unmatched) {
-            var word = unmatched.getUnmatched().getFirst();
-            return word.startsWith("-")
-                    ? noSuchOption(command, word, optionsOf(thrown))
+            var argument = unmatched.getUnmatched().getFirst();
+            return argument.startsWith("-")
+                    ? noSuchOption(command, argument, optionsOf(thrown))
                     : Failure.refused(
-                            "too many arguments for %s: %s".formatted(command, word), help);
+                            "too many arguments for %s: %s".formatted(command, argument), help);
         }
         return Failure.refused(String.valueOf(thrown.getMessage()), help);
     }
 
-    private static Failure noSuchOption(String command, String word, Collection<String> options) {
-        var name = word.replaceFirst("=.*", "");
+    private static Failure noSuchOption(
+            String command, String argument, Collection<String> options) {
+        var name = argument.replaceFirst("=.*", "");
         return Failure.refused(
                 "the %s command has no option %s".formatted(command, name),
                 ClosestName.to(name, options)
-                        .map(near -> "Did you mean " + near + "?")
+                        .map(suggestion -> "Did you mean " + suggestion + "?")
                         .orElse("./ironwright " + command + " --help explains the options."));
     }
 

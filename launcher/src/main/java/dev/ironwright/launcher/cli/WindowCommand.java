@@ -73,10 +73,10 @@ final class WindowCommand implements Command {
 
     /// Opens the window and returns when it is closed.
     ///
-    /// @param words what [WorkbenchApp] takes
+    /// @param words the arguments for [WorkbenchApp]
     static ExitCode open(List<String> words, Console console) {
         if (console.around().display() == ProcessEnvironment.Display.MISSING) {
-            return unopened(withoutDisplay(console.around()), console);
+            return reportCannotOpen(missingDisplayMessage(console.around()), console);
         }
         try {
             WorkbenchApp.main(words.toArray(String[]::new));
@@ -86,39 +86,40 @@ final class WindowCommand implements Command {
             if (!isOfToolkit(cause)) {
                 throw e;
             }
-            return unopened(withoutToolkit(String.valueOf(cause.getMessage())), console);
+            return reportCannotOpen(withoutToolkit(String.valueOf(cause.getMessage())), console);
         }
     }
 
-    /// True for what JavaFX throws when it cannot reach the screen or load its libraries.
+    /// Returns true if JavaFX threw the exception because it cannot open the display or load
+    /// its libraries.
     static boolean isOfToolkit(Throwable thrown) {
         var frames = thrown.getStackTrace();
-        var from = frames.length == 0 ? "" : frames[0].getClassName();
+        var throwingClass = frames.length == 0 ? "" : frames[0].getClassName();
         return thrown instanceof UnsatisfiedLinkError
-                || from.startsWith("com.sun.glass.")
-                || from.startsWith("com.sun.prism.")
-                || from.startsWith("com.sun.javafx.tk.");
+                || throwingClass.startsWith("com.sun.glass.")
+                || throwingClass.startsWith("com.sun.prism.")
+                || throwingClass.startsWith("com.sun.javafx.tk.");
     }
 
-    private static String withoutDisplay(ProcessEnvironment around) {
-        return around.environment().getOrDefault("WAYLAND_DISPLAY", "").isEmpty()
+    private static String missingDisplayMessage(ProcessEnvironment environment) {
+        return environment.environment().getOrDefault("WAYLAND_DISPLAY", "").isEmpty()
                 ? "There is no display to open the window on: DISPLAY is not set."
                 : "The window requires an X11 display, but only Wayland is available:"
                         + " install Xwayland and set DISPLAY, such as DISPLAY=:0.";
     }
 
-    /// @param reason in the words of JavaFX
+    /// @param reason the message of JavaFX's exception
     static String withoutToolkit(String reason) {
-        var said = "The window cannot be opened: " + reason.replaceAll("\\.+$", "") + ". ";
+        var prefix = "The window cannot be opened: " + reason.replaceAll("\\.+$", "") + ". ";
         if (reason.contains("DISPLAY")) {
-            return said + "Set DISPLAY to an X server that you can access, such as DISPLAY=:0.";
+            return prefix + "Set DISPLAY to an X server that you can access, such as DISPLAY=:0.";
         }
-        return said
+        return prefix
                 + "On Linux, the window requires GTK 3: install libgtk-3-0 (Debian,"
                 + " Ubuntu) or gtk3 (Fedora, Arch).";
     }
 
-    private static ExitCode unopened(String why, Console console) {
+    private static ExitCode reportCannotOpen(String why, Console console) {
         console.note(LineWrapper.fold(why, "  "));
         console.note(
                 List.of(

@@ -69,12 +69,13 @@ record ZshCompletion(Map<String, CommandSpec> commands) {
                         values == null ? files : "(" + String.join(" ", values) + ")");
     }
 
-    /// Words, or a file where the shell finds one.
+    /// Returns the `_arguments` specification of a positional parameter, which completes its
+    /// candidates and, unless it is a fixed choice, file names.
     private static String parameter(PositionalParamSpec parameter) {
         var words = parameter.completionCandidates();
-        var add = words == null ? "" : "compadd -- " + String.join(" ", words) + "; ";
+        var addCandidates = words == null ? "" : "compadd -- " + String.join(" ", words) + "; ";
         var files = parameter.paramLabel().contains("|") ? "" : "_files ";
-        return "*:" + escaped(parameter.paramLabel()) + ":{ " + add + files + "}";
+        return "*:" + escaped(parameter.paramLabel()) + ":{ " + addCandidates + files + "}";
     }
 
     private static String escaped(String text) {

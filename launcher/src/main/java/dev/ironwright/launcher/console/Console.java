@@ -15,42 +15,42 @@ import java.util.List;
 /// A command's output streams. Results go to `out`; progress, warnings and logs go to `err`.
 public record Console(PrintStream out, PrintStream err, ProcessEnvironment around) {
 
-    /// The colours for standard output.
-    public AnsiStyle ink() {
-        return around.ink(OUT);
+    /// Returns the colours for standard output.
+    public AnsiStyle style() {
+        return around.style(OUT);
     }
 
-    /// The colours for standard error.
-    public AnsiStyle errInk() {
-        return around.ink(ERR);
+    /// Returns the colours for standard error.
+    public AnsiStyle errStyle() {
+        return around.style(ERR);
     }
 
     /// Returns a console that prints results to `err`, leaving standard output free for data.
-    public Console aside() {
+    public Console redirectedToErr() {
         return new Console(err, err, around);
     }
 
     /// Prints a line of the result.
-    public void say(String line) {
-        out.println(ControlCharacters.text(Program.named(line), ink()));
+    public void print(String line) {
+        out.println(ControlCharacters.text(Program.named(line), style()));
     }
 
     /// Prints lines of the result.
-    public void say(List<String> lines) {
-        lines.forEach(this::say);
+    public void print(List<String> lines) {
+        lines.forEach(this::print);
     }
 
     /// Prints a report to standard output.
-    public void say(Document document) {
-        say(new DocumentText(ink()).lines(document));
+    public void print(Document document) {
+        print(new DocumentText(style()).lines(document));
     }
 
-    /// Prints a line that is no part of the result.
+    /// Prints a diagnostic line to standard error.
     public void note(String line) {
-        err.println(ControlCharacters.text(Program.named(line), errInk()));
+        err.println(ControlCharacters.text(Program.named(line), errStyle()));
     }
 
-    /// Prints lines that are no part of the result.
+    /// Prints diagnostic lines to standard error.
     public void note(List<String> lines) {
         lines.forEach(this::note);
     }

@@ -16,16 +16,16 @@ public final class Interruption {
     /// The conventional exit code after SIGINT.
     private static final int INTERRUPTED = 130;
 
-    /// The property of a process whose parent passes interrupts on.
+    /// The system property that marks a child process whose parent forwards interrupts.
     public static final String FROM_PARENT = "ironwright.interrupts.from.parent";
 
     private static final Interruption PROCESS =
             new Interruption(() -> Runtime.getRuntime().halt(INTERRUPTED));
 
     private final Runnable halt;
-    private BooleanSupplier farewell = () -> false;
+    private BooleanSupplier reportInterruption = () -> false;
     private @Nullable Runnable stop;
-    private volatile @Nullable Runnable other;
+    private volatile @Nullable Runnable forwardToChild;
     private volatile int signals;
 
     /// @param halt ends the process at once
@@ -35,29 +35,30 @@ public final class Interruption {
 
     /// Installs the signal handlers, if the JVM supports them.
     ///
-    /// @param farewell reports the interruption; returns false if the process must first finish
+    /// @param reportInterruption reports the interruption; returns false if the process must first finish
     ///   printing a result
-    public static void listen(BooleanSupplier farewell) {
-        PROCESS.say(farewell);
+    public static void listen(BooleanSupplier reportInterruption) {
+        PROCESS.setReporter(reportInterruption);
         for (var name : List.of("INT", "TERM")) {
             try {
-                boolean told = name.equals("INT") && Boolean.getBoolean(FROM_PARENT);
-                handle(name, new Handler(told ? new Interruption(() -> {}) : PROCESS));
+                boolean forwardedByParent = name.equals("INT") && Boolean.getBoolean(FROM_PARENT);
+                handle(name, new Handler(forwardedByParent ? new Interruption(() -> {}) : PROCESS));
             } catch (ReflectiveOperationException | IllegalArgumentException _) {
                 // This JVM does not support signal handlers.
             }
         }
     }
 
-    /// From now on, an interrupt runs this instead of ending the process; at once if one has come.
+    /// Makes the first interrupt run `stop` instead of ending the process. Runs it immediately
+    /// if an interrupt has already arrived.
     public static void onFirst(Runnable stop) {
-        PROCESS.work(stop);
+        PROCESS.setStopAction(stop);
     }
 
-    /// From now on, every interrupt is passed on to another process, which does the work and ends as it is
-    /// told. That process has [#FROM_PARENT] set, since a terminal interrupts both.
+    /// Forwards every later interrupt to a child process. The child must have [#FROM_PARENT]
+    /// set, because a terminal interrupts both processes.
     public static void passOn(Runnable interrupt) {
-        PROCESS.pass(interrupt);
+        PROCESS.forwardTo(interrupt);
     }
 
     /// Marks the command as finished. Blocks if a signal is already terminating the process.
@@ -65,35 +66,35 @@ public final class Interruption {
         PROCESS.end();
     }
 
-    synchronized void say(BooleanSupplier words) {
-        farewell = words;
+    synchronized void setReporter(BooleanSupplier reporter) {
+        reportInterruption = reporter;
     }
 
-    synchronized void pass(Runnable interrupt) {
-        other = interrupt;
+    synchronized void forwardTo(Runnable interrupt) {
+        forwardToChild = interrupt;
         if (signals > 0) {
             interrupt.run();
         }
     }
 
-    synchronized void work(Runnable stopping) {
-        stop = stopping;
+    synchronized void setStopAction(Runnable action) {
+        stop = action;
         if (signals > 0) {
-            stopping.run();
+            action.run();
         }
     }
 
     synchronized void end() {
-        farewell = () -> false;
+        reportInterruption = () -> false;
     }
 
     /// A third signal halts the process without waiting for any output.
     @SuppressWarnings("NonAtomicVolatileUpdate")
     void interrupt() {
         int count = ++signals;
-        var passing = other;
-        if (passing != null) {
-            passing.run();
+        var forward = forwardToChild;
+        if (forward != null) {
+            forward.run();
             return;
         }
         if (count > 2) {
@@ -102,13 +103,14 @@ public final class Interruption {
         synchronized (this) {
             if (count == 1 && stop != null) {
                 stop.run();
-            } else if (farewell.getAsBoolean()) {
+            } else if (reportInterruption.getAsBoolean()) {
                 halt.run();
             }
         }
     }
 
-    /// By reflection, because the compiler warns of each mention of the class.
+    /// Registers a signal handler. Uses reflection, because the compiler warns about every
+    /// reference to `sun.misc.Signal`.
     private static void handle(String name, InvocationHandler handler)
             throws ReflectiveOperationException {
         var signal = Class.forName("sun.misc.Signal");

@@ -10,9 +10,9 @@ import java.util.Set;
 
 /// The process's environment variables, terminals and display.
 ///
-/// @param watched the streams that are connected to a terminal
+/// @param terminals the streams that are connected to a terminal
 public record ProcessEnvironment(
-        Map<String, String> environment, Set<Stream> watched, Display display) {
+        Map<String, String> environment, Set<Stream> terminals, Display display) {
 
     /// Whether a graphical display is available.
     public enum Display {
@@ -21,9 +21,12 @@ public record ProcessEnvironment(
 
         /// Checks for X11 on Linux, and assumes a display on other systems.
         static Display of(Map<String, String> environment, String system, String platform) {
-            var set = !environment.getOrDefault("DISPLAY", "").isEmpty();
-            var there = set || !system.startsWith("Linux") || platform.equals("Headless");
-            return there ? THERE : MISSING;
+            var hasDisplayVariable = !environment.getOrDefault("DISPLAY", "").isEmpty();
+            var available =
+                    hasDisplayVariable
+                            || !system.startsWith("Linux")
+                            || platform.equals("Headless");
+            return available ? THERE : MISSING;
         }
     }
 
@@ -41,31 +44,32 @@ public record ProcessEnvironment(
 
     public ProcessEnvironment {
         environment = Map.copyOf(environment);
-        watched = Set.copyOf(watched);
+        terminals = Set.copyOf(terminals);
     }
 
-    /// Streams into files, as in a test.
+    /// Returns an environment without terminals, variables or a display, as in a test.
     public static ProcessEnvironment unwatched() {
         return new ProcessEnvironment(Map.of(), Set.of(), Display.MISSING);
     }
 
-    /// The ones of this process.
+    /// Returns the environment of this process.
     public static ProcessEnvironment ofProcess() {
         var out = Stream.OUT;
         var err = Stream.ERR;
-        var watched =
+        var terminals =
                 isTerminal(out)
                         ? isTerminal(err) ? Set.of(out, err) : Set.of(out)
                         : isTerminal(err) ? Set.of(err) : Set.<Stream>of();
         var system = System.getProperty("os.name", "");
         var platform = System.getProperty("glass.platform", "");
         return new ProcessEnvironment(
-                System.getenv(), watched, Display.of(System.getenv(), system, platform));
+                System.getenv(), terminals, Display.of(System.getenv(), system, platform));
     }
 
-    /// The JDK only tells of input and output together, so Linux is asked for the one stream.
+    /// Returns true if the stream is connected to a terminal. Reads `/proc` on Linux, because
+    /// `System.console()` cannot test a single stream.
     ///
-    /// JDK 25 gives no console where there is no terminal, as JDK 21 did; those between gave one.
+    /// Unlike JDK 22 to 24, JDK 25 returns a null console if there is no terminal.
     @SuppressWarnings("SystemConsoleNull")
     private static boolean isTerminal(Stream stream) {
         var link = Path.of("/proc/self/fd/" + stream.descriptor);
@@ -77,7 +81,7 @@ public record ProcessEnvironment(
                         || target.equals("/dev/console");
             }
         } catch (IOException _) {
-            // Not to be read: the JDK's answer is good enough.
+            // The link is unreadable, so fall back to the JDK's console.
         }
         var console = System.console();
         return console != null && console.isTerminal();
@@ -85,10 +89,10 @@ public record ProcessEnvironment(
 
     /// Returns whether the stream is connected to a terminal.
     public boolean watches(Stream stream) {
-        return watched.contains(stream);
+        return terminals.contains(stream);
     }
 
-    /// True when the terminal can neither move its cursor nor show colours.
+    /// Returns true if the terminal supports neither cursor movement nor colours.
     public boolean isDumb() {
         return "dumb".equals(environment.get("TERM"));
     }
@@ -98,8 +102,8 @@ public record ProcessEnvironment(
         return !environment.getOrDefault("IRONWRIGHT_DEBUG", "").isEmpty();
     }
 
-    /// The colours for this stream: none into a file, nor where the user wants none.
-    public AnsiStyle ink(Stream stream) {
+    /// Returns the colours for a stream: none if it is redirected or the user disabled them.
+    public AnsiStyle style(Stream stream) {
         var plain =
                 !environment.getOrDefault("NO_COLOR", "").isEmpty() || isDumb() || !watches(stream);
         return plain ? AnsiStyle.NONE : AnsiStyle.ANSI;

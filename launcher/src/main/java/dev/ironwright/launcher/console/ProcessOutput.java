@@ -9,43 +9,44 @@ import java.util.regex.Pattern;
 /// An output stream that ignores a closed pipe, as when the output is piped to `head`.
 public final class ProcessOutput extends OutputStream {
 
-    /// Windows says that the pipe is being closed, other systems that it is broken.
-    private static final Pattern LEFT = Pattern.compile("(?i)pipe");
+    /// Matches the message of a closed pipe, whose wording depends on the operating system.
+    private static final Pattern CLOSED_PIPE = Pattern.compile("(?i)pipe");
 
-    private final OutputStream to;
-    private boolean begun;
-    private boolean left;
+    private final OutputStream target;
+    private boolean hasWritten;
+    private boolean pipeClosed;
     private @Nullable Thread owner;
 
-    public ProcessOutput(OutputStream to) {
-        this.to = to;
+    public ProcessOutput(OutputStream target) {
+        this.target = target;
     }
 
-    /// Gives the stream to this thread alone, unless something was written to it.
+    /// Reserves the stream for the current thread, and returns true, unless output has already
+    /// been written.
     public synchronized boolean claim() {
-        if (!begun) {
+        if (!hasWritten) {
             owner = Thread.currentThread();
         }
-        return !begun;
+        return !hasWritten;
     }
 
     @Override
-    public void write(int one) throws IOException {
-        write(new byte[] {(byte) one}, 0, 1);
+    public void write(int value) throws IOException {
+        write(new byte[] {(byte) value}, 0, 1);
     }
 
     @Override
     @SuppressWarnings("ReferenceEquality") // a thread is only itself
     public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
         if (owner == null || owner.equals(Thread.currentThread())) {
-            begun = true;
-            unlessLeft(() -> to.write(bytes, offset, length));
+            hasWritten = true;
+            ignoreClosedPipe(() -> target.write(bytes, offset, length));
         }
     }
 
     @Override
     public synchronized void flush() throws IOException {
-        unlessLeft(to::flush);
+        ignoreClosedPipe(target::flush);
     }
 
     @FunctionalInterface
@@ -53,15 +54,15 @@ public final class ProcessOutput extends OutputStream {
         void run() throws IOException;
     }
 
-    private void unlessLeft(Writing writing) throws IOException {
-        if (left) {
+    private void ignoreClosedPipe(Writing writing) throws IOException {
+        if (pipeClosed) {
             return;
         }
         try {
             writing.run();
         } catch (IOException e) {
-            left = LEFT.matcher(String.valueOf(e.getMessage())).find();
-            if (!left) {
+            pipeClosed = CLOSED_PIPE.matcher(String.valueOf(e.getMessage())).find();
+            if (!pipeClosed) {
                 throw e;
             }
         }

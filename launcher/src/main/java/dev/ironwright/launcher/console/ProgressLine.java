@@ -8,11 +8,11 @@ import java.util.function.Supplier;
 /// five seconds.
 public final class ProgressLine {
 
-    private static final Duration IN_PLACE = Duration.ofMillis(100);
-    private static final Duration IN_LINES = Duration.ofSeconds(5);
+    private static final Duration TERMINAL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(5);
     private static final String CLEAR_LINE = "\r\033[K";
 
-    /// A line longer than the terminal is cut rather than broken, or it could not be overwritten.
+    /// Truncates long lines, because a wrapped line cannot be overwritten.
     private static final String WITHOUT_WRAPPING = "\033[?7l";
 
     private static final String WITH_WRAPPING = "\033[?7h";
@@ -20,7 +20,7 @@ public final class ProgressLine {
     private final Console console;
     private final boolean inPlace;
     private final LongSupplier nanoTime;
-    private long spoken;
+    private long lastUpdateNanos;
     private boolean shown;
 
     public ProgressLine(Console console, LongSupplier nanoTime) {
@@ -29,17 +29,17 @@ public final class ProgressLine {
                 console.around().watches(ProcessEnvironment.Stream.ERR)
                         && !console.around().isDumb();
         this.nanoTime = nanoTime;
-        this.spoken = nanoTime.getAsLong();
+        this.lastUpdateNanos = nanoTime.getAsLong();
     }
 
     /// Shows the line, unless the previous update was too recent.
-    public synchronized void say(Supplier<String> line) {
+    public synchronized void print(Supplier<String> line) {
         var now = nanoTime.getAsLong();
-        var pause = inPlace ? IN_PLACE : IN_LINES;
-        if (Duration.ofNanos(now - spoken).compareTo(pause) < 0) {
+        var interval = inPlace ? TERMINAL_INTERVAL : LOG_INTERVAL;
+        if (Duration.ofNanos(now - lastUpdateNanos).compareTo(interval) < 0) {
             return;
         }
-        spoken = now;
+        lastUpdateNanos = now;
         if (inPlace) {
             console.err().print(CLEAR_LINE + WITHOUT_WRAPPING + line.get() + WITH_WRAPPING);
             console.err().flush();

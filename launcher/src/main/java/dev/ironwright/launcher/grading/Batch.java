@@ -12,8 +12,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
-/// Grades student submissions in parallel, `atOnce` at a time.
-public record Batch(Grader grader, int atOnce) {
+/// Grades student submissions in parallel, `parallelism` at a time.
+public record Batch(Grader grader, int parallelism) {
 
     /// Grades each submission.
     ///
@@ -23,7 +23,7 @@ public record Batch(Grader grader, int atOnce) {
     public List<Grade> grade(List<Submission> submissions, Consumer<Grade> listener)
             throws IOException {
         var grades = new ArrayList<Grade>();
-        try (var threads = Executors.newFixedThreadPool(atOnce)) {
+        try (var threads = Executors.newFixedThreadPool(parallelism)) {
             var all = new ArrayList<Future<Grade>>();
             submissions.forEach(each -> all.add(threads.submit(() -> grader.grade(each))));
             try {

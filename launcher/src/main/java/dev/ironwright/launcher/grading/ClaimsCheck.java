@@ -28,20 +28,20 @@ import java.util.stream.Stream;
 /// a correct protocol earn no points.
 record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
 
-    Outcome outcome(Level level, Task.Claims task, Loaded handedIn) {
+    Outcome outcome(Level level, Task.Claims task, Loaded submitted) {
         int bugs = task.bugs().size();
-        if (own(handedIn).isEmpty()) {
+        if (submittedClaims(submitted).isEmpty()) {
             return Outcome.of(0, bugs, "The submission declares no claims.", "", List.of());
         }
-        var right = new ArrayList<>(List.of(handedIn));
-        task.right().forEach(name -> right.add(changed(name)));
-        for (var model : right) {
+        var correctModels = new ArrayList<>(List.of(submitted));
+        task.right().forEach(name -> correctModels.add(withVariant(name)));
+        for (var model : correctModels) {
             for (var bounds : level.configurations()) {
-                var found = found(level, bounds, model);
+                var result = check(level, bounds, model);
                 // An incomplete search does not show that the claims hold.
-                if (!(found.report().verdict() instanceof Verdict.Holds)) {
-                    var feedback = new Feedback(found, model.sources());
-                    var shown =
+                if (!(result.report().verdict() instanceof Verdict.Holds)) {
+                    var feedback = new Feedback(result, model.sources());
+                    var outcome =
                             level.naming(
                                     bounds,
                                     level.hidden()
@@ -51,32 +51,33 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
                             0,
                             bugs,
                             "The claims must hold for a correct protocol, but the result is: "
-                                    + shown.message(),
-                            shown.hint(),
-                            shown.detail());
+                                    + outcome.message(),
+                            outcome.hint(),
+                            outcome.detail());
                 }
             }
         }
-        return noticed(level, task.bugs());
+        return gradeBugDetection(level, task.bugs());
     }
 
-    private Outcome noticed(Level level, List<String> bugs) {
+    private Outcome gradeBugDetection(Level level, List<String> bugs) {
         var detail = new ArrayList<String>();
         var missed = new ArrayList<String>();
         for (var bug : bugs) {
-            var by = failingClaims(level, changed(bug));
-            if (by.isEmpty()) {
+            var detectingClaims = failingClaims(level, withVariant(bug));
+            if (detectingClaims.isEmpty()) {
                 missed.add(bug);
                 detail.add("  missed   " + bug);
             } else {
-                detail.add("  noticed  %s, by %s".formatted(bug, String.join(", ", by)));
+                detail.add(
+                        "  noticed  %s, by %s".formatted(bug, String.join(", ", detectingClaims)));
             }
         }
-        int noticed = bugs.size() - missed.size();
+        int detected = bugs.size() - missed.size();
         return Outcome.of(
-                noticed,
+                detected,
                 bugs.size(),
-                "The claims detect %d of %d bugs.".formatted(noticed, bugs.size()),
+                "The claims detect %d of %d bugs.".formatted(detected, bugs.size()),
                 level.hint(missed),
                 level.hidden() || missed.isEmpty() ? List.of() : detail);
     }
@@ -84,21 +85,23 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
     /// Returns the claims that fail in the first configuration in which any does.
     private List<String> failingClaims(Level level, Loaded model) {
         return level.configurations().stream()
-                .map(bounds -> new Feedback(found(level, bounds, model), model.sources()).names())
+                .map(bounds -> new Feedback(check(level, bounds, model), model.sources()).names())
                 .filter(names -> !names.isEmpty())
                 .findFirst()
                 .orElse(List.of());
     }
 
-    /// Deadlock detection is off, because only the submitted claims may earn points.
-    private LivenessReport found(Level level, Map<String, String> bounds, Loaded model) {
-        return new ModelCheck(within(level, bounds, model), level.limited(plan).withDeadlock(false))
+    /// Model-checks the submitted claims with the given bounds. Deadlock detection is off,
+    /// because only those claims may earn points.
+    private LivenessReport check(Level level, Map<String, String> bounds, Loaded model) {
+        return new ModelCheck(
+                        instantiate(level, bounds, model), level.limited(plan).withDeadlock(false))
                 .run(new Control(), Progress.Listener.SILENT);
     }
 
-    private Instance within(Level level, Map<String, String> bounds, Loaded loaded) {
+    private Instance instantiate(Level level, Map<String, String> bounds, Loaded loaded) {
         var model = loaded.model();
-        var claims = own(loaded);
+        var claims = submittedClaims(loaded);
         try {
             return new Model(model.type(), model.bounds(), model.actions(), claims, model.limits())
                     .within(bounds, Optional.empty());
@@ -108,7 +111,7 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
     }
 
     /// Returns the claims that the submitted files declare.
-    private List<ClaimType> own(Loaded loaded) {
+    private List<ClaimType> submittedClaims(Loaded loaded) {
         var types = new ModelTypes(loaded);
         return loaded.model().claims().stream()
                 .filter(claim -> lab.files().contains(types.fileOf(claim.record())))
@@ -116,7 +119,7 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
     }
 
     /// Applies a seeded bug to the course's files only, and compiles them with the submission.
-    private Loaded changed(String name) {
+    private Loaded withVariant(String name) {
         var all = lab.sources(submission.files());
         var course = all.stream().filter(file -> !lab.files().contains(file.name())).toList();
         try {
@@ -138,15 +141,16 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
     private SourceFile variant(String name) {
         var file = name + ".variant";
         for (var folder : List.of("hidden", "handout")) {
-            var place = lab.folder().resolve(folder);
-            try (var all = Files.isDirectory(place) ? Files.list(place) : Stream.<Path>empty()) {
-                var found =
+            var directory = lab.folder().resolve(folder);
+            try (var all =
+                    Files.isDirectory(directory) ? Files.list(directory) : Stream.<Path>empty()) {
+                var result =
                         all.filter(each ->
                                         Lab.nameOf(each).equals(file)
                                                 || Lab.nameOf(each).endsWith("." + file))
                                 .findFirst();
-                if (found.isPresent()) {
-                    return new SourceFile(Lab.nameOf(found.get()), TextFile.read(found.get()));
+                if (result.isPresent()) {
+                    return new SourceFile(Lab.nameOf(result.get()), TextFile.read(result.get()));
                 }
             } catch (IOException e) {
                 throw new LabException("a seeded bug cannot be read: " + e.getMessage());

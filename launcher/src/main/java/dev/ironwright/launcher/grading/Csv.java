@@ -18,7 +18,8 @@ public final class Csv {
         return cells.map(Csv::quoted).collect(joining(",", "", "\r\n"));
     }
 
-    /// A spreadsheet would take what begins like a formula for one, and run it.
+    /// Quotes a cell if necessary, and prefixes an apostrophe to text that a spreadsheet would
+    /// run as a formula.
     private static String quoted(String text) {
         var cell = text.matches("(?s)[=+@\\-\t\r].*") ? "'" + text : text;
         return cell.matches("[^\",\r\n]*") ? cell : '"' + cell.replace("\"", "\"\"") + '"';

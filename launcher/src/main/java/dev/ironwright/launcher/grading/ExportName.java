@@ -48,7 +48,8 @@ record ExportName(
                                 group(match, "file")));
     }
 
-    /// Omits the mark of a late upload, which a student's earlier uploads can lack.
+    /// Returns the student's prefix without Canvas's `LATE` marker, so that late and earlier
+    /// uploads share it.
     private static String prefix(Matcher match) {
         var prefix = group(match, "prefix");
         return group(match, "late").isEmpty()

@@ -13,16 +13,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Turns the result of a check into feedback for a student.
-record Feedback(LivenessReport found, Sources sources) {
+record Feedback(LivenessReport result, Sources sources) {
 
     /// Returns full feedback, with the counterexample or the reason why a goal is unreachable.
     Outcome shown(Level level) {
-        var report = found.report();
+        var report = result.report();
         var verdict = report.verdict();
         var out = new DocumentBuilder();
         var examples = new Counterexamples(report.instance(), sources, out);
         examples.add(report, false);
-        found.obstacles().forEach(examples::obstacle);
+        result.obstacles().forEach(examples::obstacle);
         var detail = new ArrayList<>(DocumentText.PLAIN.lines(out.build()));
         while (!detail.isEmpty() && detail.getLast().isBlank()) {
             detail.removeLast();
@@ -35,7 +35,7 @@ record Feedback(LivenessReport found, Sources sources) {
     Outcome hidden(Level level) {
         var names = String.join(", ", names());
         var sentence =
-                switch (found.report().verdict()) {
+                switch (result.report().verdict()) {
                     case Verdict.Holds _ -> "Holds.";
                     case Verdict.HoldsWithin _ ->
                             "The search reached a limit before it was complete.";
@@ -45,17 +45,17 @@ record Feedback(LivenessReport found, Sources sources) {
                     case Verdict.Unreached _ -> "Not reached: " + names + ".";
                     case Verdict.Failed _ -> "An action or claim failed at run time.";
                 };
-        return new Outcome(found.report().verdict().label(), sentence, hint(level), List.of());
+        return new Outcome(result.report().verdict().label(), sentence, hint(level), List.of());
     }
 
     private String hint(Level level) {
-        var verdict = Stream.of(found.report().verdict().label());
+        var verdict = Stream.of(result.report().verdict().label());
         return level.hint(Stream.concat(names().stream(), verdict).toList());
     }
 
-    /// The claims that are blamed.
+    /// Returns the names of the violated claims or unreached goals.
     List<String> names() {
-        return switch (found.report().verdict()) {
+        return switch (result.report().verdict()) {
             case Verdict.Violated violated -> List.of(violated.property());
             case Verdict.NotLive live -> List.of(live.property());
             case Verdict.BrokenLink chain -> List.of(chain.property());

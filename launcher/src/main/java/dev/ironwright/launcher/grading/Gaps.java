@@ -25,47 +25,47 @@ final class Gaps {
 
     private int count;
 
-    /// The file with its gaps.
+    /// Returns the file with its marked solutions replaced by gaps.
     ///
-    /// @throws LabException when a mark stands alone
+    /// @throws LabException if a gap has no end marker
     SourceFile cut(SourceFile file) {
-        var cut = new ArrayList<String>();
+        var output = new ArrayList<String>();
         var lines = file.lines();
         int begin = -1;
         for (int i = 0; i < lines.size(); i++) {
-            var mark = BEGIN.matcher(lines.get(i));
+            var beginMarker = BEGIN.matcher(lines.get(i));
             var end = END.matcher(lines.get(i));
-            if (mark.matches() && (begin < 0 || isMark(lines.get(i - 1)))) {
+            if (beginMarker.matches() && (begin < 0 || isBeginMarker(lines.get(i - 1)))) {
                 var first = begin < 0;
                 begin = i;
                 count += first ? 1 : 0;
-                cut.add(
-                        mark.group(1)
+                output.add(
+                        beginMarker.group(1)
                                 + "// "
                                 + (first ? "Gap " + count + ". " : "")
-                                + mark.group(2));
-            } else if (mark.matches()) {
-                throw alone(file, begin);
+                                + beginMarker.group(2));
+            } else if (beginMarker.matches()) {
+                throw missingEndMarker(file, begin);
             } else if (end.matches() && begin >= 0) {
                 var code =
                         end.group(1) == null
                                 ? "return skip(\"gap %d is open\");".formatted(count)
                                 : end.group(1);
-                cut.add(indent(lines.get(begin)) + code);
+                output.add(indent(lines.get(begin)) + code);
                 begin = -1;
             } else if (begin < 0) {
-                cut.add(lines.get(i));
+                output.add(lines.get(i));
             }
         }
         if (begin >= 0) {
-            throw alone(file, begin);
+            throw missingEndMarker(file, begin);
         }
-        return cut.equals(lines)
+        return output.equals(lines)
                 ? file
-                : new SourceFile(file.name(), String.join("\n", cut) + "\n");
+                : new SourceFile(file.name(), String.join("\n", output) + "\n");
     }
 
-    private static boolean isMark(String line) {
+    private static boolean isBeginMarker(String line) {
         return BEGIN.matcher(line).matches();
     }
 
@@ -73,7 +73,7 @@ final class Gaps {
         return line.substring(0, line.length() - line.stripLeading().length());
     }
 
-    private static LabException alone(SourceFile file, int line) {
+    private static LabException missingEndMarker(SourceFile file, int line) {
         return new LabException(
                 "the gap at %s:%d has no end marker; close it with `// end`"
                         .formatted(file.name(), line + 1));

@@ -96,7 +96,7 @@ public record GradeTable(Lab lab, List<Grade> grades) {
         return rows.toString();
     }
 
-    /// A suite for each submission, and a test for each level.
+    /// Returns JUnit XML with a suite for each submission and a test for each level.
     public String junit() {
         return JUnitXml.of(
                 grades.stream()

@@ -11,13 +11,13 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /// Formats a grade for the student: details of the first failure, then the points per level.
-public record GradeText(Grade grade, AnsiStyle ink) {
+public record GradeText(Grade grade, AnsiStyle style) {
 
     private static final String INDENT = " ".repeat(14);
 
     public List<String> lines() {
         var lines = new ArrayList<String>();
-        lines.add(ink.strong(grade.lab().title()));
+        lines.add(style.strong(grade.lab().title()));
         lines.add("");
         var reports = grade.submission().reports();
         // An ignored file matters only if it may be the missing one.
@@ -30,25 +30,25 @@ public record GradeText(Grade grade, AnsiStyle ink) {
             lines.add("");
         }
         firstWithDetail()
-                .ifPresent(place -> {
-                    if (!grade.outcomes().get(place).isRefused()) {
-                        lines.add(ink.strong(grade.lab().levels().get(place).name()));
+                .ifPresent(index -> {
+                    if (!grade.outcomes().get(index).isRefused()) {
+                        lines.add(style.strong(grade.lab().levels().get(index).name()));
                     }
-                    lines.addAll(grade.outcomes().get(place).detail());
+                    lines.addAll(grade.outcomes().get(index).detail());
                     lines.add("");
                 });
-        var said = new HashSet<String>();
+        var printed = new HashSet<String>();
         for (int i = 0; i < grade.outcomes().size(); i++) {
             lines.add(level(i));
             for (var line : remarks(grade.outcomes().get(i))) {
-                if (said.add(line)) {
+                if (printed.add(line)) {
                     lines.addAll(LineWrapper.fold(INDENT + line, INDENT));
                 }
             }
         }
         lines.add("");
         lines.add(
-                ink.strong(grade.points() + " of " + Words.count(grade.lab().points(), "point"))
+                style.strong(grade.points() + " of " + Words.count(grade.lab().points(), "point"))
                         + ".");
         return lines;
     }
@@ -64,14 +64,14 @@ public record GradeText(Grade grade, AnsiStyle ink) {
 
     private OptionalInt firstWithDetail() {
         return IntStream.range(0, grade.outcomes().size())
-                .filter(place -> !grade.outcomes().get(place).detail().isEmpty())
+                .filter(index -> !grade.outcomes().get(index).detail().isEmpty())
                 .findFirst();
     }
 
-    private String level(int place) {
-        var level = grade.lab().levels().get(place);
-        var points = "%4d of %3d".formatted(grade.points(place), level.points());
-        var passed = grade.outcomes().get(place).passed();
-        return "%s   %s".formatted(passed ? ink.good(points) : ink.bad(points), level.name());
+    private String level(int index) {
+        var level = grade.lab().levels().get(index);
+        var points = "%4d of %3d".formatted(grade.points(index), level.points());
+        var passed = grade.outcomes().get(index).passed();
+        return "%s   %s".formatted(passed ? style.good(points) : style.bad(points), level.name());
     }
 }

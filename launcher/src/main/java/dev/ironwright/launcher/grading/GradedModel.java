@@ -59,14 +59,14 @@ record GradedModel(Lab lab, Loaded handout, Loaded submitted, List<String> broke
         level.configurations().forEach(bounds -> validate(level, bounds));
         int count = level.configurations().size();
         for (var bounds : level.configurations()) {
-            var found =
-                    new ModelCheck(within(level, bounds), level.limited(plan))
+            var result =
+                    new ModelCheck(instantiate(level, bounds), level.limited(plan))
                             .run(new Control(), Progress.Listener.SILENT);
-            var feedback = new Feedback(found, submitted.sources());
+            var feedback = new Feedback(result, submitted.sources());
             var outcome = level.hidden() ? feedback.hidden(level) : feedback.shown(level);
             if (!outcome.passed() || count == 1) {
                 boolean hangs =
-                        found.report().verdict() instanceof Verdict.Failed(var mistake, var _)
+                        result.report().verdict() instanceof Verdict.Failed(var mistake, var _)
                                 && mistake.kind() == Mistake.Kind.STEP_HANGS;
                 return new Checked(level.naming(bounds, outcome), hangs);
             }
@@ -85,18 +85,18 @@ record GradedModel(Lab lab, Loaded handout, Loaded submitted, List<String> broke
 
     /// Instantiates the submission with the lab's claims only. A student's own claims neither earn
     /// nor cost points.
-    private Instance within(Level level, Map<String, String> bounds) {
+    private Instance instantiate(Level level, Map<String, String> bounds) {
         var types = new ModelTypes(submitted);
         var model = submitted.model();
         var claims =
                 model.claims().stream()
-                        .filter(claim -> counts(types.fileOf(claim.record()), level))
+                        .filter(claim -> isGradedClaimFile(types.fileOf(claim.record()), level))
                         .toList();
         return new Model(model.type(), model.bounds(), model.actions(), claims, model.limits())
                 .within(bounds, Optional.empty());
     }
 
-    private boolean counts(String file, Level level) {
+    private boolean isGradedClaimFile(String file, Level level) {
         return !lab.files().contains(file) && (level.hidden() || !lab.isHidden(file));
     }
 }

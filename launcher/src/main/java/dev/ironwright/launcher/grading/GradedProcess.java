@@ -16,7 +16,7 @@ import java.time.Duration;
 /// prints one line of JSON per level, and exits if its parent does.
 public final class GradedProcess {
 
-    private static final Duration STEP = Duration.ofSeconds(5);
+    private static final Duration STEP_TIMEOUT = Duration.ofSeconds(5);
 
     /// The number of states above which the search restarts with a reduction. Below it, a restart
     /// costs more than it saves.
@@ -25,33 +25,34 @@ public final class GradedProcess {
     private GradedProcess() {}
 
     public static void main(String[] args) throws IOException {
-        var answers = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+        var results = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         // Keep the submission's output out of the results.
         System.setOut(
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
         var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         var request = GradingRequest.of(input.readLine());
-        Thread.ofPlatform().daemon().name("parent").start(() -> endWith(input));
+        Thread.ofPlatform().daemon().name("parent").start(() -> haltWhenParentExits(input));
         var plan =
                 Plan.DEFAULT
                         .withWorkers(request.workers())
-                        .withStepTime(STEP)
+                        .withStepTime(STEP_TIMEOUT)
                         .withMany(MANY)
                         .withStorage(Storage.DEFAULT.withMemory(request.memory()));
         var lab = Lab.read(Path.of(request.lab()));
         new SubmissionCheck(lab, request.submission(), plan)
-                .run(outcome -> answers.println(GradingRequest.line(outcome)));
-        answers.flush();
-        // A step that hangs would keep the process.
+                .run(outcome -> results.println(GradingRequest.line(outcome)));
+        results.flush();
+        // A hanging step would otherwise keep the process alive.
         Runtime.getRuntime().halt(0);
     }
 
-    /// Nothing more is ever written to the input: it ends when the other process does.
-    private static void endWith(BufferedReader input) {
+    /// Halts this JVM when the parent process exits. The parent writes nothing after the
+    /// request, so the read returns only when the pipe closes.
+    private static void haltWhenParentExits(BufferedReader input) {
         try {
             var _ = input.read();
         } catch (IOException _) {
-            // It has ended all the same.
+            // A read error also means that the parent has exited.
         }
         Runtime.getRuntime().halt(1);
     }

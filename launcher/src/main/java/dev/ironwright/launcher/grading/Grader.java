@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
 public final class Grader {
 
     /// The exit code caused by `-XX:+ExitOnOutOfMemoryError`.
-    private static final int MEMORY_FULL = 3;
+    private static final int OUT_OF_MEMORY_EXIT = 3;
 
     private final Lab lab;
     private final Limits limits;
@@ -45,16 +45,16 @@ public final class Grader {
     /// Kills the running graders and starts no more. Thread-safe.
     public void stop() {
         stopped = true;
-        running.forEach(Grader::end);
+        running.forEach(Grader::kill);
     }
 
     public boolean isStopped() {
         return stopped;
     }
 
-    /// Grades a submission. For all threads.
+    /// Grades a submission. Thread-safe.
     ///
-    /// @throws LabException when the lab is wrong
+    /// @throws LabException if the lab is invalid
     public Grade grade(Submission submission) throws IOException {
         long start = System.nanoTime();
         var outcomes = new ArrayList<Outcome>();
@@ -63,7 +63,7 @@ public final class Grader {
         } else if (submission.files().isEmpty()) {
             outcomes.add(Outcome.incomplete(submission.problems().values()));
         } else {
-            outcomes.addAll(examined(submission));
+            outcomes.addAll(gradeInChildProcess(submission));
         }
         for (var outcome : outcomes) {
             if (outcome.verdict().equals(Outcome.LAB)) {
@@ -78,7 +78,7 @@ public final class Grader {
         return new Grade(lab, submission, outcomes, time);
     }
 
-    private List<Outcome> examined(Submission submission) throws IOException {
+    private List<Outcome> gradeInChildProcess(Submission submission) throws IOException {
         var folder = Files.createTempDirectory("ironwright-grade");
         try {
             var builder =
@@ -88,11 +88,11 @@ public final class Grader {
             running.add(process);
             try {
                 if (stopped) {
-                    end(process);
+                    kill(process);
                 }
                 return outcomes(process, submission);
             } finally {
-                end(process);
+                kill(process);
                 running.remove(process);
             }
         } finally {
@@ -101,15 +101,17 @@ public final class Grader {
     }
 
     private List<Outcome> outcomes(Process process, Submission submission) throws IOException {
-        var answers = new FutureTask<>(() -> read(process));
-        Thread.ofVirtual().start(answers);
-        ask(process, submission);
-        var late = !endsInTime(process);
-        end(process);
+        var results = new FutureTask<>(() -> read(process));
+        Thread.ofVirtual().start(results);
+        sendRequest(process, submission);
+        var timedOut = !endsInTime(process);
+        kill(process);
         try {
-            var outcomes = new ArrayList<>(Uninterruptibles.getUninterruptibly(answers));
+            var outcomes = new ArrayList<>(Uninterruptibles.getUninterruptibly(results));
             if (outcomes.size() < lab.levels().size()) {
-                outcomes.add(Outcome.of(Outcome.ENDED, late ? late() : ended(process)));
+                outcomes.add(
+                        Outcome.of(
+                                Outcome.ENDED, timedOut ? timeoutMessage() : exitMessage(process)));
             }
             return outcomes;
         } catch (ExecutionException e) {
@@ -117,21 +119,22 @@ public final class Grader {
         }
     }
 
-    private String late() {
+    private String timeoutMessage() {
         return "The submission exceeded the time limit of %d s (--max-time)."
                 .formatted(limits.time().toSeconds());
     }
 
-    private static String ended(Process process) {
+    private static String exitMessage(Process process) {
         int exit = process.exitValue();
-        return exit == MEMORY_FULL
+        return exit == OUT_OF_MEMORY_EXIT
                 ? "The submission exceeded the memory limit (--memory)."
                 : "The grading process exited with status %d before reporting a result."
                         .formatted(exit);
     }
 
-    /// Leaves the input open: when this process ends, it closes, and so the other one ends.
-    private void ask(Process process, Submission submission) {
+    /// Sends the request to the grading process. Its standard input stays open, so that it can
+    /// detect the exit of this process.
+    private void sendRequest(Process process, Submission submission) {
         var request =
                 new GradingRequest(
                         lab.folder().toString(),
@@ -146,7 +149,7 @@ public final class Grader {
             input.newLine();
             input.flush();
         } catch (IOException _) {
-            // It has ended, which its exit code tells.
+            // The process has already exited, which the caller reports from its exit code.
         }
     }
 
@@ -163,19 +166,19 @@ public final class Grader {
 
     private static List<Outcome> read(Process process) {
         var outcomes = new ArrayList<Outcome>();
-        try (var answers = process.inputReader(StandardCharsets.UTF_8)) {
-            for (var line = answers.readLine(); line != null; line = answers.readLine()) {
+        try (var results = process.inputReader(StandardCharsets.UTF_8)) {
+            for (var line = results.readLine(); line != null; line = results.readLine()) {
                 outcomes.add(GradingRequest.outcome(line));
             }
         } catch (IOException | JsonParseException _) {
-            // It was ended while it wrote: what it has said before counts.
+            // The process was killed while writing. Keep the outcomes read so far.
         }
         return outcomes;
     }
 
     private List<String> command(Path folder) {
         // The ahead-of-time cache halves the start-up time.
-        var options = new ArrayList<>(startUpCache());
+        var options = new ArrayList<>(aotCacheOptions());
         options.add("-Xmx" + limits.memory());
         options.add("-XX:+UseSerialGC");
         // The optimizing JIT compiler pays off only after many seconds.
@@ -190,15 +193,15 @@ public final class Grader {
         return JavaCommand.of(options, classPath, GradedProcess.class.getName(), List.of());
     }
 
-    /// The options that give a JVM the ahead-of-time cache of this one; none when it has none.
-    private static List<String> startUpCache() {
+    /// Returns this JVM's ahead-of-time cache options, if any, to pass to a child JVM.
+    private static List<String> aotCacheOptions() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option ->
                         option.startsWith("-XX:AOTCache=") || option.startsWith("-XX:AOTMode="))
                 .toList();
     }
 
-    private static void end(Process process) {
+    private static void kill(Process process) {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
     }

@@ -33,7 +33,7 @@ record GradingRequest(
         return GSON.fromJson(line, GradingRequest.class);
     }
 
-    /// An outcome as a line of the answer.
+    /// Encodes an outcome as one line of the response.
     static String line(Outcome outcome) {
         return GSON.toJson(outcome);
     }

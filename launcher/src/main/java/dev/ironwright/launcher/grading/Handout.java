@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 /// @param notes messages for the instructor about the levels that students can grade
 public record Handout(Map<String, byte[]> files, List<String> notes) {
 
-    private static final String TEXT = "lab.md";
+    private static final String INSTRUCTIONS = "lab.md";
     private static final String FOLDER = "handout";
 
     /// Hidden files, editor backups and compiled classes, any of which may contain a solution.
@@ -40,29 +40,29 @@ public record Handout(Map<String, byte[]> files, List<String> notes) {
     /// @throws LabException if a gap has no end marker, or the result is not a valid model
     public static Handout of(Lab lab) throws IOException {
         var files = new TreeMap<String, byte[]>();
-        var text = lab.folder().resolve(TEXT);
+        var text = lab.folder().resolve(INSTRUCTIONS);
         if (!Files.isRegularFile(text)) {
             throw new LabException("the lab has no instructions for students; create " + text);
         }
-        files.put(TEXT, Files.readAllBytes(text));
-        var java = new ArrayList<SourceFile>();
-        for (var file : below(lab.folder().resolve(FOLDER))) {
+        files.put(INSTRUCTIONS, Files.readAllBytes(text));
+        var javaFiles = new ArrayList<SourceFile>();
+        for (var file : publicFilesUnder(lab.folder().resolve(FOLDER))) {
             rejectLinkToHidden(lab, file);
             var name = lab.folder().relativize(file).toString().replace('\\', '/');
             if (name.endsWith(".java")) {
-                java.add(new SourceFile(name, TextFile.read(file)));
+                javaFiles.add(new SourceFile(name, TextFile.read(file)));
             } else if (name.endsWith(".scenario")) {
-                files.put(name, bytes(unanswered(name, TextFile.read(file))));
+                files.put(name, bytes(removeAnswers(name, TextFile.read(file))));
             } else {
                 files.put(name, Files.readAllBytes(file));
             }
         }
-        var cut = new Gaps().cut(java);
-        if (!cut.equals(java)) {
-            check(cut);
+        var withGaps = new Gaps().cut(javaFiles);
+        if (!withGaps.equals(javaFiles)) {
+            requireValidModel(withGaps);
         }
-        cut.forEach(file -> files.put(file.name(), bytes(file.text())));
-        var publicLab = new PublicLab(lab, files.keySet(), cut);
+        withGaps.forEach(file -> files.put(file.name(), bytes(file.text())));
+        var publicLab = new PublicLab(lab, files.keySet(), withGaps);
         for (var name : List.copyOf(files.keySet())) {
             if (name.startsWith(FOLDER + "/")) {
                 files.put(PublicLab.FOLDER + "/" + name, files.get(name));
@@ -81,7 +81,7 @@ public record Handout(Map<String, byte[]> files, List<String> notes) {
         }
     }
 
-    private static List<Path> below(Path folder) throws IOException {
+    private static List<Path> publicFilesUnder(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
@@ -95,26 +95,28 @@ public record Handout(Map<String, byte[]> files, List<String> notes) {
         }
     }
 
-    /// The scenario with every question open.
-    private static String unanswered(String name, String text) {
+    /// Returns the text of a scenario with the answers to its questions removed.
+    private static String removeAnswers(String name, String text) {
         try {
             var scenario = Scenario.parse(name, text);
-            var open =
+            var unanswered =
                     scenario.lines().stream()
                             .map(line ->
                                     line instanceof Line.Ask ask
                                             ? ask.answered(Optional.empty())
                                             : line)
                             .toList();
-            return open.equals(scenario.lines()) ? text : scenario.withLines(open).text();
+            return unanswered.equals(scenario.lines())
+                    ? text
+                    : scenario.withLines(unanswered).text();
         } catch (ScenarioException e) {
             throw new LabException(String.valueOf(e.getMessage()));
         }
     }
 
-    private static void check(List<SourceFile> cut) {
+    private static void requireValidModel(List<SourceFile> withGaps) {
         try {
-            Loader.compile(cut);
+            Loader.compile(withGaps);
         } catch (LoadException e) {
             var first = e.diagnostics().stream().findFirst().map(each -> each.render());
             throw new LabException(

@@ -67,15 +67,16 @@ public record Lab(
         return lab;
     }
 
-    /// The points that there are in all.
+    /// Returns the total points of all levels.
     public int points() {
         return levels.stream().mapToInt(Level::points).sum();
     }
 
-    /// The files of the model, with those of a submission between the course's own; that of the course's
-    /// protocol is the first, since of several protocols it is the model.
+    /// Returns the model's source files, with submitted files replacing their starter
+    /// versions. The course's protocol comes first, because the loader uses the first protocol
+    /// it finds.
     ///
-    /// @param submitted texts by file name; the handout's own where there is none
+    /// @param submitted the submitted texts by file name
     List<SourceFile> sources(Map<String, String> submitted) {
         var all = new ArrayList<>(hidden);
         handout.stream().filter(file -> !isHidden(file.name())).forEach(all::add);
@@ -87,7 +88,7 @@ public record Lab(
         return all;
     }
 
-    /// True of the name of a hidden file.
+    /// Returns true if a hidden file has this name.
     boolean isHidden(String name) {
         return hidden.stream().anyMatch(file -> file.name().equals(name));
     }

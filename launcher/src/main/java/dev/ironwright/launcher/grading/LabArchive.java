@@ -22,13 +22,13 @@ public record LabArchive(String name, Handout handout, Optional<Path> program) {
 
     private static final String PROGRAM = "program";
 
-    private static final String START =
+    private static final String START_SCRIPT =
             """
             #!/bin/sh
             exec "$(dirname -- "$0")/program/bin/ironwright" "$@"
             """;
 
-    private static final String START_ON_WINDOWS =
+    private static final String WINDOWS_START_SCRIPT =
             "@call \"%~dp0program\\bin\\ironwright.cmd\" %*\r\n";
 
     /// Writes the archive, preserving execute permissions.
@@ -50,9 +50,9 @@ public record LabArchive(String name, Handout handout, Optional<Path> program) {
     }
 
     private static void addProgram(Path archive, Path root) throws IOException {
-        var start = Files.writeString(root.resolve("ironwright"), START);
+        var start = Files.writeString(root.resolve("ironwright"), START_SCRIPT);
         Files.setPosixFilePermissions(start, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Files.writeString(root.resolve("ironwright.cmd"), START_ON_WINDOWS);
+        Files.writeString(root.resolve("ironwright.cmd"), WINDOWS_START_SCRIPT);
         if (Lab.nameOf(archive).endsWith(".zip")) {
             try (var from =
                     FileSystems.newFileSystem(
@@ -93,9 +93,9 @@ public record LabArchive(String name, Handout handout, Optional<Path> program) {
                     continue;
                 }
                 Files.copy(file, copy);
-                var rights = Files.getFileAttributeView(file, PosixFileAttributeView.class);
-                if (rights != null) {
-                    Files.setPosixFilePermissions(copy, rights.readAttributes().permissions());
+                var permissions = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+                if (permissions != null) {
+                    Files.setPosixFilePermissions(copy, permissions.readAttributes().permissions());
                 }
             }
         }

@@ -26,7 +26,7 @@ final class LabJson {
     private static final String CLAIM = "claim";
     private static final String BUGS = "bugs";
     private static final String RIGHT = "right";
-    private static final int MOST_POINTS = 1_000_000;
+    private static final int MAX_POINTS = 1_000_000;
 
     private final String file;
     private final JsonObject lab;
@@ -36,9 +36,9 @@ final class LabJson {
         try {
             this.lab = object("the file", JsonParser.parseString(text));
         } catch (JsonParseException e) {
-            throw wrong("the file", "JSON: " + e.getMessage());
+            throw invalid("the file", "JSON: " + e.getMessage());
         }
-        refuseOthers(lab, Set.of("title", "files", "levels"));
+        rejectUnknownKeys(lab, Set.of("title", "files", "levels"));
     }
 
     String title() {
@@ -48,7 +48,7 @@ final class LabJson {
     List<String> files() {
         var files = names(lab, "files");
         if (files.isEmpty()) {
-            throw wrong("files", "a non-empty list of the files that students submit");
+            throw invalid("files", "a non-empty list of the files that students submit");
         }
         return files;
     }
@@ -56,77 +56,77 @@ final class LabJson {
     List<Level> levels() {
         var levels = elements(lab, "levels").stream().map(this::level).toList();
         if (levels.isEmpty()) {
-            throw wrong("levels", "a non-empty list of levels");
+            throw invalid("levels", "a non-empty list of levels");
         }
         return levels;
     }
 
     private Level level(JsonElement element) {
         var level = object("levels", element);
-        refuseOthers(
+        rejectUnknownKeys(
                 level,
                 Set.of(
                         "name", "points", QUESTIONS, EXECUTION, MODEL, CLAIM, BUGS, RIGHT, "hidden",
                         "bounds", "time", "depth", "hints"));
         return new Level(
                 text(level, "name"),
-                count(level, "points", MOST_POINTS),
+                count(level, "points", MAX_POINTS),
                 task(level),
-                Optional.ofNullable(level.get("hidden")).map(this::truth).orElse(false),
+                Optional.ofNullable(level.get("hidden")).map(this::parseHidden).orElse(false),
                 configurations(level),
                 time(level),
                 level.has("depth") ? count(level, "depth", Integer.MAX_VALUE) : Integer.MAX_VALUE,
                 texts(level, "hints"));
     }
 
-    /// Reads `bounds`, which is one object or a list of objects.
+    /// Reads a level's `bounds`, which is one JSON object or a list of objects.
     private List<Map<String, String>> configurations(JsonObject level) {
         if (!(level.get("bounds") instanceof JsonArray list)) {
             return List.of(texts(level, "bounds"));
         }
         if (level.has(QUESTIONS) || level.has(EXECUTION)) {
-            throw wrong("bounds", "a single JSON object in a level that replays a scenario");
+            throw invalid("bounds", "a single JSON object in a level that replays a scenario");
         }
         if (list.isEmpty()) {
-            throw wrong("bounds", "a JSON object or a non-empty list of objects");
+            throw invalid("bounds", "a JSON object or a non-empty list of objects");
         }
         return list.asList().stream().map(each -> entries("bounds", each)).toList();
     }
 
     private Task task(JsonObject level) {
         if (level.has(QUESTIONS)) {
-            return new Task.Questions(handedIn(level, QUESTIONS));
+            return new Task.Questions(submittedScenario(level, QUESTIONS));
         }
         if (level.has(BUGS)) {
             var bugs = names(level, BUGS);
             if (bugs.isEmpty()) {
-                throw wrong(BUGS, "a non-empty list of seeded bug names");
+                throw invalid(BUGS, "a non-empty list of seeded bug names");
             }
             return new Task.Claims(bugs, level.has(RIGHT) ? names(level, RIGHT) : List.of());
         }
         if (level.has(EXECUTION)) {
             return new Task.Execution(
-                    handedIn(level, EXECUTION),
+                    submittedScenario(level, EXECUTION),
                     text(level, MODEL),
                     level.has(CLAIM) ? Optional.of(text(level, CLAIM)) : Optional.empty());
         }
         return new Task.Model();
     }
 
-    /// A scenario that a level is about.
-    private String handedIn(JsonObject level, String key) {
+    /// Reads the name of a level's scenario, which must be one of the submitted files.
+    private String submittedScenario(JsonObject level, String key) {
         var name = text(level, key);
         if (!name.endsWith(".scenario") || !files().contains(name)) {
-            throw wrong(key, "a .scenario file that is also listed in `files`");
+            throw invalid(key, "a .scenario file that is also listed in `files`");
         }
         return name;
     }
 
-    private int count(JsonObject level, String key, int most) {
+    private int count(JsonObject level, String key, int max) {
         try {
-            return Math.toIntExact(OptionValues.count(key, text(level, key), most));
+            return Math.toIntExact(OptionValues.count(key, text(level, key), max));
         } catch (OptionException _) {
-            throw wrong(key, "a whole number, at least 1");
+            throw invalid(key, "a whole number, at least 1");
         }
     }
 
@@ -136,15 +136,15 @@ final class LabJson {
                     ? OptionValues.time("time", text(level, "time"))
                     : Duration.ofSeconds(10);
         } catch (OptionException e) {
-            throw wrong("time", e.reason());
+            throw invalid("time", e.reason());
         }
     }
 
-    private boolean truth(JsonElement element) {
+    private boolean parseHidden(JsonElement element) {
         if (element.isJsonPrimitive() && element.getAsJsonPrimitive().isBoolean()) {
             return element.getAsBoolean();
         }
-        throw wrong("hidden", "true or false");
+        throw invalid("hidden", "true or false");
     }
 
     private Map<String, String> texts(JsonObject level, String key) {
@@ -159,50 +159,50 @@ final class LabJson {
         return texts;
     }
 
-    private List<String> names(JsonObject in, String key) {
-        return elements(in, key).stream().map(each -> text(key, each)).toList();
+    private List<String> names(JsonObject parent, String key) {
+        return elements(parent, key).stream().map(each -> text(key, each)).toList();
     }
 
-    private List<JsonElement> elements(JsonObject in, String key) {
-        var there = in.get(key);
-        if (there == null || !there.isJsonArray()) {
-            throw wrong(key, "a list");
+    private List<JsonElement> elements(JsonObject parent, String key) {
+        var value = parent.get(key);
+        if (value == null || !value.isJsonArray()) {
+            throw invalid(key, "a list");
         }
-        return new ArrayList<>(there.getAsJsonArray().asList());
+        return new ArrayList<>(value.getAsJsonArray().asList());
     }
 
-    private String text(JsonObject in, String key) {
-        var there = in.get(key);
-        if (there == null) {
-            throw wrong(key, "given");
+    private String text(JsonObject parent, String key) {
+        var value = parent.get(key);
+        if (value == null) {
+            throw invalid(key, "given");
         }
-        return text(key, there);
+        return text(key, value);
     }
 
     private String text(String key, JsonElement element) {
         if (!element.isJsonPrimitive()) {
-            throw wrong(key, "a string, number or boolean");
+            throw invalid(key, "a string, number or boolean");
         }
         return element.getAsString();
     }
 
     private JsonObject object(String key, JsonElement element) {
         if (!element.isJsonObject()) {
-            throw wrong(key, "a JSON object");
+            throw invalid(key, "a JSON object");
         }
         return element.getAsJsonObject();
     }
 
-    private void refuseOthers(JsonObject object, Set<String> known) {
+    private void rejectUnknownKeys(JsonObject object, Set<String> known) {
         for (var key : object.keySet()) {
             if (!known.contains(key)) {
-                throw wrong(key, "one of the keys " + known.stream().sorted().toList());
+                throw invalid(key, "one of the keys " + known.stream().sorted().toList());
             }
         }
     }
 
-    private LabException wrong(String key, String wanted) {
+    private LabException invalid(String key, String expected) {
         return new LabException(
-                "invalid lab definition in %s: %s must be %s".formatted(file, key, wanted));
+                "invalid lab definition in %s: %s must be %s".formatted(file, key, expected));
     }
 }

@@ -57,7 +57,7 @@ public record Level(
     }
 
     /// Returns the hint for the first key that has one, or an empty string.
-    String hint(List<String> found) {
-        return found.stream().filter(hints::containsKey).map(hints::get).findFirst().orElse("");
+    String hint(List<String> keys) {
+        return keys.stream().filter(hints::containsKey).map(hints::get).findFirst().orElse("");
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// Finds a model's classes, their bytecode, and the source files that declare them.
 record ModelTypes(Loaded model) {
 
-    /// Those that these files declare, with what is nested in them.
+    /// Returns the types that the given files declare, including nested types.
     Set<Class<?>> in(Set<String> files) {
         var all = new LinkedHashSet<Class<?>>();
         roots().forEach(root -> collect(root, all, new HashSet<>()));
@@ -25,12 +25,12 @@ record ModelTypes(Loaded model) {
         return all;
     }
 
-    /// The name of the file that declares a type; empty when none does.
+    /// Returns the name of the file that declares a type, or an empty string.
     String fileOf(Class<?> type) {
         return model.sources().locate(type).map(span -> span.file().name()).orElse("");
     }
 
-    /// A type as it was compiled; empty when it is not there.
+    /// Returns the bytecode of a type, or an empty array if it is missing.
     byte[] code(String name) {
         var loader = model.model().type().getClassLoader();
         try (var code = loader.getResourceAsStream(name.replace('.', '/') + ".class")) {
@@ -41,27 +41,29 @@ record ModelTypes(Loaded model) {
     }
 
     private Stream<Class<?>> roots() {
-        var read = model.model();
+        var definition = model.model();
         var records =
                 Stream.of(
-                                read.actions().stream().map(ActionType::record),
-                                read.claims().stream().map(ClaimType::record),
-                                read.limits().stream().map(StepLimit::record))
+                                definition.actions().stream().map(ActionType::record),
+                                definition.claims().stream().map(ClaimType::record),
+                                definition.limits().stream().map(StepLimit::record))
                         .flatMap(each -> each)
                         .<Class<?>>map(Class::getNestHost);
         var named =
                 model.sources().files().stream()
                         .map(file -> file.name().substring(0, file.name().lastIndexOf('.')))
-                        .flatMap(this::named);
-        return Stream.of(Stream.of(read.type()), records, named).flatMap(each -> each);
+                        .flatMap(this::loadClass);
+        return Stream.of(Stream.of(definition.type()), records, named).flatMap(each -> each);
     }
 
-    /// The type that a file is named after.
-    private Stream<Class<?>> named(String name) {
-        var home = model.model().type().getPackageName();
+    /// Loads the class with this simple name from the model's package, or returns an empty
+    /// stream if there is none.
+    private Stream<Class<?>> loadClass(String name) {
+        var packageName = model.model().type().getPackageName();
         try {
-            var full = home.isEmpty() ? name : home + "." + name;
-            return Stream.of(Class.forName(full, false, model.model().type().getClassLoader()));
+            var qualifiedName = packageName.isEmpty() ? name : packageName + "." + name;
+            return Stream.of(
+                    Class.forName(qualifiedName, false, model.model().type().getClassLoader()));
         } catch (ClassNotFoundException _) {
             return Stream.empty();
         }

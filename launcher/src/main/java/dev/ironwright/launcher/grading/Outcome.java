@@ -15,32 +15,32 @@ import java.util.List;
 public record Outcome(
         String verdict, String message, String hint, List<String> detail, int done, int parts) {
 
-    /// The only verdict of a check that gives points.
+    /// The only model-checking verdict that earns points.
     static final String HOLDS = "holds";
 
-    /// All parts of a level that is no check are done.
+    /// All parts of a level with partial credit are correct.
     static final String PASSED = "passed";
 
-    /// Some of them are.
+    /// Some parts of a level with partial credit are correct.
     static final String PARTLY = "partly";
 
-    /// None is.
+    /// No part of a level with partial credit is correct.
     static final String FAILED = "failed";
 
-    /// The submission lacks a file, does not compile, or has what only the course may have.
+    /// The submission lacks a file, does not compile, or breaks the lab's rules.
     static final String REFUSED = "refused";
 
-    /// The time of the submission was over, or its process ended by itself.
+    /// Grading timed out, or its process exited early.
     static final String ENDED = "ended";
 
-    /// The lab is wrong, not the submission.
+    /// The lab itself is invalid.
     static final String LAB = "lab";
 
     public Outcome {
         detail = List.copyOf(detail);
     }
 
-    /// All or nothing, as the verdict says.
+    /// Creates an outcome without partial credit.
     Outcome(String verdict, String message, String hint, List<String> detail) {
         this(verdict, message, hint, detail, 0, 1);
     }
@@ -49,18 +49,18 @@ public record Outcome(
         return new Outcome(verdict, message, "", List.of());
     }
 
-    /// Of a level in parts.
+    /// Creates the outcome of a level with partial credit.
     static Outcome of(int done, int parts, String message, String hint, List<String> detail) {
         var verdict = done == parts ? PASSED : done > 0 ? PARTLY : FAILED;
         return new Outcome(verdict, message, hint, detail, done, parts);
     }
 
-    /// @param reasons why, in a line each
+    /// @param reasons one line for each reason for the rejection
     static Outcome refused(String message, List<String> reasons) {
         return new Outcome(REFUSED, message, "", reasons);
     }
 
-    /// @param problems what there is with the files that it needs
+    /// @param problems a message for each missing or unreadable file
     static Outcome incomplete(Collection<String> problems) {
         return refused("The submission is incomplete.", List.copyOf(problems));
     }
@@ -79,17 +79,17 @@ public record Outcome(
         return lines;
     }
 
-    /// Whether no level was checked at all.
+    /// Returns true if the submission was rejected without being checked.
     boolean isRefused() {
         return verdict.equals(REFUSED);
     }
 
-    /// Whether it gives all points of the level.
+    /// Returns true if this outcome earns all points of the level.
     public boolean passed() {
         return verdict.equals(HOLDS) || verdict.equals(PASSED);
     }
 
-    /// What it gives of the points of the level, rounded down.
+    /// Returns the share of a level's points that this outcome earns, rounded down.
     int of(int points) {
         return passed() ? points : Math.toIntExact((long) points * done / parts);
     }

@@ -13,18 +13,18 @@ import java.util.stream.Stream;
 /// Runs a command under Bubblewrap, with one writable folder, no network and no access to other
 /// processes.
 ///
-/// @param words the command prefix; empty if no sandbox is available
-public record Sandbox(List<String> words) {
+/// @param commandPrefix the command prefix; empty if no sandbox is available
+public record Sandbox(List<String> commandPrefix) {
 
-    private static final Duration LONGEST = Duration.ofSeconds(10);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
     public static final Sandbox NONE = new Sandbox(List.of());
 
     public Sandbox {
-        words = List.copyOf(words);
+        commandPrefix = List.copyOf(commandPrefix);
     }
 
-    /// The sandbox of this machine, where `bwrap` is installed and may do its work.
+    /// Returns the Bubblewrap sandbox, or [#NONE] if `bwrap` is missing or does not work.
     public static Sandbox find() {
         return of("bwrap");
     }
@@ -48,31 +48,34 @@ public record Sandbox(List<String> words) {
     }
 
     public boolean isThere() {
-        return !words.isEmpty();
+        return !commandPrefix.isEmpty();
     }
 
-    /// The command in the sandbox.
+    /// Wraps a command so that it runs in the sandbox.
     ///
-    /// @param folder where it may write
+    /// @param folder the only writable folder
     List<String> around(Path folder, List<String> command) {
         if (!isThere()) {
             return command;
         }
-        var place = folder.toString();
-        var room = Stream.of("--bind", place, place, "--chdir", place, "--");
-        return Stream.of(words.stream(), room, command.stream()).flatMap(each -> each).toList();
+        var path = folder.toString();
+        var folderOptions = Stream.of("--bind", path, path, "--chdir", path, "--");
+        return Stream.of(commandPrefix.stream(), folderOptions, command.stream())
+                .flatMap(each -> each)
+                .toList();
     }
 
     private boolean works() {
         try {
-            var command = Stream.concat(words.stream(), Stream.of("--", "true")).toList();
+            var command = Stream.concat(commandPrefix.stream(), Stream.of("--", "true")).toList();
             var process =
                     new ProcessBuilder(command)
                             .redirectErrorStream(true)
                             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                             .start();
             try {
-                return Uninterruptibles.getUninterruptibly(process.onExit(), LONGEST).exitValue()
+                return Uninterruptibles.getUninterruptibly(process.onExit(), PROBE_TIMEOUT)
+                                .exitValue()
                         == 0;
             } finally {
                 process.destroyForcibly();

@@ -31,43 +31,43 @@ record ScenarioCheck(Lab lab, Submission submission) {
 
     /// Grades the answers to the questions in the lab's scenario.
     Outcome questions(Level level, String file) {
-        return graded(
+        return parseAndGrade(
                 file,
-                theirs -> {
+                submitted -> {
                     var path = lab.folder().resolve("handout").resolve(file);
-                    var course = course(path);
-                    var settings = new LinkedHashMap<>(course.settings());
+                    var labScenario = readLabScenario(path);
+                    var settings = new LinkedHashMap<>(labScenario.settings());
                     settings.putAll(level.bounds());
-                    var asked =
+                    var withAnswers =
                             new Scenario(
                                     file,
-                                    course.title(),
-                                    course.story(),
-                                    course.model(),
+                                    labScenario.title(),
+                                    labScenario.story(),
+                                    labScenario.model(),
                                     settings,
-                                    course.network(),
-                                    answered(course, theirs));
-                    var replayed = replayed(path.resolveSibling(""), asked);
+                                    labScenario.network(),
+                                    insertAnswers(labScenario, submitted));
+                    var replayed = replay(path.resolveSibling(""), withAnswers);
                     if (replayed.problems().size() > replayed.count(AnswerGrade.WRONG)) {
                         throw new LabException(
                                 "the questions cannot be replayed: "
                                         + String.join("\n", replayed.problems()));
                     }
-                    return judged(level, replayed);
+                    return gradeAnswers(level, replayed);
                 });
     }
 
     /// Inserts the submitted answers into the lab's lines. Repeated questions about the same path
     /// are matched in order.
-    private static List<Line> answered(Scenario course, Scenario theirs) {
+    private static List<Line> insertAnswers(Scenario labScenario, Scenario submitted) {
         var answers =
                 new ArrayList<>(
-                        theirs.lines().stream()
+                        submitted.lines().stream()
                                 .filter(Line.Ask.class::isInstance)
                                 .map(Line.Ask.class::cast)
                                 .toList());
         var lines = new ArrayList<Line>();
-        for (var line : course.lines()) {
+        for (var line : labScenario.lines()) {
             if (line instanceof Line.Ask question) {
                 var answer =
                         answers.stream()
@@ -82,7 +82,7 @@ record ScenarioCheck(Lab lab, Submission submission) {
         return lines;
     }
 
-    private static Outcome judged(Level level, ReplayResult replayed) {
+    private static Outcome gradeAnswers(Level level, ReplayResult replayed) {
         var detail = new ArrayList<String>();
         var missed = new ArrayList<String>();
         for (var question : replayed.questions()) {
@@ -93,7 +93,7 @@ record ScenarioCheck(Lab lab, Submission submission) {
                 missed.add(result);
             }
         }
-        int right = replayed.count(AnswerGrade.RIGHT);
+        int correct = replayed.count(AnswerGrade.RIGHT);
         int all = replayed.questions().size();
         if (all == 0) {
             throw new LabException(
@@ -101,18 +101,18 @@ record ScenarioCheck(Lab lab, Submission submission) {
                             + level.name());
         }
         return Outcome.of(
-                right,
+                correct,
                 all,
-                "%d of %d answers are correct.".formatted(right, all),
+                "%d of %d answers are correct.".formatted(correct, all),
                 level.hint(missed),
-                level.hidden() || right == all ? List.of() : detail);
+                level.hidden() || correct == all ? List.of() : detail);
     }
 
     /// Checks whether the submitted execution violates a claim.
     Outcome execution(Level level, Task.Execution task) {
-        return graded(
+        return parseAndGrade(
                 task.file(),
-                theirs -> {
+                submitted -> {
                     var model = task.model().replace("*", submission.student());
                     if (ModelPlace.in(lab.folder(), model).isEmpty()) {
                         return Outcome.refused(
@@ -124,27 +124,28 @@ record ScenarioCheck(Lab lab, Submission submission) {
                     var execution =
                             new Scenario(
                                     task.file(),
-                                    theirs.title(),
-                                    theirs.story(),
+                                    submitted.title(),
+                                    submitted.story(),
                                     model,
                                     level.bounds(),
                                     Optional.empty(),
-                                    theirs.lines());
-                    var replayed = replayed(lab.folder(), execution);
-                    return shown(level, task.claim(), replayed);
+                                    submitted.lines());
+                    var replayed = replay(lab.folder(), execution);
+                    return gradeExecution(level, task.claim(), replayed);
                 });
     }
 
-    private static Outcome shown(Level level, Optional<String> claim, ReplayResult replayed) {
-        var shown =
+    private static Outcome gradeExecution(
+            Level level, Optional<String> claim, ReplayResult replayed) {
+        var violated =
                 Stream.concat(
                                 replayed.broken().stream().map(ReplayResult.Broken::claim),
                                 replayed.checks().stream()
                                         .filter(ReplayResult.CheckResult::passed)
-                                        .flatMap(each -> broken(each.line().assertion())))
+                                        .flatMap(each -> violatedClaim(each.line().assertion())))
                         .toList();
         var found =
-                shown.stream()
+                violated.stream()
                         .filter(each -> claim.isEmpty() || claim.get().equals(each))
                         .findFirst();
         if (found.isPresent()) {
@@ -167,7 +168,7 @@ record ScenarioCheck(Lab lab, Submission submission) {
                 level.hidden() ? List.of() : detail);
     }
 
-    private static Stream<String> broken(Assertion assertion) {
+    private static Stream<String> violatedClaim(Assertion assertion) {
         return assertion instanceof Assertion.Violates(var claim)
                 ? Stream.of(claim)
                 : Stream.empty();
@@ -175,29 +176,29 @@ record ScenarioCheck(Lab lab, Submission submission) {
 
     /// Computes the outcome for a submitted scenario.
     private interface Grading {
-        Outcome of(Scenario theirs);
+        Outcome of(Scenario submitted);
     }
 
-    private Outcome graded(String file, Grading grading) {
+    private Outcome parseAndGrade(String file, Grading grading) {
         var text = submission.files().get(file);
         if (text == null) {
             return Outcome.incomplete(
                     List.of(submission.problems().getOrDefault(file, file + " is missing")));
         }
         try {
-            var theirs = Scenario.parse(file, text);
-            return theirs.stepsWithinBounds().isPresent()
+            var submitted = Scenario.parse(file, text);
+            return submitted.stepsWithinBounds().isPresent()
                     ? Outcome.refused(
                             "The scenario leaves the bounds of the model.",
                             List.of("Remove its `lift bounds` line and the steps after it."))
-                    : grading.of(theirs);
+                    : grading.of(submitted);
         } catch (ScenarioException e) {
             return Outcome.refused(
                     "The scenario cannot be parsed.", List.of(String.valueOf(e.getMessage())));
         }
     }
 
-    private static Scenario course(Path path) {
+    private static Scenario readLabScenario(Path path) {
         try {
             return Scenario.parse(path.toString(), InputFile.SCENARIO.read(path));
         } catch (IOException | ScenarioException e) {
@@ -206,9 +207,9 @@ record ScenarioCheck(Lab lab, Submission submission) {
     }
 
     /// Replays a scenario, resolving its model against the folder.
-    private static ReplayResult replayed(Path folder, Scenario scenario) {
+    private static ReplayResult replay(Path folder, Scenario scenario) {
         try {
-            var loaded = loaded(folder, scenario.model());
+            var loaded = loadModel(folder, scenario.model());
             var bounds = loaded.variant().map(Variant::settings).orElse(Map.<String, String>of());
             return new ScenarioReplayer(scenario.instance(loaded.model(), bounds))
                     .followOpenly(scenario);
@@ -218,7 +219,7 @@ record ScenarioCheck(Lab lab, Submission submission) {
         }
     }
 
-    private static Loaded loaded(Path folder, String model) {
+    private static Loaded loadModel(Path folder, String model) {
         try {
             return Loader.load(ModelPlace.in(folder, model).orElse(model));
         } catch (LoadException | MistakeException e) {

@@ -22,7 +22,7 @@ final class SubmissionCheck {
     private final Submission submission;
     private final Plan plan;
     private Optional<GradedModel> loaded = Optional.empty();
-    private Optional<Outcome> last = Optional.empty();
+    private Optional<Outcome> sharedOutcome = Optional.empty();
 
     SubmissionCheck(Lab lab, Submission submission, Plan plan) {
         this.lab = lab;
@@ -45,65 +45,71 @@ final class SubmissionCheck {
             var scenarios = new ScenarioCheck(lab, submission);
             return switch (level.task()) {
                 case Task.Model _ ->
-                        last.orElseGet(() -> compiled(level, course -> check(level, course)));
+                        sharedOutcome.orElseGet(
+                                () -> compileAndGrade(level, model -> check(level, model)));
                 case Task.Claims claims ->
-                        last.orElseGet(
-                                () -> compiled(level, course -> noticed(level, claims, course)));
+                        sharedOutcome.orElseGet(() ->
+                                compileAndGrade(level, model -> gradeClaims(level, claims, model)));
                 case Task.Questions(var file) -> scenarios.questions(level, file);
                 case Task.Execution task -> scenarios.execution(level, task);
             };
         } catch (LabException e) {
-            return ofAll(Outcome.of(Outcome.LAB, String.valueOf(e.getMessage())));
+            return applyToRemainingLevels(Outcome.of(Outcome.LAB, String.valueOf(e.getMessage())));
         }
     }
 
-    private Outcome noticed(Level level, Task.Claims claims, GradedModel course) {
-        return new ClaimsCheck(lab, submission, plan).outcome(level, claims, course.submitted());
+    private Outcome gradeClaims(Level level, Task.Claims claims, GradedModel model) {
+        return new ClaimsCheck(lab, submission, plan).outcome(level, claims, model.submitted());
     }
 
-    private Outcome compiled(Level level, Function<GradedModel, Outcome> then) {
+    private Outcome compileAndGrade(Level level, Function<GradedModel, Outcome> grading) {
         var missing =
                 submission.problems().entrySet().stream()
                         .filter(each -> each.getKey().endsWith(".java"))
                         .map(Map.Entry::getValue)
                         .toList();
         if (!missing.isEmpty()) {
-            return ofAll(Outcome.incomplete(missing));
+            return applyToRemainingLevels(Outcome.incomplete(missing));
         }
         try {
-            var course = loaded.orElseGet(() -> GradedModel.of(lab, submission.files()));
-            loaded = Optional.of(course);
-            return course.broken().isEmpty()
-                    ? then.apply(course)
-                    : ofAll(
+            var model = loaded.orElseGet(() -> GradedModel.of(lab, submission.files()));
+            loaded = Optional.of(model);
+            return model.broken().isEmpty()
+                    ? grading.apply(model)
+                    : applyToRemainingLevels(
                             Outcome.refused(
-                                    "The submission breaks the lab's rules.", course.broken()));
+                                    "The submission breaks the lab's rules.", model.broken()));
         } catch (LoadException e) {
-            return ofAll(
-                    Outcome.refused("The submission does not compile.", told(e.diagnostics())));
+            return applyToRemainingLevels(
+                    Outcome.refused(
+                            "The submission does not compile.",
+                            formatCompilerErrors(e.diagnostics())));
         } catch (MistakeException e) {
             var detail = level.hidden() ? List.<String>of() : lines(Loader.mistakes(e));
-            return ofAll(Outcome.refused("The submission is not a valid model.", detail));
+            return applyToRemainingLevels(
+                    Outcome.refused("The submission is not a valid model.", detail));
         }
     }
 
-    private Outcome check(Level level, GradedModel course) {
-        var checked = course.check(level, plan);
-        return checked.hangs() ? ofAll(checked.outcome()) : checked.outcome();
+    private Outcome check(Level level, GradedModel model) {
+        var checked = model.check(level, plan);
+        return checked.hangs() ? applyToRemainingLevels(checked.outcome()) : checked.outcome();
     }
 
-    /// Applies the outcome to the remaining levels too.
-    private Outcome ofAll(Outcome outcome) {
-        last = Optional.of(Outcome.of(outcome.verdict(), outcome.message()));
+    /// Returns the outcome, and records it for the remaining levels that need the compiled
+    /// model.
+    private Outcome applyToRemainingLevels(Outcome outcome) {
+        sharedOutcome = Optional.of(Outcome.of(outcome.verdict(), outcome.message()));
         return outcome;
     }
 
     /// Returns the compiler errors in submitted files, or else those in the visible course
     /// files.
-    private List<String> told(List<Diagnostic> all) {
-        var shown = all.stream().filter(each -> !lab.isHidden(each.file())).toList();
-        var theirs = shown.stream().filter(each -> lab.files().contains(each.file())).toList();
-        return (theirs.isEmpty() ? shown : theirs)
+    private List<String> formatCompilerErrors(List<Diagnostic> all) {
+        var visible = all.stream().filter(each -> !lab.isHidden(each.file())).toList();
+        var inSubmittedFiles =
+                visible.stream().filter(each -> lab.files().contains(each.file())).toList();
+        return (inSubmittedFiles.isEmpty() ? visible : inSubmittedFiles)
                 .stream().flatMap(each -> each.render().lines()).toList();
     }
 

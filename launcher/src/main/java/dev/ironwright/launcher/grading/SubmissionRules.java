@@ -28,7 +28,7 @@ import java.util.Set;
 record SubmissionRules(Set<String> files, Loaded handout) {
 
     /// Interfaces that students may implement only if their starter files already do.
-    private static final Map<Class<?>, String> COURSE =
+    private static final Map<Class<?>, String> RESTRICTED_INTERFACES =
             ImmutableMap.<Class<?>, String>builder()
                     .put(Constraint.class, "would prune states")
                     .put(StepConstraint.class, "would prune steps")
@@ -45,14 +45,16 @@ record SubmissionRules(Set<String> files, Loaded handout) {
         files = Set.copyOf(files);
     }
 
-    /// What breaks them, in a sentence each.
+    /// Returns one sentence for each violation of the rules.
     List<String> broken(Loaded submitted) {
         var broken = new ArrayList<String>();
         var types = new ModelTypes(submitted);
         var allowed = new HashSet<Class<?>>();
-        new ModelTypes(handout).in(files).forEach(type -> kind(type).ifPresent(allowed::add));
+        new ModelTypes(handout)
+                .in(files)
+                .forEach(type -> restrictedInterface(type).ifPresent(allowed::add));
         for (var type : types.in(files)) {
-            kind(type)
+            restrictedInterface(type)
                     .filter(kind -> !allowed.contains(kind))
                     .ifPresent(kind ->
                             broken.add(
@@ -61,19 +63,20 @@ record SubmissionRules(Set<String> files, Loaded handout) {
                                                     types.fileOf(type),
                                                     type.getSimpleName(),
                                                     kind.getSimpleName(),
-                                                    COURSE.get(kind))));
+                                                    RESTRICTED_INTERFACES.get(kind))));
         }
-        return broken.isEmpty() ? changed(types) : broken;
+        return broken.isEmpty() ? shadowingViolations(types) : broken;
     }
 
-    /// The course's types whose code is another beside the submission: a name in it, such as that of a
-    /// nested type, hides one that they use.
-    private List<String> changed(ModelTypes submitted) {
+    /// Returns a message for each course class whose bytecode changes when it is compiled with
+    /// the submission. This happens if a submitted declaration shadows a name that the class
+    /// uses.
+    private List<String> shadowingViolations(ModelTypes submitted) {
         var original = new ModelTypes(handout);
-        var own = new HashSet<String>();
-        handout.sources().files().forEach(file -> own.add(file.name()));
-        own.removeAll(files);
-        return original.in(own).stream()
+        var courseFiles = new HashSet<String>();
+        handout.sources().files().forEach(file -> courseFiles.add(file.name()));
+        courseFiles.removeAll(files);
+        return original.in(courseFiles).stream()
                 .filter(type ->
                         !Arrays.equals(
                                 original.code(type.getName()), submitted.code(type.getName())))
@@ -84,8 +87,8 @@ record SubmissionRules(Set<String> files, Loaded handout) {
                 .toList();
     }
 
-    private static Optional<Class<?>> kind(Class<?> type) {
-        return COURSE.keySet().stream()
+    private static Optional<Class<?>> restrictedInterface(Class<?> type) {
+        return RESTRICTED_INTERFACES.keySet().stream()
                 .filter(kind -> kind.isAssignableFrom(type))
                 .findFirst()
                 .map(kind -> kind);

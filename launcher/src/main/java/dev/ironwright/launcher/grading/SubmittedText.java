@@ -42,7 +42,8 @@ record SubmittedText(String text, List<String> notes) {
         }
     }
 
-    /// In UTF-16, every other byte of ASCII text is zero.
+    /// Guesses UTF-16 if many alternate bytes are zero, as in ASCII text, and otherwise
+    /// Windows-1252.
     private static Charset guessEncoding(byte[] bytes) {
         if (zeros(bytes, 1) > bytes.length / 4) {
             return StandardCharsets.UTF_16LE;

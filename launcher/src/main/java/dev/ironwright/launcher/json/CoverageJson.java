@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /// The `coverage` entry of a check's output: the counts for each action and claim.
 record CoverageJson(
@@ -53,7 +54,7 @@ record CoverageJson(
                 action.cells(),
                 action.moves(),
                 action.stays(),
-                action.skips(),
+                new TreeMap<>(action.skips()),
                 action.reducibility().words(),
                 action.reducibility().refusal().isEmpty());
     }

@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.invariants.liveness.GoalObstacle;
-import dev.ironwright.invariants.report.Event;
+import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.Instance;
 
@@ -42,7 +42,7 @@ public record ObstacleJson(
 
     private static DisabledStep disabledStep(Disabled step, Instance instance) {
         return new DisabledStep(
-                Event.call(step.action(), instance),
+                TraceEvent.call(step.action(), instance),
                 step.host().map(HostId::toString).orElse(null),
                 step.packet().map(ModelValues::value).orElse(null),
                 step.reason());

@@ -3,7 +3,7 @@ package dev.ironwright.launcher.json;
 import com.google.gson.JsonObject;
 import com.google.gson.annotations.SerializedName;
 
-import dev.ironwright.invariants.scenario.Answer;
+import dev.ironwright.invariants.scenario.AnswerGrade;
 import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.PathFinder.Way;
 import dev.ironwright.invariants.scenario.ReplayResult;
@@ -57,7 +57,7 @@ public record ScenarioJson(
                 scenario.story(),
                 scenario.model(),
                 ModelValues.bounds(instance),
-                replay.passed() && replay.count(Answer.OPEN) == 0,
+                replay.passed() && replay.count(AnswerGrade.OPEN) == 0,
                 stepLines(scenario.lines()),
                 Json.list(replay.notes(), it -> new Note(it.position(), it.line().text())),
                 Json.list(replay.checks(), ScenarioJson::check),
@@ -67,7 +67,7 @@ public record ScenarioJson(
                 Json.list(replay.questions(), ScenarioJson::question));
     }
 
-    private static Check check(ReplayResult.Asked check) {
+    private static Check check(ReplayResult.CheckResult check) {
         return new Check(
                 check.position(),
                 check.line().assertion().toString(),

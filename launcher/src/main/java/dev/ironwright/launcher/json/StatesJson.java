@@ -38,7 +38,9 @@ public record StatesJson(
                         machine.edges(),
                         it ->
                                 new Transition(
-                                        it.from(), it.to(), Json.list(it.steps(), Label::text))));
+                                        it.from(),
+                                        it.to(),
+                                        Json.list(it.steps(), TransitionLabel::text))));
     }
 
     private static Node node(StateMachine.Node node) {
@@ -46,6 +48,6 @@ public record StatesJson(
                 Json.mapValues(node.values(), ValueText::shown),
                 node.states(),
                 node.initial(),
-                Json.list(node.staying(), Label::text));
+                Json.list(node.staying(), TransitionLabel::text));
     }
 }

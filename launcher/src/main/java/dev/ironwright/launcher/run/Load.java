@@ -21,61 +21,63 @@ final class Load implements AutoCloseable {
 
     /// The response count and latencies, in milliseconds, of one reporting interval.
     ///
-    /// @param last the latest response, if any
+    /// @param lastResponse the latest response, if any
     /// @param leader the server that sent it, if the protocol has a leader
-    record Second(
-            long answers,
+    record IntervalStats(
+            long responses,
             double median,
-            double ninetyNinth,
-            String last,
+            double p99,
+            String lastResponse,
             Optional<HostName> leader) {}
 
-    private static final long LONGEST = TimeUnit.MINUTES.toMicros(10);
-    private static final int DIGITS = 3;
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final long MAX_LATENCY_MICROS = TimeUnit.MINUTES.toMicros(10);
+    private static final int SIGNIFICANT_DIGITS = 3;
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     private final Client client;
     private final byte[] request;
-    private Histogram latencies = new Histogram(LONGEST, DIGITS);
-    private String last = "";
+    private Histogram latencies = new Histogram(MAX_LATENCY_MICROS, SIGNIFICANT_DIGITS);
+    private String lastResponse = "";
     private Optional<HostName> leader = Optional.empty();
 
     Load(HostCode code, ClusterConfiguration configuration, byte[] request) throws IOException {
         this.client = Client.connect(code, configuration);
         this.request = request.clone();
-        ask();
+        sendNextRequest();
     }
 
-    private void ask() {
-        long begin = System.nanoTime();
+    private void sendNextRequest() {
+        long startNanos = System.nanoTime();
         var _ =
                 client.ask(request)
-                        .whenComplete((answer, failure) -> {
+                        .whenComplete((response, failure) -> {
                             if (failure == null) {
-                                hear(answer, System.nanoTime() - begin);
-                                ask();
+                                recordResponse(response, System.nanoTime() - startNanos);
+                                sendNextRequest();
                             } else {
-                                fail(failure);
+                                recordFailure(failure);
                             }
                         });
     }
 
-    /// The protocol cannot encode the request, or the client is closed.
-    private synchronized void fail(Throwable failure) {
-        last = String.valueOf(failure.getMessage());
+    /// Records an error as the last response. A request fails if the protocol cannot encode it
+    /// or the client is closed.
+    private synchronized void recordFailure(Throwable failure) {
+        lastResponse = String.valueOf(failure.getMessage());
     }
 
-    private synchronized void hear(byte[] answer, long nanos) {
-        latencies.recordValue(Math.min(LONGEST, TimeUnit.NANOSECONDS.toMicros(nanos)));
-        last = new String(answer, StandardCharsets.UTF_8);
+    private synchronized void recordResponse(byte[] response, long nanos) {
+        latencies.recordValue(Math.min(MAX_LATENCY_MICROS, TimeUnit.NANOSECONDS.toMicros(nanos)));
+        lastResponse = new String(response, StandardCharsets.UTF_8);
         leader = client.leader();
     }
 
     /// Sends one additional request, and returns the response or an error message.
-    String answer(String other) throws InterruptedException {
+    String send(String extraRequest) throws InterruptedException {
         try {
-            var answer = client.ask(other.getBytes(StandardCharsets.UTF_8), PATIENCE);
-            return new String(answer, StandardCharsets.UTF_8);
+            var response =
+                    client.ask(extraRequest.getBytes(StandardCharsets.UTF_8), REQUEST_TIMEOUT);
+            return new String(response, StandardCharsets.UTF_8);
         } catch (TimeoutException e) {
             return String.valueOf(e.getMessage());
         } catch (IllegalStateException e) {
@@ -83,14 +85,14 @@ final class Load implements AutoCloseable {
         }
     }
 
-    synchronized Second second() {
-        var past = latencies;
-        latencies = new Histogram(LONGEST, DIGITS);
-        return new Second(
-                past.getTotalCount(),
-                past.getValueAtPercentile(50) / 1000.0,
-                past.getValueAtPercentile(99) / 1000.0,
-                last,
+    synchronized IntervalStats takeInterval() {
+        var interval = latencies;
+        latencies = new Histogram(MAX_LATENCY_MICROS, SIGNIFICANT_DIGITS);
+        return new IntervalStats(
+                interval.getTotalCount(),
+                interval.getValueAtPercentile(50) / 1000.0,
+                interval.getValueAtPercentile(99) / 1000.0,
+                lastResponse,
                 leader);
     }
 

@@ -45,110 +45,116 @@ public final class LocalCluster {
         this.screen = new Screen(console);
     }
 
-    /// Ends [#watch] soon. For all threads.
+    /// Asks [#watch] to return. Thread-safe.
     public void stop() {
         commands.add(QUIT);
     }
 
-    /// Takes a line that was typed. For all threads.
-    public void type(String line) {
+    /// Queues a command that the user typed. Thread-safe.
+    public void submitCommand(String line) {
         commands.add(line.strip());
     }
 
-    /// Shows what the servers do while a client asks them.
+    /// Shows throughput and latency while a client sends requests.
     ///
-    /// @param request what the client asks, again and again
-    /// @param most how long at most
-    public void serve(HostCode code, String request, Optional<Duration> most)
+    /// @param request the request that the client repeats
+    ///
+    /// @param maxTime the time limit, if any
+    public void serve(HostCode code, String request, Optional<Duration> maxTime)
             throws IOException, InterruptedException {
         var bytes = request.getBytes(StandardCharsets.UTF_8);
         try (var load = new Load(code, servers.configuration(), bytes)) {
             client = Optional.of(load);
-            watch(most, second -> Optional.of(line(second, load.second())));
+            watch(maxTime, second -> Optional.of(line(second, load.takeInterval())));
         }
     }
 
-    /// Shows what the servers do by themselves, until nothing moves.
+    /// Shows the servers' states until they stop changing.
     ///
-    /// @param most how long at most
-    public void watch(Optional<Duration> most) throws InterruptedException {
-        watch(most, _ -> Optional.empty());
+    /// @param maxTime the time limit, if any
+    public void watch(Optional<Duration> maxTime) throws InterruptedException {
+        watch(maxTime, _ -> Optional.empty());
     }
 
     /// Supplies the status line for each second, or nothing to show the server states instead.
     @FunctionalInterface
-    private interface Head {
+    private interface StatusLine {
         Optional<String> at(long second);
     }
 
-    private void watch(Optional<Duration> most, Head head) throws InterruptedException {
+    private void watch(Optional<Duration> maxTime, StatusLine statusLine)
+            throws InterruptedException {
         if (!awaitStart()) {
             return;
         }
         // Discard the latencies measured during start-up.
-        client.ifPresent(Load::second);
-        long begin = System.nanoTime();
-        var last = Map.<HostName, String>of();
-        var shown = last;
-        int quiet = 0;
+        client.ifPresent(Load::takeInterval);
+        long startNanos = System.nanoTime();
+        var previousStates = Map.<HostName, String>of();
+        var shown = previousStates;
+        int quietSeconds = 0;
         for (long second = 1; ; second++) {
-            if (!obey(begin + TimeUnit.SECONDS.toNanos(second))) {
+            if (!executeCommandsUntil(startNanos + TimeUnit.SECONDS.toNanos(second))) {
                 return;
             }
             var states = new LinkedHashMap<HostName, String>();
             servers.configuration().servers().forEach(each -> states.put(each, state(each)));
             var lines = new ArrayList<String>();
-            var first = head.at(second);
-            first.ifPresentOrElse(
+            var statusText = statusLine.at(second);
+            statusText.ifPresentOrElse(
                     lines::add,
                     () ->
                             states.forEach((server, state) ->
                                     lines.add("  %-12s %s".formatted(server, state))));
-            quiet = states.equals(last) && !states.containsValue(STARTING) ? quiet + 1 : 0;
-            last = states;
-            if (!states.equals(shown) || first.isPresent()) {
+            quietSeconds =
+                    states.equals(previousStates) && !states.containsValue(STARTING)
+                            ? quietSeconds + 1
+                            : 0;
+            previousStates = states;
+            if (!states.equals(shown) || statusText.isPresent()) {
                 shown = states;
                 screen.show(lines);
             }
-            if (first.isEmpty() && quiet == QUIET_SECONDS) {
-                screen.say("Exiting because the servers' states have stopped changing.");
+            if (statusText.isEmpty() && quietSeconds == QUIET_SECONDS) {
+                screen.print("Exiting because the servers' states have stopped changing.");
                 return;
             }
-            if (most.isPresent() && System.nanoTime() - begin >= most.get().toNanos()) {
+            if (maxTime.isPresent() && System.nanoTime() - startNanos >= maxTime.get().toNanos()) {
                 return;
             }
         }
     }
 
-    /// Waits until every server has started or ended; false when it was to stop.
+    /// Waits until every server has started or exited. Returns false if the user quits first.
     private boolean awaitStart() throws InterruptedException {
         while (servers.configuration().servers().stream()
                 .anyMatch(each -> state(each).equals(STARTING))) {
-            if (!obey(System.nanoTime() + PAUSE_NANOS)) {
+            if (!executeCommandsUntil(System.nanoTime() + PAUSE_NANOS)) {
                 return false;
             }
         }
         return true;
     }
 
-    /// Does what was typed until this moment; false when it was to stop.
-    private boolean obey(long until) throws InterruptedException {
+    /// Executes the user's commands until a `System.nanoTime()` deadline. Returns false if the
+    /// user quits.
+    private boolean executeCommandsUntil(long deadline) throws InterruptedException {
         while (true) {
-            var command = commands.poll(until - System.nanoTime(), TimeUnit.NANOSECONDS);
+            var command = commands.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
             if (command == null) {
                 return true;
             }
             if (command.equals(QUIT)) {
                 return false;
             }
-            screen.moved();
-            screen.say(done(command));
+            screen.cursorMoved();
+            screen.print(execute(command));
         }
     }
 
-    private String done(String command) throws InterruptedException {
+    private String execute(String command) throws InterruptedException {
         if (command.startsWith(ASK) && client.isPresent()) {
-            return client.get().answer(command.substring(ASK.length()).strip());
+            return client.get().send(command.substring(ASK.length()).strip());
         }
         var words = Splitter.on(' ').omitEmptyStrings().splitToList(command);
         var server = words.size() == 2 ? server(words.get(1)) : Optional.<HostName>empty();
@@ -179,11 +185,13 @@ public final class LocalCluster {
         return server.get() + (words.getFirst().equals("stop") ? " was killed." : " is starting.");
     }
 
-    /// A server by its name, or by its place among all.
-    private Optional<HostName> server(String word) {
+    /// Finds a server by its name or by its index in the configuration.
+    private Optional<HostName> server(String nameOrIndex) {
         var all = servers.configuration().servers();
         return all.stream()
-                .filter(each -> each.toString().equals(word) || word.equals("" + all.indexOf(each)))
+                .filter(each ->
+                        each.toString().equals(nameOrIndex)
+                                || nameOrIndex.equals("" + all.indexOf(each)))
                 .findFirst();
     }
 
@@ -212,30 +220,30 @@ public final class LocalCluster {
         return shortened(String.join(" ", fields));
     }
 
-    private String line(long second, Load.Second load) {
-        var news = new ArrayList<String>();
-        load.leader().filter(servers::isRunning).ifPresent(leader -> news.add(leader + " leads"));
+    private String line(long second, Load.IntervalStats load) {
+        var events = new ArrayList<String>();
+        load.leader().filter(servers::isRunning).ifPresent(leader -> events.add(leader + " leads"));
         for (var server : servers.configuration().servers()) {
             if (!servers.isRunning(server)) {
-                news.add(server + " " + state(server));
+                events.add(server + " " + state(server));
             }
         }
         var latencies =
-                load.answers() == 0
+                load.responses() == 0
                         ? ""
                         : String.format(
                                 Locale.ROOT,
                                 "  p50 %.2f ms, p99 %.2f ms",
                                 load.median(),
-                                load.ninetyNinth());
+                                load.p99());
         return String.format(
                 Locale.ROOT,
                 "%3d s  %,7d requests%s  %s  last response: %s",
                 second,
-                load.answers(),
+                load.responses(),
                 latencies,
-                String.join(", ", news),
-                shortened(load.last()));
+                String.join(", ", events),
+                shortened(load.lastResponse()));
     }
 
     private static String shortened(String line) {

@@ -16,7 +16,7 @@ final class Screen {
 
     private final Console console;
     private final boolean inPlace;
-    private int shown;
+    private int shownLines;
 
     Screen(Console console) {
         this.console = console;
@@ -25,29 +25,29 @@ final class Screen {
                         && !console.around().isDumb();
     }
 
-    /// Shows these lines instead of those before.
+    /// Replaces the previously shown lines.
     synchronized void show(List<String> lines) {
-        if (!inPlace || shown != lines.size()) {
-            console.say(lines);
+        if (!inPlace || shownLines != lines.size()) {
+            console.print(lines);
             console.out().flush();
-            shown = lines.size();
+            shownLines = lines.size();
             return;
         }
-        // What is being typed stands below, and stays.
-        var text = new StringBuilder(SAVE + "\033[" + shown + "F" + WITHOUT_WRAPPING);
+        // Restore the cursor afterwards, so that the user's typing below is preserved.
+        var text = new StringBuilder(SAVE + "\033[" + shownLines + "F" + WITHOUT_WRAPPING);
         lines.forEach(line -> text.append(line).append(CLEAR_REST).append('\n'));
         console.out().print(text + WITH_WRAPPING + RESTORE);
         console.out().flush();
     }
 
-    /// Says something that stays; what is shown next begins below it.
-    synchronized void say(String line) {
-        console.say(line);
-        shown = 0;
+    /// Prints a permanent line. The next status lines appear below it.
+    synchronized void print(String line) {
+        console.print(line);
+        shownLines = 0;
     }
 
-    /// Something else was written, such as a command.
-    synchronized void moved() {
-        shown = 0;
+    /// Notes that other text, such as a typed command, has moved the cursor.
+    synchronized void cursorMoved() {
+        shownLines = 0;
     }
 }

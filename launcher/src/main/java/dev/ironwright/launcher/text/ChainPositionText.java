@@ -16,19 +16,19 @@ import java.util.Optional;
 
 /// Shows which link of a liveness proof chain each state of a trace is in, and which step that
 /// link waits for.
-public record ChainPositionText(Instance instance, AnsiStyle ink) {
+public record ChainPositionText(Instance instance, AnsiStyle style) {
 
     /// Returns, for each chain, one line per change of link.
     ///
     /// @param first the display number of the first state
-    public List<String> lines(List<ChainHistory> courses, int first) {
+    public List<String> lines(List<ChainHistory> histories, int first) {
         var lines = new ArrayList<String>();
-        var concerned = courses.stream().filter(ChainPositionText::isConcerned).toList();
-        for (var history : concerned) {
+        var entered = histories.stream().filter(ChainPositionText::entersChain).toList();
+        for (var history : entered) {
             lines.add("  " + ModelWords.tuple(history.tuple(), instance));
             lines.addAll(lines(history, first));
         }
-        int others = courses.size() - concerned.size();
+        int others = histories.size() - entered.size();
         if (others > 0) {
             lines.add(
                     "  and "
@@ -38,25 +38,28 @@ public record ChainPositionText(Instance instance, AnsiStyle ink) {
         return lines;
     }
 
-    private static boolean isConcerned(ChainHistory history) {
+    private static boolean entersChain(ChainHistory history) {
         return history.states().stream()
                 .anyMatch(position -> !(position instanceof ChainPosition.Outside));
     }
 
     private List<String> lines(ChainHistory history, int first) {
         var lines = new ArrayList<String>();
-        var before = Optional.<ChainPosition>empty();
+        var previous = Optional.<ChainPosition>empty();
         for (int i = 0; i < history.states().size(); i++) {
-            var now = history.states().get(i);
-            if (!before.equals(Optional.of(now))) {
-                lines.addAll(fold("%6d  %s".formatted(first + i, words(now, history)), "        "));
+            var position = history.states().get(i);
+            if (!previous.equals(Optional.of(position))) {
+                lines.addAll(
+                        fold(
+                                "%6d  %s".formatted(first + i, describe(position, history)),
+                                "        "));
             }
-            before = Optional.of(now);
+            previous = Optional.of(position);
         }
         return lines;
     }
 
-    private String words(ChainPosition position, ChainHistory history) {
+    private String describe(ChainPosition position, ChainHistory history) {
         return switch (position) {
             case ChainPosition.Outside() -> "in no link";
             case ChainPosition.InLink(var link, var name, var waiting) ->
@@ -66,7 +69,7 @@ public record ChainPositionText(Instance instance, AnsiStyle ink) {
                                     history.links().size(),
                                     name,
                                     LivenessDetails.awaited(waiting));
-            case ChainPosition.Reached() -> ink.good("reached");
+            case ChainPosition.Reached() -> style.good("reached");
         };
     }
 }

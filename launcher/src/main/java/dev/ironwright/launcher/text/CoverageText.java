@@ -45,7 +45,7 @@ public final class CoverageText {
                             action.action(),
                             action.enabled(),
                             explicit ? count(action.fresh()) : "-"));
-            for (var reason : byCount(action)) {
+            for (var reason : skipReasonsByCount(action)) {
                 lines.addAll(
                         fold(
                                 "      "
@@ -71,7 +71,7 @@ public final class CoverageText {
 
     private List<String> total(Totality action) {
         long skips = action.skips().values().stream().mapToLong(it -> it).sum();
-        var answers =
+        var counts =
                 "%s: %s, %,d moves, %,d stutters, %,d skips"
                         .formatted(
                                 action.total() ? "total" : style.bad("not total"),
@@ -79,19 +79,20 @@ public final class CoverageText {
                                 action.moves(),
                                 action.stays(),
                                 skips);
-        var shape = action.reducibility();
+        var reducibility = action.reducibility();
         return fold(
                 "  " + style.strong(action.action()) + " ",
                 "; ",
                 List.of(
-                        answers,
-                        shape.words()
-                                + shape.refusal()
+                        counts,
+                        reducibility.words()
+                                + reducibility
+                                        .refusal()
                                         .map(why -> ", and is atomic: " + why)
                                         .orElse("")));
     }
 
-    private static List<Map.Entry<String, Long>> byCount(ActionCoverage action) {
+    private static List<Map.Entry<String, Long>> skipReasonsByCount(ActionCoverage action) {
         return action.skipped().entrySet().stream()
                 .sorted(
                         Map.Entry.<String, Long>comparingByValue(reverseOrder())

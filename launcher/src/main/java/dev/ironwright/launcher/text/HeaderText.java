@@ -20,24 +20,24 @@ public final class HeaderText {
     }
 
     /// Returns the model's name, bounds and size, and a command that repeats the run.
-    public List<String> header(String name, Instance instance, String repeat) {
+    public List<String> header(String name, Instance instance, String rerunCommand) {
         var lines = new ArrayList<String>();
         var bounds = ModelWords.settings(ModelWords.bounds(instance));
         lines.addAll(
                 LineWrapper.fold(
                         style.strong(name) + (bounds.isEmpty() ? "" : "  " + bounds), "  "));
-        var about = new ArrayList<String>();
+        var details = new ArrayList<String>();
         if (ModelWords.hasMessages(instance.model())) {
-            about.add(instance.setup().network().label() + " network");
+            details.add(instance.setup().network().label() + " network");
         }
-        about.add(count(instance.hosts().size(), "host"));
-        about.add(count(ModelWords.invariants(instance.model()).size(), "claim"));
+        details.add(count(instance.hosts().size(), "host"));
+        details.add(count(ModelWords.invariants(instance.model()).size(), "claim"));
         var goals = ModelWords.goals(instance.model()).size();
         if (goals > 0) {
-            about.add(count(goals, "goal"));
+            details.add(count(goals, "goal"));
         }
-        lines.addAll(LineWrapper.fold("  ", " · ", about));
-        lines.add("  " + style.faint("rerun: ") + repeat);
+        lines.addAll(LineWrapper.fold("  ", " · ", details));
+        lines.add("  " + style.faint("rerun: ") + rerunCommand);
         return lines;
     }
 }

@@ -52,8 +52,8 @@ public final class ListText {
         return lines;
     }
 
-    private static List<String> variants(Library.Entry entry, Predicate<Variant> which) {
-        return entry.variants().stream().filter(which).map(it -> ":" + it.name()).toList();
+    private static List<String> variants(Library.Entry entry, Predicate<Variant> filter) {
+        return entry.variants().stream().filter(filter).map(it -> ":" + it.name()).toList();
     }
 
     private static String name(SourceFile scenario) {

@@ -16,8 +16,8 @@ import java.util.List;
 /// Shows the state counts and speed of a running search on the terminal's progress line.
 public final class ProgressText implements Progress.Listener {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final double LARGE = 2e7;
+    private static final Duration FORECAST_DELAY = Duration.ofSeconds(5);
+    private static final double MIN_FORECAST_STATES = 2e7;
 
     private final ProgressLine line;
 
@@ -33,15 +33,16 @@ public final class ProgressText implements Progress.Listener {
         switch (progress) {
             case Progress.Began _ -> {}
             case Progress.Snapshot snapshot -> {
-                note(snapshot.census());
-                line.say(() -> words(snapshot) + size(snapshot.census()));
+                recordLevel(snapshot.census());
+                line.print(() -> describe(snapshot) + forecastSuffix(snapshot.census()));
             }
             case Progress.Ended _ -> line.done();
         }
     }
 
-    /// The first snapshot of a level arrives before any state of the next level is found.
-    private void note(Census census) {
+    /// Records the number of states at each new depth. The first snapshot of a level arrives
+    /// before any state of the next level is found.
+    private void recordLevel(Census census) {
         if (census.depth() == levels.size() + 1) {
             levels.add(census.distinct());
         } else if (census.depth() <= levels.size() && census.depth() == 1) {
@@ -50,18 +51,18 @@ public final class ProgressText implements Progress.Listener {
     }
 
     /// Returns a forecast of the total number of states, once a search has run for a while.
-    private String size(Census census) {
-        if (census.elapsed().compareTo(PATIENCE) < 0 || census.symbolic().isPresent()) {
+    private String forecastSuffix(Census census) {
+        if (census.elapsed().compareTo(FORECAST_DELAY) < 0 || census.symbolic().isPresent()) {
             return "";
         }
         return Forecast.ofTotals(levels)
                 .map(it -> it.atLeast(census.distinct()))
-                .filter(it -> it.states() > LARGE && it.share() < 0.5)
+                .filter(it -> it.states() > MIN_FORECAST_STATES && it.share() < 0.5)
                 .map(it -> " · " + EstimateDocument.forecast(it))
                 .orElse("");
     }
 
-    private static String words(Progress.Snapshot snapshot) {
+    private static String describe(Progress.Snapshot snapshot) {
         var census = snapshot.census();
         if (census.symbolic().isPresent()) {
             return "%s  %s distinct · %s nodes · %s host steps · %s · %s"

@@ -32,11 +32,11 @@ public final class ReplayText {
         this.style = style;
     }
 
-    public List<String> lines(Answer answer) {
-        return switch (answer) {
+    public List<String> lines(Answer result) {
+        return switch (result) {
             case Answer.Accepted(var trace) -> {
                 var steps = Words.count(trace.length() - 1L, "step");
-                var lines = new ArrayList<>(whereabouts(trace));
+                var lines = new ArrayList<>(chainProgress(trace));
                 lines.addAll(
                         fold(
                                 style.good("Accepted: ")
@@ -44,13 +44,13 @@ public final class ReplayText {
                                         + " allows this trace of "
                                         + steps
                                         + ". "
-                                        + end(trace),
+                                        + lastStateSentence(trace),
                                 "  "));
                 yield lines;
             }
             case Answer.NoSuchStart(var changes) -> {
                 var lines =
-                        refused(
+                        rejection(
                                 1,
                                 model
                                         + " has no such initial state. The closest one"
@@ -58,25 +58,25 @@ public final class ReplayText {
                 lines.addAll(new TraceText(style).changes(changes));
                 yield lines;
             }
-            case Answer.Refused(var sofar, var event, var reason) ->
-                    refused(sofar.length() + 1, event, reason);
+            case Answer.Refused(var prefix, var event, var reason) ->
+                    rejection(prefix.length() + 1, event, reason);
         };
     }
 
     /// Lists the progress of the trace along each liveness proof chain.
-    private List<String> whereabouts(Trace trace) {
-        var courses = new ChainProgress(instance).along(trace.states());
-        if (courses.isEmpty()) {
+    private List<String> chainProgress(Trace trace) {
+        var histories = new ChainProgress(instance).along(trace.states());
+        if (histories.isEmpty()) {
             return List.of();
         }
         var lines = new ArrayList<>(List.of("Progress along the liveness proof chains:"));
-        lines.addAll(new ChainPositionText(instance, style).lines(courses, 1));
+        lines.addAll(new ChainPositionText(instance, style).lines(histories, 1));
         lines.add("");
         return lines;
     }
 
-    /// Reports whether the last state violates an invariant.
-    private String end(Trace trace) {
+    /// Returns a sentence that states whether the trace's last state violates an invariant.
+    private String lastStateSentence(Trace trace) {
         return new StateClaims(instance)
                 .violation(trace.last())
                 .map(broken ->
@@ -84,18 +84,18 @@ public final class ReplayText {
                 .orElse("The last state satisfies all invariants.");
     }
 
-    private List<String> refused(int state, TraceEvent event, Reason reason) {
+    private List<String> rejection(int state, TraceEvent event, Reason reason) {
         return switch (reason) {
             case Reason.AnotherStep(var instead) -> {
                 var steps = instead.stream().map(TraceEvent::words).distinct().toList();
-                yield refused(
+                yield rejection(
                         state,
                         "%s does not lead to this state, but %s does."
-                                .formatted(told(event), Words.list(steps)));
+                                .formatted(describe(event), Words.list(steps)));
             }
             case Reason.AnotherState(var nearest, var changes) -> {
                 var lines =
-                        refused(
+                        rejection(
                                 state,
                                 nearest.words()
                                         + " is enabled, but leads to another state. The"
@@ -104,21 +104,21 @@ public final class ReplayText {
                 yield lines;
             }
             case Reason.NotEnabled(var disabled) -> {
-                var lines = refused(state, told(event) + " is not enabled:");
+                var lines = rejection(state, describe(event) + " is not enabled:");
                 DisabledActions.lines(instance, disabled)
                         .forEach(it -> lines.addAll(fold("  " + it, "    ")));
                 yield lines;
             }
             case Reason.Unknown() ->
-                    refused(state, model + " has no step that matches " + told(event) + ".");
+                    rejection(state, model + " has no step that matches " + describe(event) + ".");
         };
     }
 
-    private static String told(TraceEvent event) {
+    private static String describe(TraceEvent event) {
         return event.words();
     }
 
-    private List<String> refused(int state, String why) {
+    private List<String> rejection(int state, String why) {
         var head = style.bad("Not accepted") + " at state " + Words.count(state) + ": ";
         return new ArrayList<>(fold(head + why, "  "));
     }

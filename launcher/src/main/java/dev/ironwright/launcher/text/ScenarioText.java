@@ -35,9 +35,9 @@ public final class ScenarioText {
         this.style = style;
     }
 
-    /// The lines of a replay.
+    /// Formats a replayed scenario.
     ///
-    /// @param model as named on the command line
+    /// @param model the model as named on the command line
     public List<String> lines(ReplayResult replayed, String model) {
         var lines = new ArrayList<String>();
         lines.add(style.strong(replayed.scenario().title()));
@@ -51,18 +51,18 @@ public final class ScenarioText {
                                 new TraceText(style)
                                         .lines(
                                                 TraceTree.of(trace, instance),
-                                                position -> told(replayed, position))));
-        lines.addAll(untold(replayed));
+                                                position -> annotationsAt(replayed, position))));
+        lines.addAll(hiddenSteps(replayed));
         lines.add("");
         lines.addAll(verdict(replayed));
         return lines;
     }
 
     /// Lists the steps after an unanswered question, without revealing their states.
-    private List<String> untold(ReplayResult replayed) {
+    private List<String> hiddenSteps(ReplayResult replayed) {
         var lines = new ArrayList<String>();
-        int told = replayed.trace().map(trace -> trace.transitions().size()).orElse(-1);
-        if (replayed.next().isEmpty() || told < 0 && replayed.stop().isPresent()) {
+        int visibleSteps = replayed.trace().map(trace -> trace.transitions().size()).orElse(-1);
+        if (replayed.next().isEmpty() || visibleSteps < 0 && replayed.stop().isPresent()) {
             return lines;
         }
         lines.add(
@@ -73,14 +73,14 @@ public final class ScenarioText {
         int position = 0;
         for (var line : replayed.scenario().lines()) {
             position += line instanceof Line.Play ? 1 : 0;
-            if (position > told) {
-                lines.addAll(untold(replayed, line, position));
+            if (position > visibleSteps) {
+                lines.addAll(hiddenSteps(replayed, line, position));
             }
         }
         return lines;
     }
 
-    private List<String> untold(ReplayResult replayed, Line line, int position) {
+    private List<String> hiddenSteps(ReplayResult replayed, Line line, int position) {
         return switch (line) {
             case Line.Play play ->
                     fold(
@@ -97,15 +97,16 @@ public final class ScenarioText {
         };
     }
 
-    /// The bounds that are not the model's defaults.
+    /// Formats the bounds that differ from the model's defaults.
     private String bounds(Scenario scenario) {
         return scenario.within(instance).settings().entrySet().stream()
                 .map(bound -> bound.getKey() + "=" + bound.getValue())
                 .collect(joining(" "));
     }
 
-    /// The notes, checks and questions at a position, in the order of the file.
-    private List<String> told(ReplayResult replayed, int position) {
+    /// Formats the notes, assertions and questions that follow the given number of steps, in
+    /// file order.
+    private List<String> annotationsAt(ReplayResult replayed, int position) {
         var lines = new TreeMap<Integer, List<String>>();
         for (var note : replayed.notes()) {
             if (note.position() == position) {
@@ -171,12 +172,12 @@ public final class ScenarioText {
         }
         int open = replayed.count(AnswerGrade.OPEN);
         if (open > 0) {
-            var place = replayed.first(AnswerGrade.OPEN).orElseThrow().line().place();
+            var path = replayed.first(AnswerGrade.OPEN).orElseThrow().line().place();
             lines.addAll(
                     fold(
                             style.careful(Words.count(open, "open question") + ".")
                                     + " Write each answer after its question, such as `ask: "
-                                    + place
+                                    + path
                                     + " == VALUE`, and replay the scenario.",
                             "  "));
         }
@@ -201,26 +202,26 @@ public final class ScenarioText {
 
     /// Reports the result of searching for a continuation of the scenario.
     ///
-    /// @param wanted a description of the target state
-    public String way(Way way, String wanted) {
-        return switch (way) {
+    /// @param target a description of the target state
+    public String search(Way result, String target) {
+        return switch (result) {
             case Way.Found(var trace, var _) when trace.transitions().isEmpty() ->
-                    style.good("Already reached: ") + wanted + ".";
+                    style.good("Already reached: ") + target + ".";
             case Way.Found(var trace, var _) ->
                     style.good("Shortest continuation to ")
-                            + wanted
+                            + target
                             + ", "
                             + Words.count(trace.transitions().size(), "step")
                             + ":";
             case Way.None(var census) ->
                     style.bad("No continuation leads to ")
-                            + wanted
+                            + target
                             + ": all "
                             + Words.count(census.distinct(), "state")
                             + " reachable from here were explored.";
             case Way.Unknown(var limit, var census) ->
                     style.careful("Not found: ")
-                            + wanted
+                            + target
                             + ". The search reached its limit on "
                             + limit.name().toLowerCase(Locale.ROOT)
                             + " after "
@@ -232,8 +233,8 @@ public final class ScenarioText {
     }
 
     /// Returns the steps of a continuation in scenario syntax.
-    public List<String> steps(Way way) {
-        return way instanceof Way.Found(var trace, var _) ? steps(trace) : List.of();
+    public List<String> steps(Way result) {
+        return result instanceof Way.Found(var trace, var _) ? steps(trace) : List.of();
     }
 
     private List<String> steps(Trace trace) {

@@ -27,7 +27,7 @@ public final class StatesText {
         for (int i = 0; i < machine.nodes().size(); i++) {
             var node = machine.nodes().get(i);
             lines.add("");
-            lines.add("  " + style.strong(name(node)) + style.faint(about(node)));
+            lines.add("  " + style.strong(name(node)) + style.faint(details(node)));
             for (var edge : machine.edges()) {
                 if (edge.from() == i) {
                     var to = name(machine.nodes().get(edge.to()));
@@ -51,12 +51,12 @@ public final class StatesText {
         return String.join(", ", node.lines());
     }
 
-    private static String about(Node node) {
+    private static String details(Node node) {
         var count = node.states() == 1 ? "" : "  " + Words.count(node.states(), "state");
         return (node.initial() ? "  initial" : "") + count;
     }
 
-    private static String step(TransitionLabel label, String where) {
-        return "    %-32s %s".formatted(label.text(), where);
+    private static String step(TransitionLabel label, String target) {
+        return "    %-32s %s".formatted(label.text(), target);
     }
 }

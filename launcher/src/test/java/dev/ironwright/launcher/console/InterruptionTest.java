@@ -18,17 +18,17 @@ class InterruptionTest {
 
     @Test
     void interruptBeforeWorkExitsWithAMessage() {
-        process.say(this::farewell);
+        process.setReporter(this::farewell);
         process.interrupt();
         assertEquals(List.of("no result", "ended"), events);
     }
 
     @Test
     void firstInterruptRequestsAStopAndSecondExits() {
-        process.say(this::farewell);
-        process.work(() -> events.add("stopped"));
+        process.setReporter(this::farewell);
+        process.setStopAction(() -> events.add("stopped"));
         process.interrupt();
-        process.work(() -> events.add("the next one too"));
+        process.setStopAction(() -> events.add("the next one too"));
         assertEquals(List.of("stopped", "the next one too"), events);
         process.interrupt();
         assertEquals(List.of("no result", "ended"), events.subList(2, 4));
@@ -36,7 +36,7 @@ class InterruptionTest {
 
     @Test
     void interruptDoesNotTruncateAReportBeingPrinted() {
-        process.say(this::farewell);
+        process.setReporter(this::farewell);
         process.end();
         process.interrupt();
         assertEquals(List.of(), events);

@@ -20,8 +20,8 @@ class ProcessEnvironmentTest {
     void onlyTerminalStreamsUseColours() {
         var around =
                 new ProcessEnvironment(Map.of(), Set.of(ERR), ProcessEnvironment.Display.THERE);
-        assertEquals(AnsiStyle.ANSI, around.ink(ERR));
-        assertEquals(AnsiStyle.NONE, around.ink(OUT));
+        assertEquals(AnsiStyle.ANSI, around.style(ERR));
+        assertEquals(AnsiStyle.NONE, around.style(OUT));
     }
 
     @ParameterizedTest
@@ -30,7 +30,7 @@ class ProcessEnvironmentTest {
         var around =
                 new ProcessEnvironment(
                         Map.of(name, value), Set.of(OUT), ProcessEnvironment.Display.THERE);
-        assertEquals(AnsiStyle.NONE, around.ink(OUT));
+        assertEquals(AnsiStyle.NONE, around.style(OUT));
     }
 
     @Test
@@ -38,7 +38,7 @@ class ProcessEnvironmentTest {
         var around =
                 new ProcessEnvironment(
                         Map.of("NO_COLOR", ""), Set.of(OUT), ProcessEnvironment.Display.THERE);
-        assertEquals(AnsiStyle.ANSI, around.ink(OUT));
+        assertEquals(AnsiStyle.ANSI, around.style(OUT));
     }
 
     @ParameterizedTest

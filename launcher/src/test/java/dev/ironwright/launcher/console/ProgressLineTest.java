@@ -24,7 +24,7 @@ class ProgressLineTest {
         for (var second = 1; second <= 11; second++) {
             var now = second;
             clock.set(Duration.ofSeconds(second).toNanos());
-            line.say(() -> "second " + now);
+            line.print(() -> "second " + now);
         }
         line.done();
         assertEquals("second 5%nsecond 10%n".formatted(), written());
@@ -34,11 +34,11 @@ class ProgressLineTest {
     void onATerminalTheLineIsReplacedAndRemovedInTheEnd() {
         var line = new ProgressLine(console(Set.of(ProcessEnvironment.Stream.ERR)), clock::get);
         clock.set(Duration.ofMillis(50).toNanos());
-        line.say(() -> "too soon");
+        line.print(() -> "too soon");
         clock.set(Duration.ofMillis(100).toNanos());
-        line.say(() -> "one");
+        line.print(() -> "one");
         clock.set(Duration.ofMillis(200).toNanos());
-        line.say(() -> "two");
+        line.print(() -> "two");
         line.done();
         line.done();
         assertEquals("\r\033[K\033[?7lone\033[?7h\r\033[K\033[?7ltwo\033[?7h\r\033[K", written());

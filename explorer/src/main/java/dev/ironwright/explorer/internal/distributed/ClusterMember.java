@@ -57,51 +57,51 @@ public final class ClusterMember {
     private final Monitor monitor;
     private final ValueCoding coding;
     private final LocalValues values;
-    private final StableStates stable;
+    private final StableStates stableStates;
     private final Set<Long> published = ConcurrentHashMap.newKeySet();
-    private final String name = UUID.randomUUID().toString();
+    private final String processId = UUID.randomUUID().toString();
     private final Map<Integer, Visited> visited = new ConcurrentHashMap<>();
     private volatile PackedLayout layout = new PackedLayout(new int[0]);
     private int levelsLoaded;
 
     /// The visited fingerprints of one partition.
     ///
-    /// @param before the fingerprints up to and including `level`
-    /// @param last the fingerprints of the next level, which become final when that level is
+    /// @param earlierLevels the fingerprints up to and including `level`
+    /// @param nextLevel the fingerprints of the next level, which become final when that level is
     ///   finished
-    private record Visited(int level, HeapSet before, HeapSet last) {
+    private record Visited(int level, HeapSet earlierLevels, HeapSet nextLevel) {
 
-        /// Returns the fingerprints of all levels up to `wanted`.
-        HeapSet upTo(int wanted) {
-            if (level < wanted) {
-                last.forEach(before::add);
+        /// Returns the fingerprints of all levels up to `lastLevel`.
+        HeapSet upTo(int lastLevel) {
+            if (level < lastLevel) {
+                nextLevel.forEach(earlierLevels::add);
             }
-            return before;
+            return earlierLevels;
         }
     }
 
     /// Filters out states that need not be sent to their partition, because this task already
     /// sent them or this process knows that they were visited.
-    private static final class Sent implements VisitedSet {
+    private static final class SendFilter implements VisitedSet {
 
         private final LevelTask task;
         private final List<Optional<Visited>> known;
-        private final HeapSet own = new HeapSet();
+        private final HeapSet sentByTask = new HeapSet();
 
-        Sent(LevelTask task, List<Optional<Visited>> known) {
+        SendFilter(LevelTask task, List<Optional<Visited>> known) {
             this.task = task;
             this.known = known;
         }
 
         @Override
         public boolean add(long fingerprint) {
-            if (!own.add(fingerprint)) {
+            if (!sentByTask.add(fingerprint)) {
                 return false;
             }
             var merged = known.get(task.partitionOf(fingerprint));
             return merged.isEmpty()
-                    || !merged.get().before.contains(fingerprint)
-                            && !merged.get().last.contains(fingerprint);
+                    || !merged.get().earlierLevels.contains(fingerprint)
+                            && !merged.get().nextLevel.contains(fingerprint);
         }
 
         @Override
@@ -114,7 +114,7 @@ public final class ClusterMember {
         this.tables = tables;
         this.monitor = monitor;
         values = new LocalValues(StateEquivalence.of(tables.instance().model()));
-        stable = new StableStates(tables, values);
+        stableStates = new StableStates(tables, values);
         coding = new ValueCoding(tables.instance().model());
     }
 
@@ -125,19 +125,19 @@ public final class ClusterMember {
     /// Registers a value found by another process.
     ///
     /// @throws MistakeException if its hash collides with that of a different value
-    public void registerValue(long word, Object value) {
-        values.tell(word, value);
+    public void registerValue(long hash, Object value) {
+        values.registerPublished(hash, value);
     }
 
     /// Loads the values that other processes published up to the task's level.
     @SuppressWarnings("unchecked")
     private synchronized void loadPublishedValues(LevelTask task) {
         while (levelsLoaded < task.level()) {
-            var more = coding.read(task.files().values(levelsLoaded + 1), Map.class);
-            ((Map<Long, Object>) more)
-                    .forEach((word, value) -> {
-                        values.tell(word, value);
-                        published.add(word);
+            var levelValues = coding.read(task.files().values(levelsLoaded + 1), Map.class);
+            ((Map<Long, Object>) levelValues)
+                    .forEach((hash, value) -> {
+                        values.registerPublished(hash, value);
+                        published.add(hash);
                     });
             levelsLoaded++;
         }
@@ -145,16 +145,18 @@ public final class ClusterMember {
 
     /// Creates an outbox for states of the next level.
     public StateOutbox outbox(LevelTask task, Map<Long, Object> unpublished) {
-        return new StateOutbox(tables, stable, task, block -> collect(block, unpublished));
+        return new StateOutbox(
+                tables, stableStates, task, block -> collectUnpublished(block, unpublished));
     }
 
-    /// Collects the values in a block that have not been published yet.
-    private void collect(StateBlock block, Map<Long, Object> unpublished) {
-        for (int place = 1; place < block.width(); place++) {
-            for (var content : block.namesAt(place)) {
+    /// Adds the model values in a block to `unpublished`, unless a process has already
+    /// published them.
+    private void collectUnpublished(StateBlock block, Map<Long, Object> unpublished) {
+        for (int index = 1; index < block.width(); index++) {
+            for (var content : block.namesAt(index)) {
                 content.stream()
-                        .filter(word -> !published.contains(word))
-                        .forEach(word -> unpublished.computeIfAbsent(word, values::value));
+                        .filter(hash -> !published.contains(hash))
+                        .forEach(hash -> unpublished.computeIfAbsent(hash, values::value));
             }
         }
     }
@@ -173,7 +175,7 @@ public final class ClusterMember {
         private final SendingWorker worker;
         private final DataInputStream states;
         private final WorkerPool pool;
-        private final Deque<PartitionData> ready = new ArrayDeque<>();
+        private final Deque<PartitionData> outgoing = new ArrayDeque<>();
         private final Deque<Chunk> chunks = new ArrayDeque<>();
         private boolean finished;
 
@@ -186,7 +188,12 @@ public final class ClusterMember {
                             monitor.goalNames().size(), task.keepsGoing(), this::fingerprintOf);
             worker =
                     new SendingWorker(
-                            tables, monitor, new Sent(task, known(task)), findings, task, outbox);
+                            tables,
+                            monitor,
+                            new SendFilter(task, cachedPartitions(task)),
+                            findings,
+                            task,
+                            outbox);
             states = task.files().states(task.level(), partition);
             var plan =
                     Plan.DEFAULT
@@ -201,15 +208,16 @@ public final class ClusterMember {
 
         @Override
         protected @Nullable PartitionData computeNext() {
-            while (ready.isEmpty() && !finished) {
-                step();
-                ready.addAll(outbox.take());
+            while (outgoing.isEmpty() && !finished) {
+                expandNextChunk();
+                outgoing.addAll(outbox.take());
             }
-            return ready.isEmpty() ? endOfData() : ready.remove();
+            return outgoing.isEmpty() ? endOfData() : outgoing.remove();
         }
 
-        /// Expands the next chunk, or finishes the task.
-        private void step() {
+        /// Expands the next chunk of states, or finishes the task if none is left or the model
+        /// has failed.
+        private void expandNextChunk() {
             try {
                 if (findings.failure().isEmpty() && loadChunks()) {
                     var next = chunks.remove();
@@ -224,7 +232,7 @@ public final class ClusterMember {
                 pool.call(
                         () -> {
                             tables.verify();
-                            stable.verifyNewValues();
+                            stableStates.verifyNewValues();
                             return 0;
                         },
                         () -> {});
@@ -238,10 +246,10 @@ public final class ClusterMember {
                 }
                 findings.failed(new Findings.Failure(mistake.get(), -1, -1));
             }
-            end();
+            finish();
         }
 
-        private void end() {
+        private void finish() {
             finished = true;
             pool.close();
             boolean hangs =
@@ -258,15 +266,15 @@ public final class ClusterMember {
             var totals = new WorkerTotals(tables, monitor, List.of(worker));
             var all =
                     new Expanded(
-                            name,
+                            processId,
                             worker.generated(),
                             tables.cells(),
                             hangs ? new Coverage(List.of(), List.of()) : totals.coverage(),
                             totals.stopped(),
                             collectFindings(),
                             unpublished);
-            ready.addAll(outbox.take());
-            ready.add(new PartitionData(partition, false, serialize(all)));
+            outgoing.addAll(outbox.take());
+            outgoing.add(new PartitionData(partition, false, serialize(all)));
         }
 
         /// Serializes the result, or the model error that prevents its serialization.
@@ -277,7 +285,7 @@ public final class ClusterMember {
                 var mistake = new Finding(Finding.Kind.MISTAKE, 0, -1, Optional.of(e.mistake()));
                 return coding.write(
                         new Expanded(
-                                name,
+                                processId,
                                 all.generated(),
                                 all.cells(),
                                 all.coverage(),
@@ -309,8 +317,8 @@ public final class ClusterMember {
             return all;
         }
 
-        private static Finding finding(Finding.Kind kind, int what, long state) {
-            return new Finding(kind, what, state, Optional.empty());
+        private static Finding finding(Finding.Kind kind, int claimIndex, long state) {
+            return new Finding(kind, claimIndex, state, Optional.empty());
         }
 
         private boolean loadChunks() {
@@ -321,7 +329,7 @@ public final class ClusterMember {
                     }
                     var block = StateBlock.read(states);
                     synchronized (tables) {
-                        chunks.addAll(new LocalStates(stable, tables, block).chunks(layout));
+                        chunks.addAll(new LocalStates(stableStates, tables, block).chunks(layout));
                     }
                 }
                 layout = chunks.getLast().layout();
@@ -333,39 +341,39 @@ public final class ClusterMember {
     }
 
     /// Merges the successors sent to a partition, and writes its part of the next level.
-    public Merged merge(LevelTask task, int partition, Iterator<PartitionData> parcels) {
-        var before = before(task, partition);
-        var last = new HeapSet();
+    public Merged merge(LevelTask task, int partition, Iterator<PartitionData> incoming) {
+        var earlierLevels = loadVisited(task, partition);
+        var nextLevel = new HeapSet();
         var merged =
                 new PartitionMerge(
                                 task,
                                 partition,
-                                new PartitionMerge.Known(before, last),
+                                new PartitionMerge.VisitedSets(earlierLevels, nextLevel),
                                 coding,
                                 tables.instance().model().actions().size(),
                                 monitor.constraints().size())
-                        .write(parcels);
-        visited.put(partition, new Visited(task.level(), before, last));
+                        .write(incoming);
+        visited.put(partition, new Visited(task.level(), earlierLevels, nextLevel));
         return merged;
     }
 
     /// Returns a partition's fingerprints up to the task's level, from the cache or from disk.
-    private HeapSet before(LevelTask task, int partition) {
+    private HeapSet loadVisited(LevelTask task, int partition) {
         // Evict stale partitions, which another process may have taken over.
         visited.values().removeIf(each -> each.level < task.level() - 1);
         var known = visited.remove(partition);
         if (known != null && known.level <= task.level()) {
             return known.upTo(task.level());
         }
-        var read = new HeapSet();
+        var loaded = new HeapSet();
         for (int level = 1; level <= task.level(); level++) {
-            task.files().fingerprints(level, partition, read::add);
+            task.files().fingerprints(level, partition, loaded::add);
         }
-        return read;
+        return loaded;
     }
 
     /// Returns the locally cached fingerprints of each partition.
-    private List<Optional<Visited>> known(LevelTask task) {
+    private List<Optional<Visited>> cachedPartitions(LevelTask task) {
         return IntStream.range(0, task.partitions())
                 .mapToObj(partition ->
                         Optional.ofNullable(visited.get(partition))

@@ -50,37 +50,37 @@ public final class ClusterPaths implements PredecessorLookup {
     /// Reconstructs the path to a state of the task's level, and returns its state number.
     public long to(long fingerprint, LevelTask task) {
         var fingerprints = new ArrayList<Long>();
-        long at = fingerprint;
+        long current = fingerprint;
         for (int level = task.level(); level > 0; level--) {
-            fingerprints.addFirst(at);
-            long state = at;
-            at =
+            fingerprints.addFirst(current);
+            long state = current;
+            current =
                     task.files()
-                            .before(level, task.partitionOf(at), at)
+                            .before(level, task.partitionOf(current), current)
                             .orElseThrow(() ->
                                     new IllegalStateException(
                                             "the level files contain no state with"
                                                     + " fingerprint "
                                                     + Long.toHexString(state)));
         }
-        int index = (int) at;
+        int index = (int) current;
         var ordinals = new ArrayList<Integer>();
         ordinals.add(index);
         var state = initial.get(index);
         for (long next : fingerprints.subList(1, fingerprints.size())) {
-            state = step(state, next, ordinals);
+            state = findSuccessor(state, next, ordinals);
         }
         return add(ordinals);
     }
 
-    private int[] step(int[] state, long wanted, List<Integer> ordinals) {
+    private int[] findSuccessor(int[] state, long targetFingerprint, List<Integer> ordinals) {
         var rows = new Row[tables.rowsAtMost()];
         int count = tables.rowsOf(state, rows);
-        long own = tables.fingerprint(state);
+        long fingerprint = tables.fingerprint(state);
         int ordinal = 0;
         for (int r = 0; r < count; r++) {
             for (int t = 0; t < rows[r].size(); t++) {
-                if (own + tables.change(state, rows[r], t) == wanted) {
+                if (fingerprint + tables.change(state, rows[r], t) == targetFingerprint) {
                     var after = new Arrival(tables.width());
                     tables.apply(state, rows[r], t, after);
                     ordinals.add(ordinal + t);
@@ -113,17 +113,17 @@ public final class ClusterPaths implements PredecessorLookup {
     /// Assigns state numbers to successors and records the paths to them.
     private final class SuccessorSink implements StateSink {
 
-        private int last;
+        private int lastNumber;
 
         @Override
         public long add(long fingerprint, long asleep, int[] state, int slotsInUse) {
-            last = (int) ClusterPaths.this.add(new ArrayList<>());
-            return last;
+            lastNumber = (int) ClusterPaths.this.add(new ArrayList<>());
+            return lastNumber;
         }
 
         @Override
         public void reachedFrom(long from, int ordinal) {
-            var path = paths.get(last);
+            var path = paths.get(lastNumber);
             path.addAll(paths.get((int) from));
             path.add(ordinal);
         }

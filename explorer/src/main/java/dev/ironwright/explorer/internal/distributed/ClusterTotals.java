@@ -21,7 +21,7 @@ public final class ClusterTotals implements SearchTotals {
     private final Tables tables;
     private final List<Integer> constraints;
     private final long[] enabled;
-    private final long[] fresh;
+    private final long[] newStates;
     private final List<Map<String, Long>> skipped = new ArrayList<>();
     private final long[] leftOut;
 
@@ -37,7 +37,7 @@ public final class ClusterTotals implements SearchTotals {
         constraints = monitor.constraints();
         int actions = tables.instance().model().actions().size();
         enabled = new long[actions];
-        fresh = new long[actions];
+        newStates = new long[actions];
         for (int action = 0; action < actions; action++) {
             skipped.add(new TreeMap<>());
         }
@@ -53,8 +53,8 @@ public final class ClusterTotals implements SearchTotals {
 
     public void add(Merged merged) {
         bytes += merged.bytes();
-        for (int action = 0; action < fresh.length; action++) {
-            fresh[action] += merged.byAction().get(action + 1);
+        for (int action = 0; action < newStates.length; action++) {
+            newStates[action] += merged.byAction().get(action + 1);
         }
         for (int i = 0; i < leftOut.length; i++) {
             leftOut[i] += merged.leftOut().get(i);
@@ -68,14 +68,14 @@ public final class ClusterTotals implements SearchTotals {
         processes.merge(
                 expanded.process(),
                 expanded,
-                (one, next) -> next.cells() >= one.cells() ? next : one);
+                (previous, next) -> next.cells() >= previous.cells() ? next : previous);
         var actions = expanded.coverage().actions();
         for (int action = 0; action < actions.size(); action++) {
             enabled[action] += actions.get(action).enabled();
             var reasons = skipped.get(action);
             actions.get(action)
                     .skipped()
-                    .forEach((why, many) -> reasons.merge(why, many, Long::sum));
+                    .forEach((reason, count) -> reasons.merge(reason, count, Long::sum));
         }
     }
 
@@ -101,7 +101,7 @@ public final class ClusterTotals implements SearchTotals {
                     new Coverage.ActionCoverage(
                             types.get(action).name(),
                             enabled[action],
-                            fresh[action],
+                            newStates[action],
                             skipped.get(action)));
         }
         return new Coverage(actions, claims());
@@ -119,7 +119,8 @@ public final class ClusterTotals implements SearchTotals {
                     var each = process.coverage().claims().get(claim);
                     tuples += each.tuples();
                     hiddenCopies |= each.hiddenCopies();
-                    each.premises().forEach((name, many) -> premises.merge(name, many, Long::sum));
+                    each.premises()
+                            .forEach((name, count) -> premises.merge(name, count, Long::sum));
                 }
             }
             claims.add(

@@ -34,10 +34,10 @@ public final class LevelStore implements AutoCloseable {
 
     private final ValueCoding coding;
     private final Map<String, String> subject = new LinkedHashMap<>();
-    private final Optional<Checkpoints> wanted;
+    private final Optional<Checkpoints> checkpointOptions;
     private final Optional<CheckpointFolder> checkpoint;
     private LevelFiles files;
-    private int saved;
+    private int savedLevels;
 
     /// The depth of the checkpoint that is being rechecked, or 0.
     private int recheckDepth;
@@ -47,16 +47,16 @@ public final class LevelStore implements AutoCloseable {
 
     public LevelStore(Plan plan, Tables tables, ValueCoding coding) {
         this.coding = coding;
-        wanted = plan.storage().checkpoints();
-        if (wanted.isEmpty()) {
-            files = temporary();
+        checkpointOptions = plan.storage().checkpoints();
+        if (checkpointOptions.isEmpty()) {
+            files = createTemporaryFiles();
             checkpoint = Optional.empty();
             return;
         }
         subject.putAll(Subject.of(tables.instance(), plan));
-        var folder = wanted.get().folder().toAbsolutePath();
+        var folder = checkpointOptions.get().folder().toAbsolutePath();
         files = LevelFiles.ofCheckpoint(folder);
-        if (wanted.get().origin() == Checkpoints.Origin.ANEW) {
+        if (checkpointOptions.get().origin() == Checkpoints.Origin.ANEW) {
             checkpoint = Optional.of(CheckpointFolder.create(folder));
             files.delete();
             return;
@@ -77,7 +77,7 @@ public final class LevelStore implements AutoCloseable {
         }
     }
 
-    /// True for a cluster search, which has no journal.
+    /// Returns true if a cluster search wrote the manifest. Such a search has no journal.
     public static boolean isOfCluster(Manifest manifest) {
         return manifest.position().journalBytes() == 0;
     }
@@ -87,21 +87,22 @@ public final class LevelStore implements AutoCloseable {
         if (name != null && !files.folder().endsWith(name)) {
             files = files.alternate();
         }
-        if (Subject.needsRecheck(manifest.subject(), subject) || !matches(manifest)) {
+        if (Subject.needsRecheck(manifest.subject(), subject) || !checksumMatches(manifest)) {
             recheckDepth = manifest.position().depth();
             checksum = 0;
             files = files.alternate();
             files.delete();
         } else {
-            saved = manifest.position().depth();
+            savedLevels = manifest.position().depth();
             files.alternate().delete();
         }
     }
 
-    /// False if the files are intact but not those that the manifest was written for.
+    /// Verifies the level files, and returns true if their total checksum matches the
+    /// manifest.
     ///
     /// @throws CheckpointException if a file is damaged
-    private boolean matches(Manifest manifest) {
+    private boolean checksumMatches(Manifest manifest) {
         int partitions = read(1).partitions();
         int depth = manifest.position().depth();
         var total = "";
@@ -119,7 +120,7 @@ public final class LevelStore implements AutoCloseable {
         return Long.toHexString(checksum + files.checksum(lastLevel, partitions, true));
     }
 
-    private static LevelFiles temporary() {
+    private static LevelFiles createTemporaryFiles() {
         try {
             return new LevelFiles(Files.createTempDirectory(SpillFolder.find(), "ironwright-"));
         } catch (IOException e) {
@@ -134,7 +135,7 @@ public final class LevelStore implements AutoCloseable {
 
     /// Returns the number of finished levels in the checkpoint, or 0 for a new search.
     public int saved() {
-        return saved;
+        return savedLevels;
     }
 
     /// Reads the summary of a finished level.
@@ -174,7 +175,9 @@ public final class LevelStore implements AutoCloseable {
         var position = new Manifest.Position(0, 0, 0, 0, new Manifest.Level(0, 0, 0), level);
         var counts = new Manifest.Counts(0, 0, 0, 0, 0, NONE, NONE, NONE, NONE, NONE, 0);
         try {
-            folder.write(new Manifest(subject, wanted.orElseThrow().request(), position, counts));
+            folder.write(
+                    new Manifest(
+                            subject, checkpointOptions.orElseThrow().request(), position, counts));
         } catch (IOException e) {
             throw new DiskException("cannot write the checkpoint in " + files.folder(), e);
         }

@@ -23,43 +23,43 @@ final class LocalStates {
     private final int[][] ids;
 
     /// The caller must hold the lock on the tables.
-    LocalStates(StableStates stable, Tables tables, StateBlock block) {
+    LocalStates(StableStates stableStates, Tables tables, StateBlock block) {
         assert Thread.holdsLock(tables);
         this.tables = tables;
         this.block = block;
         slots = new int[block.width()];
         ids = new int[block.width()][];
-        for (int place = 1; place < slots.length; place++) {
-            int slot = stable.slot(block.names().column(place));
-            slots[place] = slot;
-            var names = block.namesAt(place);
-            ids[place] = new int[names.size()];
+        for (int index = 1; index < slots.length; index++) {
+            int slot = stableStates.slot(block.names().column(index));
+            slots[index] = slot;
+            var names = block.namesAt(index);
+            ids[index] = new int[names.size()];
             // Number 0 and id 0 both denote an empty slot.
             for (int number = 1; number < names.size(); number++) {
-                ids[place][number] = stable.id(slot, names.get(number));
+                ids[index][number] = stableStates.id(slot, names.get(number));
             }
         }
     }
 
     /// Packs all states with the given layout, widening it as needed.
-    List<Chunk> chunks(PackedLayout narrow) {
-        var all = new ArrayList<Chunk>();
+    List<Chunk> chunks(PackedLayout initialLayout) {
+        var packed = new ArrayList<Chunk>();
         var numbers = new int[block.width()];
         var state = new int[tables.width()];
         int used = tables.slots();
-        var current = new Chunk(0, narrow);
+        var current = new Chunk(0, initialLayout);
         for (var chunk : block.chunks()) {
             for (int i = 0; i < chunk.size(); i++) {
                 chunk.get(i, numbers, numbers.length);
                 Arrays.fill(state, 0, used, 0);
-                for (int place = 1; place < numbers.length; place++) {
-                    state[slots[place]] = ids[place][numbers[place]];
+                for (int index = 1; index < numbers.length; index++) {
+                    state[slots[index]] = ids[index][numbers[index]];
                 }
                 long fingerprint = chunk.fingerprint(i);
                 long asleep = chunk.asleep(i);
                 if (!current.add(fingerprint, asleep, state, used)) {
                     if (current.size() > 0) {
-                        all.add(current);
+                        packed.add(current);
                     }
                     current = new Chunk(0, current.layout().widenedFor(state, used, asleep));
                     if (!current.add(fingerprint, asleep, state, used)) {
@@ -70,8 +70,8 @@ final class LocalStates {
             }
         }
         if (current.size() > 0) {
-            all.add(current);
+            packed.add(current);
         }
-        return all;
+        return packed;
     }
 }

@@ -41,7 +41,7 @@ final class SendingWorker extends Worker {
         expand(states);
     }
 
-    /// The fingerprint of a state that is being expanded.
+    /// Returns the fingerprint of a state in the chunk that is being expanded.
     long fingerprint(long number) {
         return chunk.fingerprint((int) number);
     }
@@ -61,25 +61,25 @@ final class SendingWorker extends Worker {
 
     @Override
     protected void countPruned(int candidate) {
-        long broken = 0;
+        long violated = 0;
         var constraints = monitor.constraints();
         for (int i = 0; i < constraints.size(); i++) {
             if (monitor.breaks(constraints.get(i), next)) {
-                broken |= 1L << i;
+                violated |= 1L << i;
             }
         }
-        outbox.addLeftOut(candidates.batch().fingerprint(candidate), broken, next.state());
+        outbox.addPruned(candidates.batch().fingerprint(candidate), violated, next.state());
     }
 
     /// Bypasses the monitor's record of reached goals, so that a retried task reports them
     /// again.
     @Override
     protected long goals() {
-        long met = 0;
+        long reached = 0;
         for (long open = openGoals; open != 0; open &= open - 1) {
             int goal = Long.numberOfTrailingZeros(open);
-            met |= monitor.meets(goal, next) ? 1L << goal : 0;
+            reached |= monitor.meets(goal, next) ? 1L << goal : 0;
         }
-        return met;
+        return reached;
     }
 }

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 public final class StateOutbox {
 
     /// The number of states at which a block is sent.
-    private static final int MANY = 1 << 14;
+    private static final int BLOCK_STATES = 1 << 14;
 
     private final Tables tables;
     private final StableStates stable;
@@ -32,10 +32,10 @@ public final class StateOutbox {
     private final Consumer<StateBlock> onSending;
     private final @Nullable StateBlock[] blocks;
     private final StateBlock.Adder[] adders;
-    private final int[] marked;
-    private final List<ImmutableLongArray> marks = new ArrayList<>();
-    private final Map<ImmutableLongArray, Integer> ids = new HashMap<>();
-    private final List<PartitionData> ready = new ArrayList<>();
+    private final int[] taggedState;
+    private final List<ImmutableLongArray> origins = new ArrayList<>();
+    private final Map<ImmutableLongArray, Integer> originIds = new HashMap<>();
+    private final List<PartitionData> completed = new ArrayList<>();
 
     /// @param onSending called before each block is sent
     StateOutbox(
@@ -46,49 +46,49 @@ public final class StateOutbox {
         this.onSending = onSending;
         blocks = new StateBlock[task.partitions()];
         adders = new StateBlock.Adder[task.partitions()];
-        marked = new int[tables.width() + 1];
+        taggedState = new int[tables.width() + 1];
         int actions = tables.instance().model().actions().size();
         for (int action = -1; action < actions; action++) {
-            var _ = markId(StateOrigin.found(action));
+            var _ = originId(StateOrigin.found(action));
         }
     }
 
-    private int markId(ImmutableLongArray mark) {
-        return ids.computeIfAbsent(
-                mark,
+    private int originId(ImmutableLongArray origin) {
+        return originIds.computeIfAbsent(
+                origin,
                 _ -> {
-                    marks.add(mark);
-                    return marks.size() - 1;
+                    origins.add(origin);
+                    return origins.size() - 1;
                 });
     }
 
     private final class Names implements StateBlock.Names {
 
         @Override
-        public int column(int place) {
-            return place == 0 ? stable.columns() : stable.column(place - 1);
+        public int column(int index) {
+            return index == 0 ? stable.columns() : stable.column(index - 1);
         }
 
         @Override
-        public ImmutableLongArray name(int place, int id) {
-            return place == 0 ? marks.get(id) : stable.name(place - 1, id);
+        public ImmutableLongArray name(int index, int id) {
+            return index == 0 ? origins.get(id) : stable.name(index - 1, id);
         }
     }
 
     /// Queues a successor.
     ///
-    /// @param from the fingerprint of its predecessor
+    /// @param predecessor the fingerprint of its predecessor
     /// @param action the index of the action that produced it, or -1
-    public void add(long fingerprint, long from, long asleep, int action, int[] state) {
-        put(fingerprint, from, asleep, action + 1, state);
+    public void add(long fingerprint, long predecessor, long asleep, int action, int[] state) {
+        put(fingerprint, predecessor, asleep, action + 1, state);
     }
 
     /// Queues a pruned state, which is only counted.
-    void addLeftOut(long fingerprint, long constraints, int[] state) {
-        put(fingerprint, 0, 0, markId(StateOrigin.leftOut(constraints)), state);
+    void addPruned(long fingerprint, long constraints, int[] state) {
+        put(fingerprint, 0, 0, originId(StateOrigin.leftOut(constraints)), state);
     }
 
-    private void put(long fingerprint, long from, long asleep, int mark, int[] state) {
+    private void put(long fingerprint, long predecessor, long asleep, int origin, int[] state) {
         int to = task.partitionOf(fingerprint);
         var block = blocks[to];
         if (block == null) {
@@ -97,10 +97,10 @@ public final class StateOutbox {
             adders[to] = block.adder(new Names());
         }
         int slots = tables.slots();
-        marked[0] = mark;
-        System.arraycopy(state, 0, marked, 1, slots);
-        adders[to].add(fingerprint, from, asleep, marked, slots + 1);
-        if (block.size() == MANY) {
+        taggedState[0] = origin;
+        System.arraycopy(state, 0, taggedState, 1, slots);
+        adders[to].add(fingerprint, predecessor, asleep, taggedState, slots + 1);
+        if (block.size() == BLOCK_STATES) {
             send(to);
         }
     }
@@ -109,7 +109,7 @@ public final class StateOutbox {
         var block = blocks[partition];
         if (block != null) {
             onSending.accept(block);
-            ready.add(new PartitionData(partition, true, block.toBytes()));
+            completed.add(new PartitionData(partition, true, block.toBytes()));
             blocks[partition] = null;
         }
     }
@@ -123,8 +123,8 @@ public final class StateOutbox {
 
     /// Removes and returns the completed blocks.
     public List<PartitionData> take() {
-        var all = List.copyOf(ready);
-        ready.clear();
-        return all;
+        var taken = List.copyOf(completed);
+        completed.clear();
+        return taken;
     }
 }

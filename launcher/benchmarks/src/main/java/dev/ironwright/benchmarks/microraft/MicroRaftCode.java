@@ -53,7 +53,7 @@ public final class MicroRaftCode implements HostCode {
         return new NumberedSession(hosts, new Wording());
     }
 
-    /// The bytes of a numbered request or answer.
+    /// Encodes a request or response with its sequence number.
     static byte[] numbered(long number, byte[] content) {
         return ByteBuffer.allocate(Long.BYTES + content.length)
                 .putLong(number)

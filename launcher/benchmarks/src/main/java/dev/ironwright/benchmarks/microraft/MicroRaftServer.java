@@ -63,13 +63,13 @@ public final class MicroRaftServer implements Transport.Listener {
                         .setLocalEndpoint(new Member(self))
                         .setInitialGroupMembers(List.copyOf(members))
                         .setConfig(CONFIGURATION)
-                        .setExecutor(new OnTransport(transport))
-                        .setTransport(new OverTransport())
+                        .setExecutor(new TransportThreadExecutor(transport))
+                        .setTransport(new RaftTransport())
                         .setStateMachine(new Counter())
                         .build();
         transport.start(
                 configuration,
-                new TcpTransport.Runner(this, _ -> flushed(), Throwable::printStackTrace));
+                new TcpTransport.Runner(this, _ -> flushTransport(), Throwable::printStackTrace));
         var _ = node.start();
     }
 
@@ -94,7 +94,7 @@ public final class MicroRaftServer implements Transport.Listener {
                                         Map.of("term", server.node.getTerm().toString())));
     }
 
-    private long flushed() {
+    private long flushTransport() {
         transport.flush();
         return 10;
     }
@@ -118,9 +118,9 @@ public final class MicroRaftServer implements Transport.Listener {
         var request = Arrays.copyOfRange(frame, Long.BYTES, frame.length);
         var _ =
                 node.<Long>replicate(request)
-                        .whenComplete((answer, failure) -> {
+                        .whenComplete((response, failure) -> {
                             if (failure == null) {
-                                var text = answer.getResult().toString();
+                                var text = response.getResult().toString();
                                 transport.send(
                                         source,
                                         MicroRaftCode.numbered(
@@ -129,7 +129,7 @@ public final class MicroRaftServer implements Transport.Listener {
                         });
     }
 
-    private final class OverTransport implements io.microraft.transport.Transport {
+    private final class RaftTransport implements io.microraft.transport.Transport {
 
         @Override
         public void send(RaftEndpoint target, RaftMessage message) {
@@ -147,14 +147,14 @@ public final class MicroRaftServer implements Transport.Listener {
     }
 
     /// Runs the Raft node on the transport's I/O thread, to avoid hand-offs between threads.
-    private static final class OnTransport implements RaftNodeExecutor {
+    private static final class TransportThreadExecutor implements RaftNodeExecutor {
 
         private final TcpTransport transport;
         private final ScheduledExecutorService timer =
                 Executors.newSingleThreadScheduledExecutor(
                         Thread.ofPlatform().daemon().name("timer").factory());
 
-        OnTransport(TcpTransport transport) {
+        TransportThreadExecutor(TcpTransport transport) {
             this.transport = transport;
         }
 
@@ -201,7 +201,7 @@ public final class MicroRaftServer implements Transport.Listener {
 
         @Override
         public Object getNewTermOperation() {
-            return RaftMessages.Nothing.NOTHING;
+            return RaftMessages.NoOp.INSTANCE;
         }
     }
 }

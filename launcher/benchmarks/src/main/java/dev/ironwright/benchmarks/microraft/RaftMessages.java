@@ -40,7 +40,7 @@ final class RaftMessages {
         var out = new DataOutputStream(bytes);
         switch (message) {
             case AppendEntriesRequest it -> {
-                begin(out, 0, it);
+                writeHeader(out, 0, it);
                 out.writeInt(it.getPreviousLogTerm());
                 out.writeLong(it.getPreviousLogIndex());
                 out.writeLong(it.getCommitIndex());
@@ -52,34 +52,34 @@ final class RaftMessages {
                 }
             }
             case AppendEntriesSuccessResponse it -> {
-                begin(out, 1, it);
+                writeHeader(out, 1, it);
                 out.writeLong(it.getLastLogIndex());
                 out.writeLong(it.getQuerySequenceNumber());
                 out.writeLong(it.getFlowControlSequenceNumber());
             }
             case AppendEntriesFailureResponse it -> {
-                begin(out, 2, it);
+                writeHeader(out, 2, it);
                 out.writeLong(it.getExpectedNextIndex());
                 out.writeLong(it.getQuerySequenceNumber());
                 out.writeLong(it.getFlowControlSequenceNumber());
             }
             case VoteRequest it -> {
-                begin(out, 3, it);
+                writeHeader(out, 3, it);
                 out.writeInt(it.getLastLogTerm());
                 out.writeLong(it.getLastLogIndex());
                 out.writeBoolean(it.isSticky());
             }
             case VoteResponse it -> {
-                begin(out, 4, it);
+                writeHeader(out, 4, it);
                 out.writeBoolean(it.isGranted());
             }
             case PreVoteRequest it -> {
-                begin(out, 5, it);
+                writeHeader(out, 5, it);
                 out.writeInt(it.getLastLogTerm());
                 out.writeLong(it.getLastLogIndex());
             }
             case PreVoteResponse it -> {
-                begin(out, 6, it);
+                writeHeader(out, 6, it);
                 out.writeBoolean(it.isGranted());
             }
             default ->
@@ -90,13 +90,14 @@ final class RaftMessages {
         return bytes.toByteArray();
     }
 
-    private void begin(DataOutputStream out, int kind, RaftMessage message) throws IOException {
+    private void writeHeader(DataOutputStream out, int kind, RaftMessage message)
+            throws IOException {
         out.writeByte(kind);
         out.writeByte(members.indexOf(message.getSender()));
         out.writeInt(message.getTerm());
     }
 
-    /// Operations are bytes, but for the empty one of a new leader.
+    /// Writes a log entry. A length of -1 marks the no-op entry of a new leader.
     private static void writeEntry(DataOutputStream out, LogEntry entry) throws IOException {
         out.writeInt(entry.getTerm());
         out.writeLong(entry.getIndex());
@@ -144,11 +145,11 @@ final class RaftMessages {
                             .setQuerySequenceNumber(in.readLong())
                             .setFlowControlSequenceNumber(in.readLong())
                             .build();
-            default -> vote(kind, sender, term, in);
+            default -> decodeVote(kind, sender, term, in);
         };
     }
 
-    private RaftMessage vote(int kind, RaftEndpoint sender, int term, DataInputStream in)
+    private RaftMessage decodeVote(int kind, RaftEndpoint sender, int term, DataInputStream in)
             throws IOException {
         return switch (kind) {
             case 3 ->
@@ -194,14 +195,13 @@ final class RaftMessages {
                     factory.createLogEntryBuilder().setTerm(in.readInt()).setIndex(in.readLong());
             int length = in.readInt();
             entries.add(
-                    entry.setOperation(length < 0 ? Nothing.NOTHING : in.readNBytes(length))
-                            .build());
+                    entry.setOperation(length < 0 ? NoOp.INSTANCE : in.readNBytes(length)).build());
         }
         return entries;
     }
 
     /// The no-op entry that a new leader appends to commit entries from earlier terms.
-    enum Nothing {
-        NOTHING
+    enum NoOp {
+        INSTANCE
     }
 }

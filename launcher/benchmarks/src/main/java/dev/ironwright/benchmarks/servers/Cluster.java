@@ -26,15 +26,15 @@ record Cluster(HostCode code, ServerProcesses servers, Path folder, Workload wor
         implements AutoCloseable {
 
     private static final int SERVERS = 3;
-    private static final int CLIENTS_A_CONNECTION = 64;
-    private static final Duration TO_START = Duration.ofMinutes(1);
+    private static final int CLIENTS_PER_CONNECTION = 64;
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
     /// A server implementation that the benchmark can launch.
     ///
     /// @param command the command line, to which `--host NAME --config FILE` is appended
     record Program(HostCode code, List<String> command) {
 
-        /// Starts the servers, and waits until they answer: three at once are enough for a machine.
+        /// Starts three servers, and waits until they respond to a request.
         Cluster start(Map<String, String> parameters, boolean onDisk, Workload workload)
                 throws IOException,
                         BadConfigurationException,
@@ -49,7 +49,7 @@ record Cluster(HostCode code, ServerProcesses servers, Path folder, Workload wor
                             : ServerProcesses.start(code, command, folder, setting);
             var cluster = new Cluster(code, servers, folder, workload);
             try (var client = Client.connect(code, servers.configuration(), 1)) {
-                var _ = client.ask(workload.next(new SplittableRandom(1)), TO_START);
+                var _ = client.ask(workload.next(new SplittableRandom(1)), START_TIMEOUT);
             } catch (IOException | InterruptedException | TimeoutException e) {
                 cluster.close();
                 throw e;
@@ -58,14 +58,14 @@ record Cluster(HostCode code, ServerProcesses servers, Path folder, Workload wor
         }
     }
 
-    /// The same servers, asked for something else.
-    Cluster asked(Workload other) {
+    /// Returns the same servers with another workload.
+    Cluster withWorkload(Workload other) {
         return new Cluster(code, servers, folder, other);
     }
 
     Figures measure(int clients, Duration warmUp, Duration time)
             throws IOException, InterruptedException, TimeoutException {
-        return measure(clients, Math.ceilDiv(clients, CLIENTS_A_CONNECTION), warmUp, time);
+        return measure(clients, Math.ceilDiv(clients, CLIENTS_PER_CONNECTION), warmUp, time);
     }
 
     /// @param connections how many connections to each server the clients share
@@ -75,14 +75,15 @@ record Cluster(HostCode code, ServerProcesses servers, Path folder, Workload wor
         return Figures.of(Benchmark.run(code, servers.configuration(), workload, load));
     }
 
-    /// A part of a server's state as its status page shows it; empty while it does not answer.
-    String state(HostName server, String part) {
+    /// Returns one field of a server's state from its status page, or an empty string if the
+    /// server does not respond.
+    String state(HostName server, String field) {
         return servers.status(server)
-                .map(status -> status.getAsJsonObject("state").get(part).getAsString())
+                .map(status -> status.getAsJsonObject("state").get(field).getAsString())
                 .orElse("");
     }
 
-    /// Ends the servers and deletes what they wrote.
+    /// Stops the servers and deletes their files.
     @Override
     public void close() {
         servers.close();

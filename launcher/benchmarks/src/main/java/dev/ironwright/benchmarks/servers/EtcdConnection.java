@@ -85,7 +85,8 @@ final class EtcdConnection implements AutoCloseable {
         }
     }
 
-    /// The first request adds the fields to HPACK's dynamic table, and later ones refer to it.
+    /// Returns the HPACK-encoded request headers. The first request adds the fields to the
+    /// dynamic table, and later requests refer to them by index.
     private byte[] headers() {
         var block = new ByteArrayOutputStream();
         for (int i = 0; i < FIELDS.length; i += 2) {

@@ -22,7 +22,7 @@ record Figures(
                 result.serverMicrosPerRequest().orElse(Double.NaN));
     }
 
-    /// The measurement of which as many were faster as were slower.
+    /// Returns the measurement with the median throughput.
     static Figures median(List<Figures> all) {
         return all.stream()
                 .sorted(Comparator.comparingDouble(Figures::requestsPerSecond))
@@ -42,7 +42,7 @@ record Figures(
                 .sum();
     }
 
-    /// A row of a table in Markdown.
+    /// Formats the figures as a row of a Markdown table.
     String row(String name) {
         return String.format(
                 Locale.ROOT,

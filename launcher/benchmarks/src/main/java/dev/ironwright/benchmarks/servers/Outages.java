@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 final class Outages {
 
     private static final Pattern SLOT = Pattern.compile("opsComplete=(\\d+)");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(6);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration FAILOVER_WAIT = Duration.ofSeconds(6);
     private static final int POLL_MILLIS = 50;
 
     private final Cluster cluster;
@@ -27,57 +27,59 @@ final class Outages {
         this.cluster = cluster;
     }
 
-    /// Kills the leader again and again, and starts it again.
+    /// Repeatedly kills and restarts the leader.
     ///
-    /// @return for each time, how many seconds passed between two answers at most
-    List<Double> silences(int times) throws IOException, InterruptedException {
-        var silences = new ArrayList<Double>();
+    /// @return the longest gap between two responses after each kill, in seconds
+    List<Double> failoverGaps(int times) throws IOException, InterruptedException {
+        var gaps = new ArrayList<Double>();
         try (var client = Client.connect(cluster.code(), cluster.servers().configuration())) {
-            var asker = new Asker(client, cluster.workload().next(new SplittableRandom(1)));
-            asker.ask();
+            var recorder =
+                    new GapRecorder(client, cluster.workload().next(new SplittableRandom(1)));
+            recorder.ask();
             for (int i = 0; i < times; i++) {
                 var leader = await(server -> cluster.state(server, "proposer").contains("PHASE_2"));
-                asker.forget();
+                recorder.reset();
                 cluster.servers().kill(leader);
-                Thread.sleep(LONGEST_SILENCE);
-                silences.add(asker.longest() / (double) TimeUnit.SECONDS.toNanos(1));
+                Thread.sleep(FAILOVER_WAIT);
+                gaps.add(recorder.longestGap() / (double) TimeUnit.SECONDS.toNanos(1));
                 cluster.servers().start(leader);
-                await(server -> server.equals(leader) && slot(server) > 0);
+                await(server -> server.equals(leader) && executedSlots(server) > 0);
             }
         }
-        return silences;
+        return gaps;
     }
 
-    /// Kills a server that does not lead, lets the others go on, and starts it again.
+    /// Kills a follower, keeps the others under load, and restarts it.
     ///
-    /// @return how many seconds pass until it has executed what the others had as it started
-    double secondsToCatchUp(Duration absence) throws IOException, InterruptedException {
+    /// @return the seconds until it has executed all slots that the others had at its restart
+    double secondsToCatchUp(Duration downtime) throws IOException, InterruptedException {
         var follower = await(server -> cluster.state(server, "proposer").contains("NOT_LEADER"));
         cluster.servers().kill(follower);
         try (var client = Client.connect(cluster.code(), cluster.servers().configuration())) {
-            new Asker(client, cluster.workload().next(new SplittableRandom(1))).ask();
-            Thread.sleep(absence);
-            long begin = System.nanoTime();
+            new GapRecorder(client, cluster.workload().next(new SplittableRandom(1))).ask();
+            Thread.sleep(downtime);
+            long startNanos = System.nanoTime();
             cluster.servers().start(follower);
-            long there =
+            long targetSlot =
                     cluster.servers().configuration().servers().stream()
-                            .mapToLong(this::slot)
+                            .mapToLong(this::executedSlots)
                             .max()
                             .orElseThrow();
-            await(server -> server.equals(follower) && slot(server) >= there);
-            return (System.nanoTime() - begin) / (double) TimeUnit.SECONDS.toNanos(1);
+            await(server -> server.equals(follower) && executedSlots(server) >= targetSlot);
+            return (System.nanoTime() - startNanos) / (double) TimeUnit.SECONDS.toNanos(1);
         }
     }
 
-    /// How many slots a server has executed; -1 while it does not answer.
-    private long slot(HostName server) {
+    /// Returns the number of log slots that a server has executed, or -1 if it does not
+    /// respond.
+    private long executedSlots(HostName server) {
         var found = SLOT.matcher(cluster.state(server, "executor"));
         return found.find() ? Long.parseLong(found.group(1)) : -1;
     }
 
-    /// The first server of which something is true, once there is one.
+    /// Waits until a server satisfies the condition, and returns that server.
     private HostName await(Predicate<HostName> condition) throws IOException, InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (System.nanoTime() < end) {
             for (var server : cluster.servers().configuration().servers()) {
                 if (condition.test(server)) {
@@ -87,19 +89,19 @@ final class Outages {
             Thread.sleep(POLL_MILLIS);
         }
         throw new IOException(
-                "no server reached the expected state within " + PATIENCE.toSeconds() + " s");
+                "no server reached the expected state within " + TIMEOUT.toSeconds() + " s");
     }
 
     /// A client that sends requests sequentially, and records the longest gap between
     /// responses.
-    private static final class Asker {
+    private static final class GapRecorder {
 
         private final Client client;
         private final byte[] request;
-        private long longest;
-        private long last = System.nanoTime();
+        private long longestGap;
+        private long lastResponse = System.nanoTime();
 
-        Asker(Client client, byte[] request) {
+        GapRecorder(Client client, byte[] request) {
             this.client = client;
             this.request = request;
         }
@@ -108,24 +110,24 @@ final class Outages {
             var _ =
                     client.ask(request)
                             .thenRun(() -> {
-                                hear();
+                                recordResponse();
                                 ask();
                             });
         }
 
-        private synchronized void hear() {
+        private synchronized void recordResponse() {
             long now = System.nanoTime();
-            longest = Math.max(longest, now - last);
-            last = now;
+            longestGap = Math.max(longestGap, now - lastResponse);
+            lastResponse = now;
         }
 
-        synchronized void forget() {
-            longest = 0;
+        synchronized void reset() {
+            longestGap = 0;
         }
 
-        /// Nanoseconds, also when the wait is not over.
-        synchronized long longest() {
-            return Math.max(longest, System.nanoTime() - last);
+        /// Returns the longest gap in nanoseconds, including the one in progress.
+        synchronized long longestGap() {
+            return Math.max(longestGap, System.nanoTime() - lastResponse);
         }
     }
 }

@@ -24,7 +24,7 @@ final class Redis implements AutoCloseable {
 
     static Redis start() throws IOException, InterruptedException {
         int port = freePort();
-        var words =
+        var command =
                 List.of(
                         "redis-server",
                         "--bind",
@@ -35,9 +35,9 @@ final class Redis implements AutoCloseable {
                         "",
                         "--appendonly",
                         "no");
-        var redis = new Redis(new ProcessBuilder(words).redirectOutput(DISCARD).start(), port);
-        for (int tried = 0; tried < SECONDS_TO_START; tried++) {
-            if (redis.isThere()) {
+        var redis = new Redis(new ProcessBuilder(command).redirectOutput(DISCARD).start(), port);
+        for (int attempt = 0; attempt < SECONDS_TO_START; attempt++) {
+            if (redis.responds()) {
                 return redis;
             }
             Thread.sleep(Duration.ofSeconds(1));
@@ -54,7 +54,7 @@ final class Redis implements AutoCloseable {
         }
     }
 
-    private boolean isThere() throws IOException {
+    private boolean responds() throws IOException {
         return output(List.of("redis-cli", "-p", "" + port, "ping")).strip().equals("PONG");
     }
 
@@ -79,7 +79,7 @@ final class Redis implements AutoCloseable {
                                 "-n",
                                 "" + requests,
                                 "--csv"));
-        var used = Figures.cpuMicros(servers) - before;
+        var cpuMicros = Figures.cpuMicros(servers) - before;
         // "test","rps","avg_latency_ms","min_latency_ms","p50_latency_ms","p95…","p99…","max…"
         var last = lines.strip().lines().reduce((_, line) -> line).orElse("");
         var figures = Splitter.on(',').splitToList(last.replace("\"", ""));
@@ -90,7 +90,7 @@ final class Redis implements AutoCloseable {
                 Double.parseDouble(figures.get(1)),
                 Double.parseDouble(figures.get(4)),
                 Double.parseDouble(figures.get(6)),
-                used / requests);
+                cpuMicros / requests);
     }
 
     private static String output(List<String> command) throws IOException {

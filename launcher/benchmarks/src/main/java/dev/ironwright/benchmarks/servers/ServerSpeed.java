@@ -31,20 +31,20 @@ import java.util.Map;
 public final class ServerSpeed {
 
     private static final Duration WARM_UP = Duration.ofSeconds(20);
-    private static final Duration AGAIN = Duration.ofSeconds(1);
-    private static final Duration TIME = Duration.ofSeconds(4);
+    private static final Duration SHORT_WARM_UP = Duration.ofSeconds(1);
+    private static final Duration MEASUREMENT_TIME = Duration.ofSeconds(4);
 
-    /// No measurement begins after this, so that the whole ends in time.
-    private static final Duration LATEST = Duration.ofMinutes(5);
+    /// No benchmark starts after this time, which bounds the duration of the suite.
+    private static final Duration LATEST_START = Duration.ofMinutes(5);
 
     private static final int ROUNDS = 3;
     private static final int CLIENTS = 64;
     private static final int MANY_CLIENTS = 1000;
     private static final int FEW_KEYS = 100;
     private static final int MANY_KEYS = 100_000;
-    private static final int VALUE = 128;
+    private static final int VALUE_BYTES = 128;
 
-    /// So long between heartbeats that logs grow to some 5,000 votes.
+    /// Heartbeats are so infrequent that logs grow to about 5,000 votes.
     private static final Map<String, String> LONG_LOGS =
             Map.of("application", "key_value", "heartbeatPeriod", "1000");
 
@@ -53,12 +53,13 @@ public final class ServerSpeed {
     private static final String MICRO_RAFT = "MicroRaft 0.7 in memory, 64 clients";
     private static final String KV_SET = "IronKV in memory, SET, 64 clients";
     private static final String KV_GET = "IronKV in memory, GET, 64 clients";
-    private static final String FEW = "IronRSL on disk, 100 keys, 64 clients";
-    private static final String MANY = "IronRSL on disk, 100,000 keys of 128 bytes, 1,000 clients";
+    private static final String FEW_KEYS_ROW = "IronRSL on disk, 100 keys, 64 clients";
+    private static final String MANY_KEYS_ROW =
+            "IronRSL on disk, 100,000 keys of 128 bytes, 1,000 clients";
 
-    private static final Workload COUNT = Workload.fixed(bytes("increment"));
+    private static final Workload INCREMENT = Workload.fixed(bytes("increment"));
 
-    private final long begin = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private final Cluster.Program ironRsl;
     private final Cluster.Program ironKv;
     private final Cluster.Program microRaft;
@@ -68,7 +69,7 @@ public final class ServerSpeed {
     private ServerSpeed(Path compiled) throws Exception {
         ironRsl = generated("iron-rsl", compiled);
         ironKv = generated("iron-kv", compiled);
-        microRaft = new Cluster.Program(new MicroRaftCode(), microRaft(ironRsl.command()));
+        microRaft = new Cluster.Program(new MicroRaftCode(), microRaftCommand(ironRsl.command()));
     }
 
     private static Cluster.Program generated(String model, Path compiled) throws IOException {
@@ -76,103 +77,114 @@ public final class ServerSpeed {
         return new Cluster.Program(servers.code(), servers.command());
     }
 
-    /// The same JVM with the same options, but for what it runs.
-    private static List<String> microRaft(List<String> command) {
+    /// Returns a command that starts a MicroRaft server with the JVM options and class path of
+    /// the given command.
+    private static List<String> microRaftCommand(List<String> command) {
         var words = new ArrayList<>(command.subList(0, command.indexOf("-cp") + 2));
         words.add(MicroRaftServer.class.getName());
         return words;
     }
 
     /// One benchmark of the suite. Its failure does not stop the others.
-    private interface Part {
+    private interface Task {
         void run() throws Exception;
     }
 
     static void main(String[] arguments) throws Exception {
         var speed = new ServerSpeed(Path.of(arguments[0]));
-        speed.attempt("Comparison with MicroRaft, 64 clients", speed::besideOthers);
-        speed.attempt("IronKV", speed::keyValueStore);
-        speed.attempt("Large state", speed::muchState);
+        speed.runIfTimeRemains(
+                "Comparison with MicroRaft, 64 clients", speed::compareWithMicroRaft);
+        speed.runIfTimeRemains("IronKV", speed::keyValueStore);
+        speed.runIfTimeRemains("Large state", speed::measureLargeState);
         System.out.println(speed.tables());
         Files.writeString(Path.of(arguments[1]), speed.json());
     }
 
-    private void attempt(String what, Part part) {
-        if (System.nanoTime() - begin > LATEST.toNanos()) {
-            System.err.println("Skipped because the time limit was reached: " + what);
+    private void runIfTimeRemains(String name, Task task) {
+        if (System.nanoTime() - startNanos > LATEST_START.toNanos()) {
+            System.err.println("Skipped because the time limit was reached: " + name);
             return;
         }
-        System.err.println(what + " …");
+        System.err.println(name + " …");
         try {
-            part.run();
+            task.run();
         } catch (Exception e) {
-            System.err.println("Benchmark failed: " + what);
+            System.err.println("Benchmark failed: " + name);
             e.printStackTrace();
         }
     }
 
-    private void besideOthers() throws Exception {
-        try (var memory = ironRsl.start(Map.of(), false, COUNT);
-                var disk = ironRsl.start(Map.of(), true, COUNT);
-                var theirs = microRaft.start(Map.of(), false, COUNT)) {
+    private void compareWithMicroRaft() throws Exception {
+        try (var memory = ironRsl.start(Map.of(), false, INCREMENT);
+                var disk = ironRsl.start(Map.of(), true, INCREMENT);
+                var baseline = microRaft.start(Map.of(), false, INCREMENT)) {
             var systems = new LinkedHashMap<String, Cluster>();
             systems.put(IN_MEMORY, memory);
-            systems.put(MICRO_RAFT, theirs);
+            systems.put(MICRO_RAFT, baseline);
             systems.put(ON_DISK, disk);
-            inTurn(systems);
+            measureAlternately(systems);
             compare("IronRSL / MicroRaft", IN_MEMORY, MICRO_RAFT);
             compare("on disk / in memory", ON_DISK, IN_MEMORY);
-            rates.put("IronRSL in memory, 1 client", memory.measure(1, AGAIN, TIME));
-            attempt("Leader failover", () -> killLeaders(disk));
+            rates.put(
+                    "IronRSL in memory, 1 client",
+                    memory.measure(1, SHORT_WARM_UP, MEASUREMENT_TIME));
+            runIfTimeRemains("Leader failover", () -> killLeaders(disk));
         }
     }
 
     private void keyValueStore() throws Exception {
-        try (var cluster = ironKv.start(Map.of(), false, numbers("%d=%d"))) {
-            rates.put(KV_SET, cluster.measure(CLIENTS, WARM_UP, TIME));
-            rates.put(KV_GET, cluster.asked(numbers("%d")).measure(CLIENTS, AGAIN, TIME));
+        try (var cluster = ironKv.start(Map.of(), false, randomKeyWorkload("%d=%d"))) {
+            rates.put(KV_SET, cluster.measure(CLIENTS, WARM_UP, MEASUREMENT_TIME));
+            rates.put(
+                    KV_GET,
+                    cluster.withWorkload(randomKeyWorkload("%d"))
+                            .measure(CLIENTS, SHORT_WARM_UP, MEASUREMENT_TIME));
         }
     }
 
-    private static Workload numbers(String request) {
+    private static Workload randomKeyWorkload(String request) {
         return random -> bytes(request.formatted(random.nextInt(FEW_KEYS), random.nextInt(1000)));
     }
 
     private void killLeaders(Cluster cluster) throws Exception {
-        var silences = new Outages(cluster).silences(ROUNDS);
-        ratios.put("seconds without an answer when the leader is killed", median(silences));
+        var gaps = new Outages(cluster).failoverGaps(ROUNDS);
+        ratios.put("seconds without an answer when the leader is killed", median(gaps));
     }
 
-    private void muchState() throws Exception {
+    private void measureLargeState() throws Exception {
         try (var cluster = ironRsl.start(LONG_LOGS, true, puts(FEW_KEYS))) {
-            rates.put(FEW, cluster.measure(CLIENTS, WARM_UP, TIME));
-            var many = cluster.asked(puts(MANY_KEYS));
-            many.measure(MANY_CLIENTS, WARM_UP, TIME);
-            rates.put(MANY, many.measure(MANY_CLIENTS, AGAIN, TIME));
-            compare("throughput ratio, 100,000 keys to 100 keys", MANY, FEW);
+            rates.put(FEW_KEYS_ROW, cluster.measure(CLIENTS, WARM_UP, MEASUREMENT_TIME));
+            var many = cluster.withWorkload(puts(MANY_KEYS));
+            many.measure(MANY_CLIENTS, WARM_UP, MEASUREMENT_TIME);
+            rates.put(MANY_KEYS_ROW, many.measure(MANY_CLIENTS, SHORT_WARM_UP, MEASUREMENT_TIME));
+            compare("throughput ratio, 100,000 keys to 100 keys", MANY_KEYS_ROW, FEW_KEYS_ROW);
             ratios.put(
                     "seconds until a replica that was killed has caught up",
-                    new Outages(many).secondsToCatchUp(TIME));
+                    new Outages(many).secondsToCatchUp(MEASUREMENT_TIME));
         }
     }
 
-    /// One after the other, again and again, so that what else the machine does meets all of them.
-    private void inTurn(Map<String, Cluster> systems) throws Exception {
-        ListMultimap<String, Figures> found =
+    /// Measures the systems in alternating rounds, so that background load affects them
+    /// equally, and records the median of each.
+    private void measureAlternately(Map<String, Cluster> systems) throws Exception {
+        ListMultimap<String, Figures> results =
                 MultimapBuilder.linkedHashKeys().arrayListValues().build();
         for (var system : systems.values()) {
-            system.measure(CLIENTS, WARM_UP, AGAIN);
+            system.measure(CLIENTS, WARM_UP, SHORT_WARM_UP);
         }
         for (int round = 0; round < ROUNDS; round++) {
             for (var system : systems.entrySet()) {
-                found.put(system.getKey(), system.getValue().measure(CLIENTS, AGAIN, TIME));
+                results.put(
+                        system.getKey(),
+                        system.getValue().measure(CLIENTS, SHORT_WARM_UP, MEASUREMENT_TIME));
             }
         }
-        Multimaps.asMap(found).forEach((name, figures) -> rates.put(name, Figures.median(figures)));
+        Multimaps.asMap(results)
+                .forEach((name, figures) -> rates.put(name, Figures.median(figures)));
     }
 
     private static Workload puts(int keys) {
-        var value = "v".repeat(VALUE);
+        var value = "v".repeat(VALUE_BYTES);
         return random -> bytes("%d=%s".formatted(random.nextInt(keys), value));
     }
 
@@ -186,7 +198,7 @@ public final class ServerSpeed {
         return sorted[sorted.length / 2];
     }
 
-    /// How much faster the first is, when both were measured.
+    /// Records the throughput ratio of the first measurement to the second, if both exist.
     private void compare(String name, String first, String second) {
         var one = rates.get(first);
         var other = rates.get(second);

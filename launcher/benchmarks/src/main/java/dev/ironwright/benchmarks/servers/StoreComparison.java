@@ -37,44 +37,45 @@ public final class StoreComparison {
         System.out.println("|---|---|---|---|---|---|");
         try (var redis = Redis.start();
                 var cluster = program.start(KEY_VALUE, false, SET)) {
-            var cold = set(cluster, REQUESTS);
-            set(cluster, WARM_UP_REQUESTS - REQUESTS);
-            var base =
+            var cold = benchmarkSet(cluster, REQUESTS);
+            benchmarkSet(cluster, WARM_UP_REQUESTS - REQUESTS);
+            var baseline =
                     compare(
                             cluster,
                             "in memory",
                             "Redis, no persistence",
                             () -> redis.measure(CLIENTS, REQUESTS));
-            print("IronRSL in memory, first 100,000 requests", cold, base);
+            print("IronRSL in memory, first 100,000 requests", cold, baseline);
             print(
                     "IronRSL in memory, Java clients",
                     cluster.measure(CLIENTS, CLIENTS, Duration.ofSeconds(20), TIME),
-                    base);
+                    baseline);
         }
         try (var cluster = program.start(KEY_VALUE, true, SET);
                 var etcd = new Etcd(cluster.folder())) {
-            set(cluster, WARM_UP_REQUESTS);
+            benchmarkSet(cluster, WARM_UP_REQUESTS);
             compare(cluster, "durable", "etcd, three nodes", () -> etcd.measure(CLIENTS, TIME));
         }
     }
 
-    /// Alternates between both systems, prints their medians, and returns the other system's.
+    /// Measures IronRSL and another system alternately, prints both medians, and returns the
+    /// other system's median.
     private static Figures compare(
             Cluster cluster, String mode, String name, Callable<Figures> other) throws Exception {
-        List<Figures> ours = new ArrayList<>();
-        List<Figures> theirs = new ArrayList<>();
+        List<Figures> ironRslResults = new ArrayList<>();
+        List<Figures> otherResults = new ArrayList<>();
         other.call();
         for (int round = 0; round < ROUNDS; round++) {
-            ours.add(set(cluster, REQUESTS));
-            theirs.add(other.call());
+            ironRslResults.add(benchmarkSet(cluster, REQUESTS));
+            otherResults.add(other.call());
         }
-        var base = Figures.median(theirs);
-        print(name, base, base);
-        print("IronRSL " + mode, Figures.median(ours), base);
-        return base;
+        var baseline = Figures.median(otherResults);
+        print(name, baseline, baseline);
+        print("IronRSL " + mode, Figures.median(ironRslResults), baseline);
+        return baseline;
     }
 
-    private static Figures set(Cluster cluster, int requests) throws IOException {
+    private static Figures benchmarkSet(Cluster cluster, int requests) throws IOException {
         int port = cluster.servers().configuration().redis().orElseThrow();
         // The cluster's servers are the only child JVMs.
         var java = ProcessHandle.current().info().command();
@@ -86,11 +87,11 @@ public final class StoreComparison {
         return Redis.benchmark(port, servers, CLIENTS, requests);
     }
 
-    private static void print(String name, Figures figures, Figures base) {
+    private static void print(String name, Figures figures, Figures baseline) {
         System.out.printf(
                 Locale.ROOT,
                 "%s %.2f |%n",
                 figures.row(name),
-                figures.requestsPerSecond() / base.requestsPerSecond());
+                figures.requestsPerSecond() / baseline.requestsPerSecond());
     }
 }

@@ -33,7 +33,7 @@ public class HotLoop {
     private static final int GENERATED = 58_146 - 1;
 
     private final ChunkLog log = ChunkLog.temporary(1 << 20);
-    private final List<Chunk> space = new ArrayList<>();
+    private final List<Chunk> allStates = new ArrayList<>();
     private Worker worker;
     private PackedLayout layout;
 
@@ -42,11 +42,11 @@ public class HotLoop {
         var settings = Map.of("resourceManagers", "5");
         var instance = Model.of(TwoPhaseCommit.class).within(settings, Optional.empty());
         var tables = new Tables(instance);
-        var seen = new FingerprintSet();
-        worker = new Worker(tables, new Unwatched(), seen, new Findings(0, false), true);
-        var level = enter(tables, seen);
+        var visited = new FingerprintSet();
+        worker = new Worker(tables, new NoClaims(), visited, new Findings(0, false), true);
+        var level = enqueueInitialStates(tables, visited);
         while (!level.isEmpty()) {
-            space.addAll(level);
+            allStates.addAll(level);
             level = expand(level);
         }
         if (worker.generated() != GENERATED) {
@@ -55,10 +55,10 @@ public class HotLoop {
         }
     }
 
-    private List<Chunk> enter(Tables tables, FingerprintSet seen) {
+    private List<Chunk> enqueueInitialStates(Tables tables, FingerprintSet visited) {
         var writer = new Frontier.Writer(log, new PackedLayout(new int[0]));
         for (var state : tables.initial()) {
-            var _ = seen.add(tables.fingerprint(state));
+            var _ = visited.add(tables.fingerprint(state));
             writer.add(tables.fingerprint(state), 0, state, tables.slots());
         }
         layout = writer.close();
@@ -66,25 +66,25 @@ public class HotLoop {
     }
 
     private List<Chunk> expand(List<Chunk> level) {
-        int begun = log.chunks();
+        int firstChunk = log.chunks();
         var chunks = level.iterator();
         var writer = new Frontier.Writer(log, layout);
         layout = worker.expand(() -> chunks.hasNext() ? chunks.next() : null, writer, () -> true);
-        return chunks(begun);
+        return chunks(firstChunk);
     }
 
-    private List<Chunk> chunks(int begun) {
-        var frontier = new Frontier(log, begun, log.chunks());
+    private List<Chunk> chunks(int firstChunk) {
+        var frontier = new Frontier(log, firstChunk, log.chunks());
         return Stream.generate(frontier::take).takeWhile(Objects::nonNull).toList();
     }
 
-    /// Expands the whole space once more.
+    /// Expands every state of the already visited state space.
     @Benchmark
     @OperationsPerInvocation(GENERATED)
     public int successors() {
-        return expand(space).size();
+        return expand(allStates).size();
     }
 
     /// A monitor that checks no claims, so that only the search is measured.
-    private record Unwatched() implements DefaultMonitor {}
+    private record NoClaims() implements DefaultMonitor {}
 }

@@ -63,16 +63,16 @@ public final class EstimateCommand implements Command {
     @Override
     public ExitCode run(ParsedOptions options, Console console) {
         var choice = ModelChoice.of(options);
-        var asked = options.search().plan();
-        var limit = new TimeLimit(asked.maxTime());
+        var requestedPlan = options.search().plan();
+        var limit = new TimeLimit(requestedPlan.maxTime());
         var ready = choice.load();
         var plan =
-                asked.withMaxTime(
+                requestedPlan.withMaxTime(
                         options.has("--max-time")
-                                ? exploring(asked.maxTime(), limit.elapsed())
-                                : asked.maxTime());
+                                ? remainingSearchTime(requestedPlan.maxTime(), limit.elapsed())
+                                : requestedPlan.maxTime());
         if (options.format() == Format.TEXT) {
-            var again =
+            var rerunCommand =
                     new CommandLineBuilder("estimate")
                             .parameter(choice.spec())
                             .classPath(choice.classPath())
@@ -80,9 +80,10 @@ public final class EstimateCommand implements Command {
                             .option("--network", options.text("--network"))
                             .option("--max-time", options.text("--max-time"))
                             .toString();
-            console.say(
-                    new HeaderText(console.ink()).header(ready.spec(), ready.instance(), again));
-            console.say("");
+            console.print(
+                    new HeaderText(console.style())
+                            .header(ready.spec(), ready.instance(), rerunCommand));
+            console.print("");
         }
         var control = new Control();
         var request = new Estimation(ready.instance(), plan, options.has("--apply"));
@@ -95,26 +96,29 @@ public final class EstimateCommand implements Command {
             throw Failure.mistaken(e, ready.loaded().sources());
         }
         var applied = result.applied();
-        var keep = applied.map(it -> keeping(it.advice(), choice, options.text("--network")));
+        var checkCommand =
+                applied.map(
+                        it -> equivalentCommand(it.advice(), choice, options.text("--network")));
         switch (options.format()) {
             case TEXT -> {
                 var text = new EstimateDocument(result);
-                console.say(text.full());
+                console.print(text.full());
                 if (options.has("--apply")) {
-                    console.say("");
-                    console.say(text.applied(keep.orElse("")));
+                    console.print("");
+                    console.print(text.applied(checkCommand.orElse("")));
                 }
             }
             default -> {
-                var json = EstimateJson.of(ready.spec(), ready.instance(), result, keep);
-                console.say(Json.write(json));
+                var json = EstimateJson.of(ready.spec(), ready.instance(), result, checkCommand);
+                console.print(Json.write(json));
             }
         }
         return control.stopped() ? ExitCode.INTERRUPTED : ExitCode.OK;
     }
 
-    /// The check that does as advised, once the model has the line that the advice names.
-    private static String keeping(Advice advice, ModelChoice choice, Optional<String> network) {
+    /// Returns a `check` command line with the bounds and options that the advice recommends.
+    private static String equivalentCommand(
+            Advice advice, ModelChoice choice, Optional<String> network) {
         var change = advice.change().orElseThrow();
         var settings = new LinkedHashMap<>(choice.settings());
         settings.putAll(change.settings());
@@ -127,10 +131,11 @@ public final class EstimateCommand implements Command {
                 .toString();
     }
 
-    /// Returns the time left after loading, but at least a fifth of the limit.
-    private static Duration exploring(Duration most, Duration loading) {
-        var left = most.minus(loading);
-        var least = most.dividedBy(5).plusMillis(1);
-        return left.compareTo(least) < 0 ? least : left;
+    /// Returns the search time that remains after loading the model, but at least a fifth of
+    /// the limit.
+    private static Duration remainingSearchTime(Duration limit, Duration loading) {
+        var left = limit.minus(loading);
+        var minimum = limit.dividedBy(5).plusMillis(1);
+        return left.compareTo(minimum) < 0 ? minimum : left;
     }
 }

@@ -29,7 +29,7 @@ import java.util.Set;
 
 /// The parsed arguments of the `induct` and `infer` commands.
 ///
-/// @param again a command line that repeats the check
+/// @param rerunCommand a command line that repeats the check
 record InductArguments(
         ModelChoice choice,
         List<String> invariants,
@@ -38,7 +38,7 @@ record InductArguments(
         Plan plan,
         Optional<Expected> expected,
         boolean json,
-        String again) {
+        String rerunCommand) {
 
     static final List<String> VERDICTS = List.of("inductive", "not-inductive", "unknown");
 
@@ -56,8 +56,8 @@ record InductArguments(
             return new Expected(parts[0], names ? Optional.of(parts[1]) : Optional.empty());
         }
 
-        boolean isMetBy(String found, Set<String> broken) {
-            return verdict.equals(found) && invariant.map(broken::contains).orElse(true);
+        boolean isMetBy(String actual, Set<String> broken) {
+            return verdict.equals(actual) && invariant.map(broken::contains).orElse(true);
         }
 
         @Override
@@ -93,21 +93,21 @@ record InductArguments(
                 plan,
                 options.text("--expect").map(Expected::of),
                 options.format() == Format.JSON,
-                again(command, choice, options, invariants));
+                rerunCommand(command, choice, options, invariants));
     }
 
-    InductionCheck question(Instance instance, Duration left) {
+    InductionCheck inductionCheck(Instance instance, Duration timeLeft) {
         var model = instance.model();
-        checkThere(model, invariants);
-        checkThere(model, properties);
+        requireClaimsExist(model, invariants);
+        requireClaimsExist(model, properties);
         return new InductionCheck(
                 instance,
                 invariants.isEmpty() ? InductionCheck.candidates(model) : invariants,
                 properties,
-                plan.withMaxTime(left));
+                plan.withMaxTime(timeLeft));
     }
 
-    private static void checkThere(Model model, List<String> names) {
+    private static void requireClaimsExist(Model model, List<String> names) {
         for (var name : names) {
             if (model.claim(name).isEmpty()) {
                 throw Failure.refused(
@@ -118,7 +118,7 @@ record InductArguments(
         }
     }
 
-    private static String again(
+    private static String rerunCommand(
             String command, ModelChoice choice, ParsedOptions options, List<String> invariants) {
         return new CommandLineBuilder(command)
                 .parameter(choice.spec())
@@ -132,14 +132,14 @@ record InductArguments(
                 .toString();
     }
 
-    InferenceCheck inference(ModelChoice.Ready ready, Duration left) {
+    InferenceCheck inference(ModelChoice.Ready ready, Duration timeLeft) {
         var model = ready.instance().model();
-        checkThere(model, properties);
+        requireClaimsExist(model, properties);
         return new InferenceCheck(
                 ready.loaded(),
                 ready.instance(),
                 properties.isEmpty() ? InductionCheck.candidates(model) : properties,
-                plan.withMaxTime(left));
+                plan.withMaxTime(timeLeft));
     }
 
     static OptionSpec expectOption() {
@@ -158,9 +158,10 @@ record InductArguments(
 
     void printHeader(ModelChoice.Ready ready, Console console) {
         if (!json) {
-            console.say(
-                    new HeaderText(console.ink()).header(ready.spec(), ready.instance(), again));
-            console.say("");
+            console.print(
+                    new HeaderText(console.style())
+                            .header(ready.spec(), ready.instance(), rerunCommand));
+            console.print("");
             console.out().flush();
         }
     }

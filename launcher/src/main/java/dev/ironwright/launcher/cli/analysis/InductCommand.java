@@ -75,32 +75,32 @@ public final class InductCommand implements Command {
         if (ready.isEmpty()) {
             var why = InductArguments.notLoaded(control.stopped());
             var spec = request.choice().spec();
-            console.say(
+            console.print(
                     json
                             ? List.of(
                                     Json.write(InductionJson.undecided(spec, why, limit.elapsed())))
-                            : new DocumentText(console.ink())
+                            : new DocumentText(console.style())
                                     .lines(InductionDocument.undecided(why)));
             return request.exitCode("unknown", Set.of(), control.stopped(), console);
         }
-        var report = decide(request, ready.get(), limit, control, console);
-        console.say(
+        var report = runCheck(request, ready.get(), limit, control, console);
+        console.print(
                 json
                         ? List.of(Json.write(InductionJson.of(ready.get().spec(), report)))
-                        : new DocumentText(console.ink())
+                        : new DocumentText(console.style())
                                 .lines(new InductionDocument(report).full()));
         return request.exitCode(report.verdict(), report.broken(), report.cancelled(), console);
     }
 
-    private static InductionReport decide(
+    private static InductionReport runCheck(
             InductArguments request,
             ModelChoice.Ready ready,
             TimeLimit limit,
             Control control,
             Console console) {
-        var question = request.question(ready.instance(), limit.left());
+        var check = request.inductionCheck(ready.instance(), limit.left());
         request.printHeader(ready, console);
         return TerminalRunner.run(
-                console, control, line -> question.run(control, text -> line.say(() -> text)));
+                console, control, line -> check.run(control, text -> line.print(() -> text)));
     }
 }

@@ -64,13 +64,13 @@ public final class InferCommand implements Command {
         var ready = limit.wait("loading", () -> request.choice().load());
         if (ready.isEmpty()) {
             var why = InductArguments.notLoaded(control.stopped());
-            console.say(
+            console.print(
                     request.json()
                             ? List.of(
                                     Json.write(
                                             InferenceJson.undecided(
                                                     request.choice().spec(), why, limit.elapsed())))
-                            : new DocumentText(console.ink())
+                            : new DocumentText(console.style())
                                     .lines(InductionDocument.undecided(why)));
             return request.exitCode("unknown", Set.of(), control.stopped(), console);
         }
@@ -78,11 +78,13 @@ public final class InferCommand implements Command {
         request.printHeader(ready.get(), console);
         var result =
                 TerminalRunner.run(
-                        console, control, line -> check.run(control, text -> line.say(() -> text)));
-        console.say(
+                        console,
+                        control,
+                        line -> check.run(control, text -> line.print(() -> text)));
+        console.print(
                 request.json()
                         ? List.of(Json.write(InferenceJson.of(ready.get().spec(), result)))
-                        : new DocumentText(console.ink())
+                        : new DocumentText(console.style())
                                 .lines(new InferenceDocument(result).full()));
         return request.exitCode(
                 result.outcome().verdict(), result.broken(), result.cancelled(), console);

@@ -68,7 +68,7 @@ record MutantFiles(Optional<Path> folder, Set<String> fates, boolean jars, List<
             }
         }
         if (folder.isPresent()) {
-            refuseTaken(folder.get());
+            requireEmptyOrAbsent(folder.get());
             if (options.has("--network")) {
                 throw Failure.refused(
                         "--save cannot be combined with --network; set the"
@@ -88,7 +88,7 @@ record MutantFiles(Optional<Path> folder, Set<String> fates, boolean jars, List<
                 options.has(FOR) ? students(Path.of(options.text(FOR).orElseThrow())) : List.of());
     }
 
-    private static void refuseTaken(Path folder) throws IOException {
+    private static void requireEmptyOrAbsent(Path folder) throws IOException {
         if (Files.isDirectory(folder)) {
             try (var files = Files.list(folder)) {
                 if (files.findAny().isEmpty()) {
@@ -124,14 +124,14 @@ record MutantFiles(Optional<Path> folder, Set<String> fates, boolean jars, List<
     }
 
     /// Saves the mutants with a selected outcome, if `--save` was given.
-    Optional<SavedMutants> keep(Ready ready, List<Trial> trials) throws IOException {
+    Optional<SavedMutants> save(Ready ready, List<Trial> trials) throws IOException {
         if (folder.isEmpty()) {
             return Optional.empty();
         }
-        var wanted =
+        var selected =
                 trials.stream()
                         .filter(each -> fates.contains(MutantWriter.fate(ready, each.fate())))
                         .toList();
-        return Optional.of(new MutantWriter(folder.get(), ready).write(wanted, jars, students));
+        return Optional.of(new MutantWriter(folder.get(), ready).write(selected, jars, students));
     }
 }

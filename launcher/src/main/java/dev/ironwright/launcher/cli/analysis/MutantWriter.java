@@ -26,43 +26,44 @@ import java.util.Optional;
 /// Writes a model's sources to a folder, with a `.variant` patch and optional jar per mutant.
 record MutantWriter(Path folder, Ready ready) {
 
-    /// Writes these; nothing at all when there are none.
+    /// Writes the model and the mutants, or nothing if there are no mutants.
     ///
-    /// @param jars whether each is also a jar
-    /// @param students each gets a jar with one of them
+    /// @param jars whether to also write each mutant as a jar
+    ///
+    /// @param students the students who each receive a jar with one mutant
     SavedMutants write(List<Trial> mutants, boolean jars, List<String> students)
             throws IOException {
-        var given = new LinkedHashMap<String, Trial>();
+        var assignments = new LinkedHashMap<String, Trial>();
         if (mutants.isEmpty()) {
-            return new SavedMutants(folder, mutants, given);
+            return new SavedMutants(folder, mutants, assignments);
         }
         var sources = ready.loaded().sources().files();
-        var names = names(sources);
+        var names = relativePaths(sources);
         for (int i = 0; i < sources.size(); i++) {
             write(names.get(i), sources.get(i).text());
         }
         for (var trial : mutants) {
             write(name(trial) + ".variant", variant(trial, sources));
             if (jars) {
-                jar(name(trial), trial.mutant());
+                writeJar(name(trial), trial.mutant());
             }
         }
         for (var student : students) {
-            var own = own(student, mutants);
-            given.put(student, own);
-            jar(student, own.mutant());
+            var assigned = assignMutant(student, mutants);
+            assignments.put(student, assigned);
+            writeJar(student, assigned.mutant());
         }
-        if (!given.isEmpty()) {
-            write("students.csv", table(given));
+        if (!assignments.isEmpty()) {
+            write("students.csv", assignmentsCsv(assignments));
         }
-        return new SavedMutants(folder, mutants, given);
+        return new SavedMutants(folder, mutants, assignments);
     }
 
     static String name(Trial trial) {
         return "m" + trial.mutant().id();
     }
 
-    /// What `--fate` calls it.
+    /// Returns the value of `--fate` that selects an outcome.
     static String fate(Ready ready, MutantOutcome outcome) {
         return switch (outcome) {
             case MutantOutcome.ByClaim(var claim, var _) ->
@@ -93,7 +94,7 @@ record MutantWriter(Path folder, Ready ready) {
         return String.join("\n", lines) + "\n";
     }
 
-    /// The bounds that differ from the model's own.
+    /// Returns the bounds whose values differ from the model's defaults.
     private Map<String, String> settings() {
         var type = ready.instance().model().bounds();
         var values = type.values(ready.instance().bounds());
@@ -122,9 +123,9 @@ record MutantWriter(Path folder, Ready ready) {
         };
     }
 
-    /// By rendezvous hashing: others who come or go, and other mutants, change nothing for a student whose own
-    /// mutant is still there.
-    private static Trial own(String student, List<Trial> mutants) {
+    /// Assigns a mutant to a student by rendezvous hashing, so that the assignment is
+    /// unaffected by other students and by the removal of other mutants.
+    private static Trial assignMutant(String student, List<Trial> mutants) {
         return mutants.stream()
                 .max(Comparator.comparing(each -> hash(student, each.mutant())))
                 .orElseThrow();
@@ -135,7 +136,7 @@ record MutantWriter(Path folder, Ready ready) {
         return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString();
     }
 
-    private static String table(Map<String, Trial> students) {
+    private static String assignmentsCsv(Map<String, Trial> students) {
         var table = new StringBuilder("student,mutant,where,what,killed by\r\n");
         students.forEach((student, each) ->
                 table.append(
@@ -148,24 +149,25 @@ record MutantWriter(Path folder, Ready ready) {
         return table.toString();
     }
 
-    /// The names of the files below the folder that they share.
-    private static List<String> names(List<SourceFile> files) {
+    /// Returns the paths of the files relative to their deepest common folder.
+    private static List<String> relativePaths(List<SourceFile> files) {
         var paths =
                 files.stream()
                         .map(file -> Path.of(file.name()).toAbsolutePath().normalize())
                         .toList();
-        int shared = paths.getFirst().getNameCount() - 1;
-        while (!share(paths, shared)) {
-            shared--;
+        int prefixLength = paths.getFirst().getNameCount() - 1;
+        while (!haveCommonPrefix(paths, prefixLength)) {
+            prefixLength--;
         }
-        int from = shared;
+        int from = prefixLength;
         return paths.stream()
                 .map(path -> path.subpath(from, path.getNameCount()).toString())
                 .toList();
     }
 
-    /// True when all begin with so many names of the first.
-    private static boolean share(List<Path> paths, int names) {
+    /// Returns true if all paths start with the same `names` elements and have at least one
+    /// more.
+    private static boolean haveCommonPrefix(List<Path> paths, int names) {
         return names == 0
                 || paths.stream()
                         .allMatch(path ->
@@ -174,7 +176,7 @@ record MutantWriter(Path folder, Ready ready) {
                                                 .equals(paths.getFirst().subpath(0, names)));
     }
 
-    private void jar(String name, Mutant mutant) throws IOException {
+    private void writeJar(String name, Mutant mutant) throws IOException {
         try (var out = Files.newOutputStream(folder.resolve(name + ".jar"))) {
             ModelJar.write(mutant.sources(), out);
         }

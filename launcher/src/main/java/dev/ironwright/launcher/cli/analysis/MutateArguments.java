@@ -14,8 +14,9 @@ import java.util.stream.Collectors;
 /// The parsed arguments of the `mutate` command.
 ///
 /// @param limit the maximum number of mutants to test
-/// @param again a command line that repeats the run
-record MutateArguments(ModelChoice choice, Plan plan, Set<Kind> kinds, int limit, String again) {
+/// @param rerunCommand a command line that repeats the run
+record MutateArguments(
+        ModelChoice choice, Plan plan, Set<Kind> kinds, int limit, String rerunCommand) {
 
     MutateArguments {
         kinds = Set.copyOf(kinds);
@@ -30,7 +31,7 @@ record MutateArguments(ModelChoice choice, Plan plan, Set<Kind> kinds, int limit
                         .withMaxTime(options.time("--budget").orElse(MutationTesting.BUDGET)),
                 kinds(options),
                 options.number("--limit").orElse(Integer.MAX_VALUE),
-                again(choice, options));
+                rerunCommand(choice, options));
     }
 
     private static Set<Kind> kinds(ParsedOptions options) {
@@ -47,7 +48,7 @@ record MutateArguments(ModelChoice choice, Plan plan, Set<Kind> kinds, int limit
                                 "--kind", word, "one of " + String.join(", ", Kind.labels())));
     }
 
-    private static String again(ModelChoice choice, ParsedOptions options) {
+    private static String rerunCommand(ModelChoice choice, ParsedOptions options) {
         return new CommandLineBuilder("mutate")
                 .parameter(choice.spec())
                 .classPath(choice.classPath())

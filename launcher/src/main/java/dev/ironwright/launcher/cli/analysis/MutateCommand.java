@@ -73,11 +73,11 @@ public final class MutateCommand implements Command {
         var ready = request.choice().load();
         boolean text = options.format() == Format.TEXT;
         if (text) {
-            console.say(
-                    new HeaderText(console.ink())
-                            .header(ready.spec(), ready.instance(), request.again()));
+            console.print(
+                    new HeaderText(console.style())
+                            .header(ready.spec(), ready.instance(), request.rerunCommand()));
             ready.loaded().warnings().forEach(each -> console.note(each.render()));
-            console.say("");
+            console.print("");
             console.out().flush();
         }
         var testing =
@@ -96,25 +96,25 @@ public final class MutateCommand implements Command {
                                 testing.run(
                                         control,
                                         new ProgressText(line),
-                                        progress -> line.say(() -> progress),
+                                        progress -> line.print(() -> progress),
                                         trial -> {
                                             line.done();
                                             if (text) {
                                                 print(trial, console);
                                             }
                                         }));
-        var kept =
+        var saved =
                 control.stopped() || !result.originalPasses()
                         ? Optional.<SavedMutants>empty()
-                        : files.keep(ready, result.trials());
+                        : files.save(ready, result.trials());
         if (text) {
-            console.say("");
-            console.say(
+            console.print("");
+            console.print(
                     new MutationDocument(result, ready.loaded().sources())
                             .full()
-                            .withNote(kept.map(SavedMutants::words)));
+                            .withNote(saved.map(SavedMutants::summary)));
         } else {
-            console.say(Json.write(json(ready, result, kept)));
+            console.print(Json.write(json(ready, result, saved)));
         }
         if (!result.originalPasses()) {
             return ExitCode.of(result.original().verdict());
@@ -123,13 +123,13 @@ public final class MutateCommand implements Command {
     }
 
     private static void print(Trial trial, Console console) {
-        console.say(new DocumentText(console.ink()).lines(MutationDocument.trial(trial)));
+        console.print(new DocumentText(console.style()).lines(MutationDocument.trial(trial)));
         console.out().flush();
     }
 
-    private static Record json(Ready ready, MutationReport result, Optional<SavedMutants> kept) {
+    private static Record json(Ready ready, MutationReport result, Optional<SavedMutants> saved) {
         if (result.originalPasses()) {
-            return MutationJson.of(ready.spec(), result, kept.map(SavedMutants::json));
+            return MutationJson.of(ready.spec(), result, saved.map(SavedMutants::json));
         }
         var original = result.original();
         return MutationJson.OriginalFails.of(

@@ -11,12 +11,12 @@ import java.util.Map;
 /// The mutants saved by `mutate --save`, and the mutant assigned to each student.
 record SavedMutants(Path folder, List<Trial> mutants, Map<String, Trial> students) {
 
-    String words() {
+    String summary() {
         if (mutants.isEmpty()) {
             return "No mutants were saved, because none had the selected outcome. Select"
                     + " another with --fate.";
         }
-        var words =
+        var sentence =
                 "Saved %s in %s. Check the first with ./ironwright check %s:%s."
                         .formatted(
                                 Words.count(mutants.size(), "mutant"),
@@ -24,8 +24,8 @@ record SavedMutants(Path folder, List<Trial> mutants, Map<String, Trial> student
                                 folder,
                                 MutantWriter.name(mutants.getFirst()));
         return students.isEmpty()
-                ? words
-                : words
+                ? sentence
+                : sentence
                         + (" Wrote a jar for each of %s; students.csv lists the assigned"
                                         + " mutants.")
                                 .formatted(Words.count(students.size(), "student"));

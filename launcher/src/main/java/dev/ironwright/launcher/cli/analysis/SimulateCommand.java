@@ -3,7 +3,6 @@ package dev.ironwright.launcher.cli.analysis;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.WalkPlan;
-import dev.ironwright.invariants.internal.simulate.Simulation;
 import dev.ironwright.invariants.internal.simulate.SimulationDocument;
 import dev.ironwright.invariants.internal.simulate.SimulationRequest;
 import dev.ironwright.invariants.options.CommandLineBuilder;
@@ -80,26 +79,30 @@ public final class SimulateCommand implements Command {
         var choice = ModelChoice.of(options);
         var plan = plan(options);
         var file = TraceFile.of(options);
-        var kept = ScenarioFile.of(options);
-        file.refuseBesideJson(options.format());
+        var scenarioFile = ScenarioFile.of(options);
+        file.rejectStdoutConflict(options.format());
         var limit = new TimeLimit(options.time("--max-time").orElse(Plan.DEFAULT.maxTime()));
         var ready = limit.load(choice::load);
-        var told = file.isStandardOutput() ? console.aside() : console;
+        var textConsole = file.isStandardOutput() ? console.redirectedToErr() : console;
         if (options.format() == Format.TEXT) {
-            told.say(
-                    new HeaderText(told.ink())
-                            .header(ready.spec(), ready.instance(), again(choice, plan, options)));
-            told.say("");
+            textConsole.print(
+                    new HeaderText(textConsole.style())
+                            .header(
+                                    ready.spec(),
+                                    ready.instance(),
+                                    rerunCommand(choice, plan, options)));
+            textConsole.print("");
         }
         var from = StartState.of(options).map(it -> it.execution(ready.instance()));
         var request = new SimulationRequest(ready.instance(), plan, limit.left(), from);
         var control = new Control();
-        var report = TerminalRunner.run(console, control, line -> request.run(control, line::say));
+        var report =
+                TerminalRunner.run(console, control, line -> request.run(control, line::print));
         var trace = ready.trace(report.verdict());
         var written = file.write(trace, console);
         switch (options.format()) {
             case TEXT ->
-                    told.say(
+                    textConsole.print(
                             new SimulationDocument(
                                             ready.instance(), ready.loaded().sources(), report)
                                     .full()
@@ -108,12 +111,14 @@ public final class SimulateCommand implements Command {
                 var sources = ready.loaded().sources();
                 var json =
                         SimulationJson.of(ready.spec(), ready.instance(), sources, report, trace);
-                console.say(Json.write(json));
+                console.print(Json.write(json));
                 written.note().ifPresent(console::note);
             }
         }
-        var found = again(choice, plan, options);
-        var saved = kept.write(() -> ScenarioFile.of(ready, report.verdict(), found), console);
+        var foundBy = rerunCommand(choice, plan, options);
+        var saved =
+                scenarioFile.write(
+                        () -> ScenarioFile.of(ready, report.verdict(), foundBy), console);
         return Stream.of(written.exit(), saved)
                 .filter(code -> code != ExitCode.OK)
                 .findFirst()
@@ -131,7 +136,7 @@ public final class SimulateCommand implements Command {
                         : WalkPlan.Choice.UNIFORM);
     }
 
-    private static String again(ModelChoice choice, WalkPlan plan, ParsedOptions options) {
+    private static String rerunCommand(ModelChoice choice, WalkPlan plan, ParsedOptions options) {
         return new CommandLineBuilder("simulate")
                 .parameter(choice.spec())
                 .classPath(choice.classPath())

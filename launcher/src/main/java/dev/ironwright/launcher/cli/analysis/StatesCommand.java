@@ -94,7 +94,7 @@ public final class StatesCommand implements Command {
                         .report();
         if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
             var sources = Optional.of(ready.loaded().sources());
-            console.note(new MistakeText(sources, console.ink()).lines(mistake));
+            console.note(new MistakeText(sources, console.style()).lines(mistake));
             return ExitCode.STEP_FAILED;
         }
         var machine = machine(Machines.of(report), options);
@@ -102,10 +102,10 @@ public final class StatesCommand implements Command {
             console.note(save(machine, report, target.get()));
         }
         if (options.format() == Format.JSON) {
-            console.say(Json.write(StatesJson.of(ready.spec(), machine, report)));
+            console.print(Json.write(StatesJson.of(ready.spec(), machine, report)));
         } else {
-            console.say(new StatesText(console.ink()).lines(machine, report));
-            target.ifPresent(file -> console.say("Saved to " + file.path() + "."));
+            console.print(new StatesText(console.style()).lines(machine, report));
+            target.ifPresent(file -> console.print("Saved to " + file.path() + "."));
         }
         var end = ExitCode.of(report.verdict());
         return end == ExitCode.INTERRUPTED ? end : ExitCode.OK;

@@ -29,9 +29,10 @@ record AdditionalViolations(Ready ready, Report report) {
                 .toList();
     }
 
-    /// Writes the trace of each finding after the first to a file beside that of the first.
+    /// Writes the trace of each violation after the first to a sibling of the first trace
+    /// file.
     ///
-    /// @return what became of them
+    /// @return the result of each write
     List<TraceFile.Written> write(TraceFile first, Console console) {
         var written = new ArrayList<TraceFile.Written>();
         for (var verdict : report.remarks().further()) {

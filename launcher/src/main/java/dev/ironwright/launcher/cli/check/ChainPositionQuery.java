@@ -18,27 +18,28 @@ import dev.ironwright.protocols.Chain;
 /// chains.
 record ChainPositionQuery(ParsedOptions given, Console console) {
 
-    ExitCode tell() {
-        var at = StartState.parse(given.text("--at").orElseThrow());
+    ExitCode run() {
+        var startState = StartState.parse(given.text("--at").orElseThrow());
         var spec = given.parameter(0).orElseThrow();
-        var choice = TraceCommand.choice(spec, at.stored(), given);
+        var choice = TraceCommand.choice(spec, startState.stored(), given);
         var ready = choice.about(given.all("--property")).load();
-        refuseWithoutChain(ready);
-        var states = at.execution(ready.instance()).states();
-        int first = at.number().orElse(1);
-        var asked = states.subList(first - 1, states.size());
-        var courses = new ChainProgress(ready.instance()).along(asked);
+        requireChain(ready);
+        var states = startState.execution(ready.instance()).states();
+        int first = startState.number().orElse(1);
+        var selectedStates = states.subList(first - 1, states.size());
+        var histories = new ChainProgress(ready.instance()).along(selectedStates);
         if (given.format() == Format.JSON) {
-            var json = ChainPositionJson.of(spec, ready.instance(), courses, first);
-            console.say(Json.write(json));
+            var json = ChainPositionJson.of(spec, ready.instance(), histories, first);
+            console.print(Json.write(json));
         } else {
-            console.say(
-                    new ChainPositionText(ready.instance(), console.ink()).lines(courses, first));
+            console.print(
+                    new ChainPositionText(ready.instance(), console.style())
+                            .lines(histories, first));
         }
         return ExitCode.OK;
     }
 
-    private static void refuseWithoutChain(Ready ready) {
+    private static void requireChain(Ready ready) {
         if (ready.instance().model().claims().stream().noneMatch(c -> c.is(Chain.class))) {
             throw Failure.refused(
                     "no liveness proof chain is enabled with these bounds in " + ready.spec(),

@@ -23,13 +23,13 @@ import java.util.Optional;
 
 /// The parsed arguments of the `check` and `liveness` commands.
 ///
-/// @param again a command line that repeats the check
+/// @param rerunCommand a command line that repeats the check
 public record CheckArguments(
         ModelChoice choice,
         Plan plan,
         Optional<Expectation> expectation,
         TraceFile trace,
-        String again) {
+        String rerunCommand) {
 
     public static CheckArguments of(ParsedOptions options) {
         var choice = ModelChoice.of(options);
@@ -38,7 +38,7 @@ public record CheckArguments(
                 options.search().plan(),
                 options.text("--expect").map(Expectation::of),
                 TraceFile.of(options),
-                again("check", choice, options));
+                rerunCommand("check", choice, options));
     }
 
     /// Parses the arguments of `liveness`, which treats a deadlock as infinite stuttering.
@@ -49,47 +49,52 @@ public record CheckArguments(
                 options.search().plan().withDeadlock(false).withSymmetry(Plan.Symmetry.OFF),
                 options.text("--expect").map(Expectation::of),
                 TraceFile.of(options),
-                again("liveness", choice, options));
+                rerunCommand("liveness", choice, options));
     }
 
     public CheckArguments resuming(Path folder, List<String> words, ParsedOptions options) {
-        var saved = new Checkpoints(folder, every(options), Checkpoints.Origin.SAVED, words);
-        return keeping(saved);
+        var saved =
+                new Checkpoints(
+                        folder, checkpointInterval(options), Checkpoints.Origin.SAVED, words);
+        return withCheckpoints(saved);
     }
 
     /// Discards an incompatible checkpoint, and restarts in its folder.
-    public CheckArguments beginningAnew(Path folder, List<String> words, ParsedOptions options) {
+    public CheckArguments restarting(Path folder, List<String> words, ParsedOptions options) {
         CheckpointFolder.discard(folder);
-        return keeping(new Checkpoints(folder, every(options), Checkpoints.Origin.ANEW, words));
+        return withCheckpoints(
+                new Checkpoints(
+                        folder, checkpointInterval(options), Checkpoints.Origin.ANEW, words));
     }
 
     /// Applies the search that the model's variant selects.
     CheckArguments forVariant(ModelChoice.Ready ready, ParsedOptions options) {
         var selected = options.search().forVariant(plan, ready.loaded().variant());
-        return new CheckArguments(choice, selected, expectation, trace, again);
+        return new CheckArguments(choice, selected, expectation, trace, rerunCommand);
     }
 
-    CheckArguments within(Duration left) {
-        return new CheckArguments(choice, plan.withMaxTime(left), expectation, trace, again);
+    CheckArguments within(Duration timeLeft) {
+        return new CheckArguments(
+                choice, plan.withMaxTime(timeLeft), expectation, trace, rerunCommand);
     }
 
-    private CheckArguments keeping(Checkpoints checkpoints) {
+    private CheckArguments withCheckpoints(Checkpoints checkpoints) {
         var saved = SearchOptions.saved(plan, checkpoints);
-        return new CheckArguments(choice, saved, expectation, trace, again);
+        return new CheckArguments(choice, saved, expectation, trace, rerunCommand);
     }
 
     /// Applies `--checkpoint`, if given.
-    CheckArguments saving(ParsedOptions options) {
+    CheckArguments withCheckpointOption(ParsedOptions options) {
         if (options.has("--every") && !options.has("--checkpoint")) {
             throw Failure.refused("--every needs --checkpoint DIR");
         }
-        ClusterProcess.refuseWithoutFolder(options);
+        ClusterProcess.validateCheckpointOptions(options);
         return options.text("--checkpoint")
                 .map(folder ->
-                        keeping(
+                        withCheckpoints(
                                 new Checkpoints(
                                         Locations.path(folder),
-                                        every(options),
+                                        checkpointInterval(options),
                                         Checkpoints.Origin.ANEW,
                                         CheckpointArguments.words(options))))
                 .orElse(this);
@@ -104,7 +109,7 @@ public record CheckArguments(
                 .ifPresent(saved -> CheckpointFolder.discard(saved.folder()));
     }
 
-    void noteLostCheckpoint(Console console) {
+    void warnIfCheckpointLost(Console console) {
         plan.storage()
                 .checkpoints()
                 .map(Checkpoints::folder)
@@ -119,11 +124,11 @@ public record CheckArguments(
                                                 + folder));
     }
 
-    private static Duration every(ParsedOptions options) {
+    private static Duration checkpointInterval(ParsedOptions options) {
         return options.time("--every").orElse(Duration.ofMinutes(5));
     }
 
-    void refuseUndeclaredSymmetry(Instance instance) {
+    void rejectUndeclaredSymmetry(Instance instance) {
         if (plan.symmetry() == Plan.Symmetry.ON && instance.setup().symmetries().isEmpty()) {
             throw Failure.refused(
                     "--symmetry on cannot be used, because %s declares no symmetry"
@@ -133,7 +138,7 @@ public record CheckArguments(
         }
     }
 
-    private static String again(String command, ModelChoice choice, ParsedOptions options) {
+    private static String rerunCommand(String command, ModelChoice choice, ParsedOptions options) {
         return new CommandLineBuilder(command)
                 .parameter(choice.spec())
                 .classPath(choice.classPath())

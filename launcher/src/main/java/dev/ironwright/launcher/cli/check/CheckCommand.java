@@ -102,17 +102,17 @@ public final class CheckCommand implements Command {
         if (ClusterProcess.isNeeded(given)) {
             return new ClusterProcess(console).run("check", given);
         }
-        return run(CheckArguments.of(given).saving(given), given, console);
+        return run(CheckArguments.of(given).withCheckpointOption(given), given, console);
     }
 
     public static ExitCode run(CheckArguments request, ParsedOptions given, Console console) {
-        request.trace().refuseBesideJson(given.format());
+        request.trace().rejectStdoutConflict(given.format());
         var limit = new TimeLimit(request.plan().maxTime());
         var ready = load(request, limit, given, console);
         if (ready.isEmpty()) {
             return ExitCode.OK;
         }
-        request.refuseUndeclaredSymmetry(ready.get().instance());
+        request.rejectUndeclaredSymmetry(ready.get().instance());
         if (given.text("--goal").isPresent()) {
             return new GoalSearch(request.within(limit.left()), ready.get(), given).run(console);
         }
@@ -122,13 +122,13 @@ public final class CheckCommand implements Command {
     }
 
     /// The arguments, loaded model and time limit of one check.
-    record Run(CheckArguments request, Ready ready, TimeLimit patience, ParsedOptions given) {}
+    record Run(CheckArguments request, Ready ready, TimeLimit timeLimit, ParsedOptions given) {}
 
     /// Runs the check, prints the result, and writes the requested files.
     static ExitCode check(Run run, Console console) {
         var request = run.request;
         var ready = run.ready;
-        var kept = ScenarioFile.of(run.given);
+        var scenarioFile = ScenarioFile.of(run.given);
         request.expectation().ifPresent(e -> e.checkAgainst(ready.loaded().model()));
         CheckpointArguments.announceRecheck(ready.instance(), request.plan(), console);
         var output = output(run.given, console, request.trace());
@@ -137,28 +137,29 @@ public final class CheckCommand implements Command {
         var found = search(run, console);
         var report = found.report();
         var trace = ready.trace(report.verdict());
-        var farthest = found.obstacles().stream().findFirst().map(ready::way);
-        var written = request.trace().write(trace.or(() -> farthest), console);
+        var closestTrace = found.obstacles().stream().findFirst().map(ready::way);
+        var written = request.trace().write(trace.or(() -> closestTrace), console);
         var others = new AdditionalViolations(ready, report).write(request.trace(), console);
         var notes =
                 Stream.concat(Stream.of(written), others.stream())
                         .flatMap(it -> it.note().stream());
         output.end(ready, found, trace, notes.reduce((one, next) -> one + "\n  " + next));
-        request.noteLostCheckpoint(console);
-        var saved = kept.write(() -> counterexample(ready, request, report), console);
+        request.warnIfCheckpointLost(console);
+        var saved = scenarioFile.write(() -> counterexample(ready, request, report), console);
         return Stream.concat(
                         Stream.of(written.exit(), saved),
                         others.stream().map(TraceFile.Written::exit))
                 .filter(code -> code != ExitCode.OK)
                 .findFirst()
-                .orElseGet(() -> ending(request, report.verdict(), console));
+                .orElseGet(() -> exitCode(request, report.verdict(), console));
     }
 
-    /// Searches for the remaining time, but reports the limit that the user specified.
+    /// Runs the search for the time that remains after loading. The returned report shows the
+    /// user's original time limit.
     private static LivenessReport search(Run run, Console console) {
         var instance = run.ready.instance();
         var from = StartState.of(run.given).map(it -> it.execution(instance));
-        var plan = run.request.within(run.patience.left()).plan();
+        var plan = run.request.within(run.timeLimit.left()).plan();
         var master = run.given.search().cluster();
         var temporal = ModelWords.temporal(instance.model());
         if (!temporal.isEmpty() && (from.isPresent() || master.isPresent())) {
@@ -175,13 +176,13 @@ public final class CheckCommand implements Command {
                         console,
                         control,
                         line -> check.runAndAdvise(control, new ProgressText(line)));
-        var asked = run.request.plan().withWorkers(found.report().plan().workers());
-        return found.withReport(found.report().withPlan(asked));
+        var requestedPlan = run.request.plan().withWorkers(found.report().plan().workers());
+        return found.withReport(found.report().withPlan(requestedPlan));
     }
 
     private static Optional<Scenario> counterexample(
             Ready ready, CheckArguments request, Report report) {
-        return ScenarioFile.of(ready, report.verdict(), request.again());
+        return ScenarioFile.of(ready, report.verdict(), request.rerunCommand());
     }
 
     /// Loads the model. Returns empty if it is invalid and `--expect error` was given.
@@ -194,7 +195,7 @@ public final class CheckCommand implements Command {
             var expected = request.expectation().map(Expectation::label).orElse("");
             if (expected.equals("error") && failure.exit() == ExitCode.MODEL) {
                 new FailureReport(failure)
-                        .tell(given.format(), given.parameter(0), given.words(), console);
+                        .report(given.format(), given.parameter(0), given.words(), console);
                 return Optional.empty();
             }
             throw e;
@@ -208,10 +209,11 @@ public final class CheckCommand implements Command {
         if (given.format().isReport()) {
             return new CheckReportOutput(console, given.format(), given.words());
         }
-        return new CheckTextOutput(trace.isStandardOutput() ? console.aside() : console, given);
+        return new CheckTextOutput(
+                trace.isStandardOutput() ? console.redirectedToErr() : console, given);
     }
 
-    private static ExitCode ending(CheckArguments request, Verdict verdict, Console console) {
+    private static ExitCode exitCode(CheckArguments request, Verdict verdict, Console console) {
         var found = ExitCode.of(verdict);
         if (request.expectation().isEmpty() || found == ExitCode.INTERRUPTED) {
             return found;

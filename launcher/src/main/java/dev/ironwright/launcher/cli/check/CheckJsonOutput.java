@@ -25,17 +25,17 @@ record CheckJsonOutput(Console console, ParsedOptions given) implements CheckOut
 
     @Override
     public void end(
-            Ready ready, LivenessReport found, Optional<JsonObject> trace, Optional<String> note) {
+            Ready ready, LivenessReport result, Optional<JsonObject> trace, Optional<String> note) {
         var traces =
                 new CheckJson.Traces(
                         trace,
-                        ObstacleJson.of(found.obstacles(), ready.instance(), ready::way),
-                        new AdditionalViolations(ready, found.report()).json());
+                        ObstacleJson.of(result.obstacles(), ready.instance(), ready::way),
+                        new AdditionalViolations(ready, result.report()).json());
         var json =
-                CheckJson.of(ready.spec(), ready.loaded(), found, traces, given.has("--coverage"));
-        var document = new CheckDocument(found, ready.loaded().sources(), given.has("--from"));
-        console.note(new DocumentText(console.errInk()).sentences(document.summary().warnings()));
+                CheckJson.of(ready.spec(), ready.loaded(), result, traces, given.has("--coverage"));
+        var document = new CheckDocument(result, ready.loaded().sources(), given.has("--from"));
+        console.note(new DocumentText(console.errStyle()).sentences(document.summary().warnings()));
         note.ifPresent(console::note);
-        console.say(Json.write(json));
+        console.print(Json.write(json));
     }
 }

@@ -17,5 +17,5 @@ interface CheckOutput {
     ///
     /// @param trace the counterexample in the Informal Trace Format
     /// @param note a message about writing the trace file
-    void end(Ready ready, LivenessReport found, Optional<JsonObject> trace, Optional<String> note);
+    void end(Ready ready, LivenessReport result, Optional<JsonObject> trace, Optional<String> note);
 }

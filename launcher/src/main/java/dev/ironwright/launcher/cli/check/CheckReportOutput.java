@@ -51,9 +51,9 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
 
     @Override
     public void end(
-            Ready ready, LivenessReport found, Optional<JsonObject> trace, Optional<String> note) {
-        console.note(Findings.sentence(found.report()));
-        if (found.report().verdict() instanceof Verdict.Failed(var mistake, var _)) {
+            Ready ready, LivenessReport result, Optional<JsonObject> trace, Optional<String> note) {
+        console.note(Findings.sentence(result.report()));
+        if (result.report().verdict() instanceof Verdict.Failed(var mistake, var _)) {
             var sources = Optional.of(ready.loaded().sources());
             console.note(new MistakeText(sources, AnsiStyle.NONE).lines(mistake));
         }
@@ -61,12 +61,12 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
         print(
                 format,
                 new CheckSubject(ready.spec(), arguments),
-                new Findings(ready, found).all(),
-                found.report().census().elapsed(),
+                new Findings(ready, result).all(),
+                result.report().census().elapsed(),
                 console);
     }
 
-    /// Prints that there was no check.
+    /// Prints the report of a check that could not start.
     static void fail(Format format, CheckSubject subject, List<Finding> findings, Console console) {
         print(format, subject, findings, Duration.ZERO, console);
     }
@@ -77,47 +77,48 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
             List<Finding> findings,
             Duration time,
             Console console) {
-        console.say(
+        console.print(
                 format == Format.JUNIT
                         ? JUnitXml.of(subject.model(), findings, time)
                         : Json.write(SarifJson.of(Version.NUMBER, subject, findings)));
     }
 
     /// Builds the report entries: one for each claim, and one for the search itself.
-    private record Findings(Ready ready, LivenessReport found) {
+    private record Findings(Ready ready, LivenessReport result) {
 
         List<Finding> all() {
-            var report = found.report();
-            var wrong = new LinkedHashMap<String, Report>();
-            blame(report, wrong);
-            CheckDocument.further(report).forEach(each -> blame(each, wrong));
-            var all = new ArrayList<>(List.of(search(wrong)));
+            var report = result.report();
+            var failures = new LinkedHashMap<String, Report>();
+            recordFailure(report, failures);
+            CheckDocument.further(report).forEach(each -> recordFailure(each, failures));
+            var all = new ArrayList<>(List.of(search(failures)));
             for (var claim : report.instance().model().claims()) {
                 if (!claim.is(Constraint.class) && !claim.is(Final.class)) {
-                    all.add(finding(claim, wrong));
+                    all.add(finding(claim, failures));
                 }
             }
             return all;
         }
 
-        /// Attributes a failure to its claim, or to the search if no claim caused it.
-        private static void blame(Report report, Map<String, Report> wrong) {
+        /// Stores a failed report under the name of its claim, or under `search` if no claim
+        /// caused the failure.
+        private static void recordFailure(Report report, Map<String, Report> failures) {
             switch (report.verdict()) {
-                case Verdict.Violated violated -> wrong.putIfAbsent(violated.property(), report);
-                case Verdict.NotLive live -> wrong.putIfAbsent(live.property(), report);
-                case Verdict.BrokenLink chain -> wrong.putIfAbsent(chain.property(), report);
+                case Verdict.Violated violated -> failures.putIfAbsent(violated.property(), report);
+                case Verdict.NotLive live -> failures.putIfAbsent(live.property(), report);
+                case Verdict.BrokenLink chain -> failures.putIfAbsent(chain.property(), report);
                 case Verdict.Unreached(var goals) ->
-                        goals.forEach(goal -> wrong.putIfAbsent(goal, report));
+                        goals.forEach(goal -> failures.putIfAbsent(goal, report));
                 case Verdict.Deadlock _, Verdict.Failed _, Verdict.HoldsWithin _ ->
-                        wrong.putIfAbsent(SEARCH, report);
+                        failures.putIfAbsent(SEARCH, report);
                 case Verdict.Holds _ -> {}
             }
         }
 
-        private Finding search(Map<String, Report> wrong) {
-            var report = wrong.get(SEARCH);
+        private Finding search(Map<String, Report> failures) {
+            var report = failures.get(SEARCH);
             if (report == null) {
-                return found.report().exploredAll()
+                return result.report().exploredAll()
                         ? Finding.of(SEARCH, Outcome.HOLDS, "")
                         : Finding.of(
                                 SEARCH, Outcome.UNDECIDED, "The search stopped at a violation.");
@@ -139,21 +140,21 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
                     mistake.isPresent() ? List.of() : steps(report.verdict()));
         }
 
-        private Finding finding(ClaimType claim, Map<String, Report> wrong) {
+        private Finding finding(ClaimType claim, Map<String, Report> failures) {
             var name = claim.name();
             var sources = ready.loaded().sources();
-            var about = sources.doc(claim.record()).orElse("");
-            var place = sources.locate(claim.record());
-            var report = wrong.get(name);
+            var description = sources.doc(claim.record()).orElse("");
+            var location = sources.locate(claim.record());
+            var report = failures.get(name);
             if (report != null) {
                 var verdict = report.verdict();
                 return new Finding(
                         name,
                         Outcome.FAILS,
-                        about,
+                        description,
                         sentence(report),
                         detail(verdict),
-                        place,
+                        location,
                         steps(verdict));
             }
             var outcome = outcome(name);
@@ -166,33 +167,35 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
                                         + " to see the counterexample.";
                         case UNDECIDED -> "Not decided: %s.".formatted(whyUndecided());
                     };
-            return new Finding(name, outcome, about, message, List.of(), place, List.of());
+            return new Finding(name, outcome, description, message, List.of(), location, List.of());
         }
 
         private String whyUndecided() {
-            return found.report().verdict() instanceof Verdict.HoldsWithin within
+            return result.report().verdict() instanceof Verdict.HoldsWithin within
                             && within.limit() == Verdict.Limit.UNSUPPORTED
                     ? VerdictSentence.cause(within.limit())
                     : "the search stopped early";
         }
 
-        /// An incomplete search never yields `HOLDS` for an invariant.
+        /// Returns the outcome of a claim that has no counterexample of its own. An incomplete
+        /// search never yields `HOLDS` for an invariant.
         private Outcome outcome(String claim) {
-            var answer =
-                    found.claims().stream()
+            var livenessVerdict =
+                    result.claims().stream()
                             .filter(each -> each.claim().equals(claim))
                             .map(ClaimResult::answer)
                             .findFirst();
-            if (answer.isPresent()) {
-                return switch (answer.get()) {
+            if (livenessVerdict.isPresent()) {
+                return switch (livenessVerdict.get()) {
                     case LivenessVerdict.Holds _ -> Outcome.HOLDS;
                     case LivenessVerdict.Violated _, LivenessVerdict.Broken _ -> Outcome.FAILS;
                     case LivenessVerdict.Undecided _ -> Outcome.UNDECIDED;
                 };
             }
             boolean decided =
-                    found.report().goals().containsKey(claim)
-                            || (found.report().exploredAll() && !found.undecided().contains(claim));
+                    result.report().goals().containsKey(claim)
+                            || (result.report().exploredAll()
+                                    && !result.undecided().contains(claim));
             return decided ? Outcome.HOLDS : Outcome.UNDECIDED;
         }
 
@@ -202,29 +205,34 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
 
         private List<String> detail(Verdict verdict) {
             return ready.story(verdict)
-                    .map(story -> new TraceText(AnsiStyle.NONE).lines(story))
+                    .map(trace -> new TraceText(AnsiStyle.NONE).lines(trace))
                     .orElse(List.of());
         }
 
-        /// The steps that actions of the model take, as far as their source is known.
-        private List<Finding.Place> steps(Verdict verdict) {
-            var steps = new ArrayList<Finding.Place>();
+        /// Returns the source locations of the counterexample's steps, omitting environment
+        /// steps and actions without source.
+        private List<Finding.StepLocation> steps(Verdict verdict) {
+            var steps = new ArrayList<Finding.StepLocation>();
             verdict.counterexample()
                     .ifPresent(trace ->
-                            trace.transitions().forEach(each -> place(each.step(), steps)));
+                            trace.transitions()
+                                    .forEach(each -> addStepLocation(each.step(), steps)));
             return steps;
         }
 
-        private void place(Step step, List<Finding.Place> steps) {
-            var who = step instanceof Step.Taken taken ? taken.host() + "  " : "";
+        private void addStepLocation(Step step, List<Finding.StepLocation> steps) {
+            var hostPrefix = step instanceof Step.Taken taken ? taken.host() + "  " : "";
             action(step)
-                    .flatMap(action -> span(ready.loaded().sources(), action, who))
+                    .flatMap(action -> span(ready.loaded().sources(), action, hostPrefix))
                     .ifPresent(steps::add);
         }
 
-        private static Optional<Finding.Place> span(Sources sources, Action<?> action, String who) {
+        private static Optional<Finding.StepLocation> span(
+                Sources sources, Action<?> action, String hostPrefix) {
             return sources.locate(action.getClass())
-                    .map(span -> new Finding.Place(who + action.getClass().getSimpleName(), span));
+                    .map(span ->
+                            new Finding.StepLocation(
+                                    hostPrefix + action.getClass().getSimpleName(), span));
         }
 
         private static Optional<Action<?>> action(Step step) {

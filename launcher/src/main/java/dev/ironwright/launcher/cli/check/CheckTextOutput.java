@@ -17,25 +17,25 @@ record CheckTextOutput(Console console, ParsedOptions given) implements CheckOut
 
     @Override
     public void begin(Ready ready, CheckArguments request) {
-        console.say(
-                new HeaderText(console.ink())
-                        .header(ready.spec(), ready.instance(), request.again()));
+        console.print(
+                new HeaderText(console.style())
+                        .header(ready.spec(), ready.instance(), request.rerunCommand()));
         ready.loaded().warnings().forEach(each -> console.note(each.render()));
-        console.say("");
+        console.print("");
         console.out().flush();
     }
 
     @Override
     public void end(
-            Ready ready, LivenessReport found, Optional<JsonObject> trace, Optional<String> note) {
-        var report = found.report();
-        var style = console.ink();
+            Ready ready, LivenessReport result, Optional<JsonObject> trace, Optional<String> note) {
+        var report = result.report();
+        var style = console.style();
         var coverage = new CoverageText(report, style);
         if (given.has("--coverage")) {
-            console.say(coverage.lines());
-            console.say("");
-            console.say(coverage.totality());
-            console.say("");
+            console.print(coverage.lines());
+            console.print("");
+            console.print(coverage.totality());
+            console.print("");
         }
         var hint =
                 report.verdict()
@@ -43,7 +43,7 @@ record CheckTextOutput(Console console, ParsedOptions given) implements CheckOut
                         .map(_ ->
                                 "Save the trace with --trace bug.itf.json to replay it"
                                         + " or open it in the window.");
-        var document = new CheckDocument(found, ready.loaded().sources(), given.has("--from"));
-        console.say(document.full().withNote(note.or(() -> hint)));
+        var document = new CheckDocument(result, ready.loaded().sources(), given.has("--from"));
+        console.print(document.full().withNote(note.or(() -> hint)));
     }
 }

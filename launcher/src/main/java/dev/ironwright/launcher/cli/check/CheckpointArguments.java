@@ -24,31 +24,32 @@ import java.util.Map;
 /// Converts the arguments of a check to and from the form stored in its checkpoint.
 public final class CheckpointArguments {
 
-    /// Where the checkpoint is may change, and what was to be replaced was replaced.
-    private static final List<String> NOT_KEPT = List.of("--checkpoint", "--force");
+    /// The options that are not saved: the checkpoint folder may move, and `--force` applies
+    /// only to the first run.
+    private static final List<String> UNSAVED_OPTIONS = List.of("--checkpoint", "--force");
 
-    private static final List<String> FILES = List.of("--trace", "--scenario");
+    private static final List<String> FILE_OPTIONS = List.of("--trace", "--scenario");
 
     private CheckpointArguments() {}
 
     /// Returns the arguments with absolute paths, so that they work from any folder.
     static List<String> words(ParsedOptions given) {
         var model = given.parameter(0).orElseThrow();
-        var words = new ArrayList<String>();
-        words.add(ModelPlace.in(Path.of(""), model).orElse(model));
+        var arguments = new ArrayList<String>();
+        arguments.add(ModelPlace.in(Path.of(""), model).orElse(model));
         given.options()
                 .forEach((name, values) -> {
                     if (name.equals(ClassPathOption.NAME)) {
-                        add(words, name, List.of(ClassPathOption.absolute(given)));
-                    } else if (!NOT_KEPT.contains(name)) {
-                        var whole =
-                                FILES.contains(name)
-                                        ? values.stream().map(CheckpointArguments::whole)
+                        add(arguments, name, List.of(ClassPathOption.absolute(given)));
+                    } else if (!UNSAVED_OPTIONS.contains(name)) {
+                        var resolved =
+                                FILE_OPTIONS.contains(name)
+                                        ? values.stream().map(CheckpointArguments::absolutePath)
                                         : values.stream();
-                        add(words, name, whole.toList());
+                        add(arguments, name, resolved.toList());
                     }
                 });
-        return words;
+        return arguments;
     }
 
     /// Tells the user when a resumed search starts with a recheck, which can take long.
@@ -69,40 +70,42 @@ public final class CheckpointArguments {
         }
     }
 
-    private static String whole(String file) {
+    private static String absolutePath(String file) {
         return file.equals("-") ? file : Path.of(file).toAbsolutePath().toString();
     }
 
     /// Returns the saved arguments, followed by options that override them.
     public static List<String> words(
             List<String> saved, String type, Map<String, List<String>> options) {
-        var words = new ArrayList<>(new SavedCheckArguments(saved).words());
-        words.set(0, model(saved.getFirst(), type));
-        options.forEach((name, values) -> add(words, name, values));
-        return words;
+        var arguments = new ArrayList<>(new SavedCheckArguments(saved).words());
+        arguments.set(0, model(saved.getFirst(), type));
+        options.forEach((name, values) -> add(arguments, name, values));
+        return arguments;
     }
 
-    private static void add(List<String> words, String name, List<String> values) {
+    private static void add(List<String> arguments, String name, List<String> values) {
         if (values.isEmpty()) {
-            words.add(name);
+            arguments.add(name);
         }
         for (var value : values) {
-            words.add(name);
-            words.add(value);
+            arguments.add(name);
+            arguments.add(value);
         }
     }
 
-    /// A folder of a built-in protocol's name was once kept in place of the protocol.
+    /// Returns the model argument for a resumed search. Earlier releases saved a built-in
+    /// model as the path of a folder with the same name; such a path is converted back to the
+    /// name.
     private static String model(String saved, String type) {
         var path = Path.of(saved);
         var name = String.valueOf(path.getFileName());
-        boolean namesake =
+        boolean namesBuiltIn =
                 path.isAbsolute()
                         && Library.builtIn()
                                 .entry(name)
                                 .filter(entry -> entry.type().getName().equals(type))
                                 .isPresent();
-        return namesake && !(Files.exists(path) && isModel(saved)) ? name : saved;
+        return namesBuiltIn && !(Files.exists(path) && isModel(saved)) ? name : saved;
     }
 
     private static boolean isModel(String spec) {

@@ -34,7 +34,7 @@ public final class ClusterProcess {
 
     /// The JDK packages that Spark accesses reflectively. Spark opens them for its own
     /// executors.
-    private static final List<String> OPENED =
+    private static final List<String> OPENED_PACKAGES =
             List.of(
                     "java.lang",
                     "java.lang.invoke",
@@ -60,8 +60,9 @@ public final class ClusterProcess {
         return given.has(SearchOptions.CLUSTER) && ClusterProvider.find().isEmpty();
     }
 
-    /// Refuses a search whose processes could not see each other's files.
-    static void refuseWithoutFolder(ParsedOptions given) {
+    /// Rejects a remote cluster without a shared checkpoint folder, and `--every` with any
+    /// cluster.
+    static void validateCheckpointOptions(ParsedOptions given) {
         var master = given.text(SearchOptions.CLUSTER);
         if (master.isPresent() && given.has("--every")) {
             throw Failure.refused(
@@ -112,14 +113,16 @@ public final class ClusterProcess {
         return checkout.get().resolve(SPARK_HOME);
     }
 
-    /// Builds the module when it is older than what this process runs.
+    /// Builds the Spark module with Maven if its jar is missing or older than the launcher's
+    /// build.
     private void build(Path root) throws IOException, InterruptedException {
         var target = root.resolve(SPARK_HOME);
         var built = target.resolve(JAR);
-        var own = root.resolve("launcher/target/ironwright/stamp");
+        var launcherStamp = root.resolve("launcher/target/ironwright/stamp");
         if (Files.exists(built)
-                && Files.exists(own)
-                && Files.getLastModifiedTime(built).compareTo(Files.getLastModifiedTime(own))
+                && Files.exists(launcherStamp)
+                && Files.getLastModifiedTime(built)
+                                .compareTo(Files.getLastModifiedTime(launcherStamp))
                         >= 0) {
             return;
         }
@@ -144,12 +147,13 @@ public final class ClusterProcess {
         if (maven.start().waitFor() != 0) {
             throw Failure.refused("the build of Apache Spark support failed; see " + log);
         }
-        // Spark takes a folder with this file for an installation.
+        // Spark recognizes an installation by this file.
         Files.writeString(target.resolve("RELEASE"), "Spark for Ironwright\n");
     }
 
-    /// Returns the heap limit. Under Spark, all search data is on the heap.
-    private static String heap(ParsedOptions given) {
+    /// Returns the JVM option that limits the heap. Under Spark, all search data is on the
+    /// heap.
+    private static String heapOption(ParsedOptions given) {
         return given.text("--memory").map(size -> "-Xmx" + size).orElse("-XX:MaxRAMPercentage=75");
     }
 
@@ -166,25 +170,26 @@ public final class ClusterProcess {
 
     private ExitCode start(Path spark, String command, ParsedOptions given, ParsedOptions effective)
             throws IOException, InterruptedException {
-        var options = new ArrayList<>(List.of("-XX:+UseParallelGC", heap(effective)));
-        OPENED.forEach(each -> options.add("--add-opens=java.base/" + each + "=ALL-UNNAMED"));
+        var options = new ArrayList<>(List.of("-XX:+UseParallelGC", heapOption(effective)));
+        OPENED_PACKAGES.forEach(
+                each -> options.add("--add-opens=java.base/" + each + "=ALL-UNNAMED"));
         options.add("--sun-misc-unsafe-memory-access=allow");
         options.add("-Dironwright.command=" + System.getProperty("ironwright.command", ""));
         options.add("-D" + Interruption.FROM_PARENT + "=true");
         var classPath = classPath(spark, System.getenv());
         var args = Stream.concat(Stream.of(command), given.words().stream()).toList();
-        var words = JavaCommand.of(options, classPath, "dev.ironwright.launcher.Main", args);
-        var process = new ProcessBuilder(words).inheritIO();
+        var commandLine = JavaCommand.of(options, classPath, "dev.ironwright.launcher.Main", args);
+        var process = new ProcessBuilder(commandLine).inheritIO();
         process.environment().putIfAbsent("SPARK_HOME", spark.toString());
         process.environment().putIfAbsent("SPARK_SCALA_VERSION", "2.13");
         if (effective.text(SearchOptions.CLUSTER).orElse("").startsWith("local")) {
             process.environment().putIfAbsent("SPARK_LOCAL_IP", "127.0.0.1");
         }
-        var running = process.start();
-        Interruption.passOn(running::destroy);
-        int ended = running.waitFor();
+        var child = process.start();
+        Interruption.passOn(child::destroy);
+        int exitStatus = child.waitFor();
         return Stream.of(ExitCode.values())
-                .filter(code -> code.number() == ended)
+                .filter(code -> code.number() == exitStatus)
                 .findFirst()
                 .orElse(ExitCode.SYSTEM);
     }

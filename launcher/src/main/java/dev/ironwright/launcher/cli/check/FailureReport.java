@@ -23,11 +23,11 @@ public record FailureReport(Failure failure) {
     ///
     /// @param model the model named on the command line, if any
     /// @param arguments the command line
-    public void tell(
+    public void report(
             Format format, Optional<String> model, List<String> arguments, Console console) {
         print(console);
         if (format == Format.JSON) {
-            console.say(Json.write(json(model)));
+            console.print(Json.write(json(model)));
         } else if (format.isReport()) {
             var subject = new CheckSubject(model.orElse("ironwright"), arguments);
             CheckReportOutput.fail(format, subject, findings(), console);
@@ -35,7 +35,7 @@ public record FailureReport(Failure failure) {
     }
 
     private void print(Console console) {
-        var style = console.errInk();
+        var style = console.errStyle();
         var summary = LineWrapper.fold(style.bad("ironwright: ") + Failure.message(failure), "  ");
         switch (failure.detail()) {
             case Failure.General(var _, var advice) -> {
@@ -59,13 +59,13 @@ public record FailureReport(Failure failure) {
             case Failure.Uncompiled(var diagnostics) ->
                     diagnostics.stream()
                             .map(each ->
-                                    error("compiler", each.message(), each.render(), place(each)))
+                                    error("compiler", each.message(), each.render(), spanOf(each)))
                             .toList();
             case Failure.Mistaken(var mistakes, var sources) ->
                     mistakes.stream()
                             .map(each -> {
-                                var place = sources.flatMap(it -> it.locate(each.site()));
-                                return error("model", each.what(), each.usualCause(), place);
+                                var location = sources.flatMap(it -> it.locate(each.site()));
+                                return error("model", each.what(), each.usualCause(), location);
                             })
                             .toList();
             case Failure.General _ ->
@@ -73,12 +73,13 @@ public record FailureReport(Failure failure) {
         };
     }
 
-    private static Finding error(String name, String message, String detail, Optional<Span> place) {
+    private static Finding error(
+            String name, String message, String detail, Optional<Span> location) {
         return new Finding(
-                name, Finding.Outcome.ERROR, "", message, List.of(detail), place, List.of());
+                name, Finding.Outcome.ERROR, "", message, List.of(detail), location, List.of());
     }
 
-    private static Optional<Span> place(Diagnostic diagnostic) {
+    private static Optional<Span> spanOf(Diagnostic diagnostic) {
         var file = new SourceFile(diagnostic.file(), "");
         return diagnostic.line() == 0
                 ? Optional.empty()

@@ -35,41 +35,42 @@ import java.util.Optional;
 record GoalSearch(CheckArguments request, Ready ready, ParsedOptions given) {
 
     ExitCode run(Console console) {
-        refuseExpectation();
+        rejectExpectOption();
         if (given.format().isReport()) {
             throw Failure.refused("--goal does not support CI reports; use --format text or json");
         }
         var goal = given.text("--goal").orElseThrow();
-        var told = request.trace().isStandardOutput() ? console.aside() : console;
+        var textConsole = request.trace().isStandardOutput() ? console.redirectedToErr() : console;
         boolean text = given.format() == Format.TEXT;
         if (text) {
-            told.say(
-                    new HeaderText(told.ink())
-                            .header(ready.spec(), ready.instance(), request.again()));
-            told.say("");
+            textConsole.print(
+                    new HeaderText(textConsole.style())
+                            .header(ready.spec(), ready.instance(), request.rerunCommand()));
+            textConsole.print("");
         }
-        var way = search(goal, console);
-        var trace = trace(way).map(it -> ready.way(it, goal));
-        var obstacles = obstacles(goal, way);
-        var farthest = obstacles.stream().findFirst().map(ready::way);
-        var written = request.trace().write(trace.or(() -> farthest), console);
+        var result = search(goal, console);
+        var trace = trace(result).map(it -> ready.way(it, goal));
+        var obstacles = obstacles(goal, result);
+        var closestTrace = obstacles.stream().findFirst().map(ready::way);
+        var written = request.trace().write(trace.or(() -> closestTrace), console);
         if (text) {
             var out = new DocumentBuilder();
             obstacles.forEach(
                     new Counterexamples(ready.instance(), ready.loaded().sources(), out)::obstacle);
-            told.say(out.build());
-            tell(goal, way, told);
-            written.note().ifPresent(told::say);
+            textConsole.print(out.build());
+            printResult(goal, result, textConsole);
+            written.note().ifPresent(textConsole::print);
         } else {
             var explanations = ObstacleJson.of(obstacles, ready.instance(), ready::way);
-            var json = GoalJson.of(ready.spec(), ready.instance(), goal, way, trace, explanations);
-            console.say(Json.write(json));
+            var json =
+                    GoalJson.of(ready.spec(), ready.instance(), goal, result, trace, explanations);
+            console.print(Json.write(json));
         }
-        return written.exit() == ExitCode.OK ? ContinuationTarget.exit(way) : written.exit();
+        return written.exit() == ExitCode.OK ? ContinuationTarget.exit(result) : written.exit();
     }
 
-    private List<GoalObstacle> obstacles(String goal, PathFinder.Way way) {
-        if (!(way instanceof PathFinder.Way.None)) {
+    private List<GoalObstacle> obstacles(String goal, PathFinder.Way result) {
+        if (!(result instanceof PathFinder.Way.None)) {
             return List.of();
         }
         var control = new Control();
@@ -78,7 +79,7 @@ record GoalSearch(CheckArguments request, Ready ready, ParsedOptions given) {
         return GoalObstacles.of(ready.instance(), List.of(goal), from, control);
     }
 
-    private void refuseExpectation() {
+    private void rejectExpectOption() {
         if (given.has("--expect")) {
             throw Failure.refused(
                     "--goal cannot be combined with --expect",
@@ -102,26 +103,26 @@ record GoalSearch(CheckArguments request, Ready ready, ParsedOptions given) {
         }
     }
 
-    private static Optional<Trace> trace(PathFinder.Way way) {
-        return way instanceof PathFinder.Way.Found(var trace, var _)
+    private static Optional<Trace> trace(PathFinder.Way result) {
+        return result instanceof PathFinder.Way.Found(var trace, var _)
                 ? Optional.of(trace)
                 : Optional.empty();
     }
 
-    private void tell(String goal, PathFinder.Way way, Console console) {
-        trace(way)
+    private void printResult(String goal, PathFinder.Way result, Console console) {
+        trace(result)
                 .ifPresent(trace -> {
-                    console.say(
-                            new TraceText(console.ink())
+                    console.print(
+                            new TraceText(console.style())
                                     .lines(TraceTree.of(trace, ready.instance())));
-                    console.say("");
+                    console.print("");
                 });
-        console.say(LineWrapper.fold(sentence(goal, way, console), "  "));
+        console.print(LineWrapper.fold(sentence(goal, result, console), "  "));
     }
 
-    private String sentence(String goal, PathFinder.Way way, Console console) {
-        var style = console.ink();
-        return switch (way) {
+    private String sentence(String goal, PathFinder.Way result, Console console) {
+        var style = console.style();
+        return switch (result) {
             case PathFinder.Way.Found(var trace, var _) ->
                     style.good("Reached: ")
                             + goal

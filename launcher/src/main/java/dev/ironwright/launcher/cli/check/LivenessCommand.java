@@ -60,17 +60,18 @@ public final class LivenessCommand implements Command {
     @Override
     public ExitCode run(ParsedOptions given, Console console) {
         if (given.has("--at")) {
-            return new ChainPositionQuery(given, console).tell();
+            return new ChainPositionQuery(given, console).run();
         }
         var request = CheckArguments.ofLiveness(given);
-        request.trace().refuseBesideJson(given.format());
+        request.trace().rejectStdoutConflict(given.format());
         var limit = new TimeLimit(request.plan().maxTime());
-        var ready = limit.load(() -> aboutBehaviours(request.choice().load(), request.choice()));
+        var ready =
+                limit.load(() -> withLivenessClaimsOnly(request.choice().load(), request.choice()));
         return CheckCommand.check(new CheckCommand.Run(request, ready, limit, given), console);
     }
 
     /// Restricts the model to its liveness claims.
-    private static Ready aboutBehaviours(Ready ready, ModelChoice choice) {
+    private static Ready withLivenessClaimsOnly(Ready ready, ModelChoice choice) {
         var temporal = ModelWords.temporal(ready.instance().model());
         if (temporal.isEmpty()) {
             throw Failure.refused(

@@ -49,7 +49,7 @@ public final class ClassPathOption {
                 NAME, "PATH", "jars and class folders that the model uses, as for java");
     }
 
-    /// The entries as absolute paths, with wildcards expanded.
+    /// Returns the entries as absolute paths, with wildcards expanded.
     public static List<Path> of(ParsedOptions options) {
         var entries = new ArrayList<Path>();
         for (var entry :
@@ -73,7 +73,7 @@ public final class ClassPathOption {
         return entries;
     }
 
-    /// The option's value in a form that is independent of the working directory.
+    /// Returns the option's value in a form that is independent of the working directory.
     public static String absolute(ParsedOptions options) {
         return of(options).stream()
                 .map(Path::toString)

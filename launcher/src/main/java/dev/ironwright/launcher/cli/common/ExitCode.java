@@ -67,7 +67,7 @@ public enum ExitCode {
     }
 
     /// Returns the exit code for a model error detected while loading.
-    static ExitCode whenRead(Mistake.Kind kind) {
+    static ExitCode ofLoadError(Mistake.Kind kind) {
         return switch (kind) {
             case MUTABLE_STATE, IDENTITY_EQUALS -> MODEL;
             case STEP_THREW, STEP_HANGS, UNSTABLE, NO_SUCH_HOST, CLAIM_THREW -> STEP_FAILED;

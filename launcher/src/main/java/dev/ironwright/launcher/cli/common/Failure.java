@@ -100,7 +100,7 @@ public final class Failure extends RuntimeException {
     private static Failure mistaken(MistakeException thrown, Optional<Sources> sources) {
         var mistakes = Loader.mistakes(thrown);
         return new Failure(
-                ExitCode.whenRead(mistakes.getFirst().kind()),
+                ExitCode.ofLoadError(mistakes.getFirst().kind()),
                 "the model cannot be checked: " + Words.count(mistakes.size(), "error"),
                 new Mistaken(mistakes, sources));
     }

@@ -17,7 +17,7 @@ public enum Format {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// True of the reports for continuous integration.
+    /// Returns true for the report formats of continuous integration.
     public boolean isReport() {
         return this == JUNIT || this == SARIF;
     }

@@ -34,7 +34,8 @@ final class LegacyFileDetector {
         }
     }
 
-    /// Steps alone, and what they lead to: whoever edits a scenario notes something in it.
+    /// Returns true if the text is an unedited counterexample scenario from Ironwright: only
+    /// steps, followed by one violation or deadlock assertion.
     private static boolean isCounterexample(String text) {
         try {
             var scenario = Scenario.parse("scenario", text);

@@ -40,40 +40,42 @@ public record ModelChoice(
     /// A loaded model, instantiated with its bounds.
     public record Ready(String spec, Loaded loaded, Instance instance) {
 
-        /// The counterexample, to be printed.
+        /// Returns the verdict's counterexample in printable form.
         public Optional<TraceTree> story(Verdict verdict) {
             return verdict.counterexample().map(trace -> TraceTree.of(trace, instance));
         }
 
-        /// The counterexample in the Informal Trace Format.
+        /// Returns the verdict's counterexample in the Informal Trace Format.
         public Optional<JsonObject> trace(Verdict verdict) {
             return ItfTrace.counterexample(spec, loaded, instance, verdict);
         }
 
-        /// The same, with these claims alone.
-        public Ready claiming(List<String> claims, Optional<Network> wanted) {
+        /// Returns this model restricted to the given claims.
+        public Ready claiming(List<String> claims, Optional<Network> networkOverride) {
             var bounds = Maps.transformValues(ModelWords.bounds(instance), ModelWords::setting);
-            return new Ready(spec, loaded, loaded.model().claiming(claims).within(bounds, wanted));
+            return new Ready(
+                    spec, loaded, loaded.model().claiming(claims).within(bounds, networkOverride));
         }
 
         private Origin origin(String label, Optional<String> property) {
             return Origin.of(spec, loaded, instance, label, property);
         }
 
-        /// The way to a goal in the Informal Trace Format.
+        /// Returns the trace to a goal in the Informal Trace Format.
         public JsonObject way(Trace trace, String goal) {
             return ItfTrace.json(
                     origin("reached", Optional.of(goal)), TraceTree.of(trace, instance));
         }
 
-        /// The way to where a goal is out of reach in the Informal Trace Format.
+        /// Returns the trace to the state closest to an unreachable goal, in the Informal
+        /// Trace Format.
         public JsonObject way(GoalObstacle obstacle) {
             return ItfTrace.json(
                     origin("unreached", Optional.of(obstacle.goal())),
                     TraceTree.of(obstacle.trace(), instance));
         }
 
-        /// An execution in the Informal Trace Format.
+        /// Returns a trace in the Informal Trace Format.
         public JsonObject trace(Trace trace, String label, Optional<String> property) {
             return ItfTrace.json(origin(label, property), TraceTree.of(trace, instance));
         }
@@ -89,12 +91,12 @@ public record ModelChoice(
                 ClassPathOption.of(options));
     }
 
-    /// The same with these claims alone, or with all when there are none.
+    /// Returns a copy that selects the given claims, or all claims if the list is empty.
     public ModelChoice about(List<String> claims) {
         return new ModelChoice(spec, settings, suggested, claims, network, classPath);
     }
 
-    /// Loads it. The bounds of a seeded bug are those it is found with, unless given.
+    /// Loads the model. A seeded bug supplies its own bounds, unless they are overridden.
     public Ready load() {
         return load(loaded());
     }

@@ -157,9 +157,9 @@ public final class Options {
     }
 
     public static PositionalParamSpec parameter(
-            int place, String arity, String label, String... description) {
+            int index, String arity, String label, String... description) {
         return PositionalParamSpec.builder()
-                .index(String.valueOf(place))
+                .index(String.valueOf(index))
                 .arity(arity)
                 .required(!arity.startsWith("0"))
                 .type(String.class)

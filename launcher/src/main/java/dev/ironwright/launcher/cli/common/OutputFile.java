@@ -20,7 +20,7 @@ import java.util.Map;
 public record OutputFile(Path path, String option, boolean force) {
 
     private static final String FORCE = "--force";
-    private static final long LARGEST = 1L << 29;
+    private static final long MAX_INSPECTED_BYTES = 1L << 29;
 
     public static OptionSpec forceOption() {
         return Options.flag(
@@ -46,16 +46,17 @@ public record OutputFile(Path path, String option, boolean force) {
             throw OptionException.noSuchValue(option, name, "a file in a folder that exists");
         }
         var file = new OutputFile(path, option, isForced(options));
-        file.refuseForeign(text);
+        file.requireOverwritable(text);
         return file;
     }
 
-    /// True of what is no file to keep, such as `/dev/null`.
+    /// Returns true if the path exists but is not a regular file, such as `/dev/null`.
     public boolean isDevice() {
         return Files.exists(path) && !Files.isRegularFile(path);
     }
 
-    /// Another file of the same kind in the same folder, such as `bug-Claim.itf.json` for `bug.itf.json`.
+    /// Returns a sibling with a suffixed name, such as `bug-Claim.itf.json` for
+    /// `bug.itf.json`.
     public OutputFile beside(String name) {
         var file = path.getFileName().toString();
         int dot = file.indexOf('.', 1);
@@ -68,16 +69,16 @@ public record OutputFile(Path path, String option, boolean force) {
     public void writeAll(Map<Path, byte[]> contents) throws IOException {
         for (var each : contents.entrySet()) {
             new OutputFile(each.getKey(), option, force)
-                    .refuseForeign(new String(each.getValue(), StandardCharsets.UTF_8));
+                    .requireOverwritable(new String(each.getValue(), StandardCharsets.UTF_8));
         }
         for (var each : contents.entrySet()) {
             new OutputFile(each.getKey(), option, force).write(each.getValue());
         }
     }
 
-    /// Writes a text that has a [FileChecksum] in it.
+    /// Writes text that contains a [FileChecksum].
     public void write(String text) throws IOException {
-        if (!force && !isFree(text)) {
+        if (!force && !canOverwrite(text)) {
             throw new FileAlreadyExistsException(
                     path.toString(),
                     null,
@@ -88,7 +89,7 @@ public record OutputFile(Path path, String option, boolean force) {
 
     /// Writes a picture or another file that is not read as text.
     public void write(byte[] content) throws IOException {
-        if (!force && !isFree(new String(content, StandardCharsets.UTF_8))) {
+        if (!force && !canOverwrite(new String(content, StandardCharsets.UTF_8))) {
             throw new FileAlreadyExistsException(
                     path.toString(),
                     null,
@@ -97,9 +98,12 @@ public record OutputFile(Path path, String option, boolean force) {
         Files.write(path, content);
     }
 
-    /// @param text what will be written; the same without a seal, as it once was, may be there
-    private void refuseForeign(String text) {
-        if (!force && !isFree(text)) {
+    /// Throws a [Failure] if writing would overwrite a protected file and `--force` was not
+    /// given.
+    ///
+    /// @param text the content to write, or an empty string if it is not known yet
+    private void requireOverwritable(String text) {
+        if (!force && !canOverwrite(text)) {
             throw Failure.refused(
                     ("%s would overwrite %s, which was edited or was not"
                                     + " written by Ironwright")
@@ -108,19 +112,20 @@ public record OutputFile(Path path, String option, boolean force) {
         }
     }
 
-    /// A device or an empty file, as `mktemp` makes one, has nothing to lose.
-    private boolean isFree(String text) {
+    /// Returns true if overwriting loses nothing: the file is absent, empty or a device, is
+    /// unedited output of Ironwright, or equals `text` without its checksum.
+    private boolean canOverwrite(String text) {
         try {
             if (!Files.isRegularFile(path) || Files.size(path) == 0) {
                 return true;
             }
-            if (Files.size(path) > LARGEST) {
+            if (Files.size(path) > MAX_INSPECTED_BYTES) {
                 return false;
             }
-            var there = TextFile.read(path);
-            return FileChecksum.isWhole(there)
-                    || LegacyFileDetector.wrote(there)
-                    || there.equals(FileChecksum.without(text));
+            var existing = TextFile.read(path);
+            return FileChecksum.isWhole(existing)
+                    || LegacyFileDetector.wrote(existing)
+                    || existing.equals(FileChecksum.without(text));
         } catch (IOException _) {
             return false;
         }

@@ -26,13 +26,13 @@ public final class ParsedOptions {
         this.parsed = parsed;
     }
 
-    public Optional<String> parameter(int place) {
-        return parsed.hasMatchedPositional(place)
-                ? Optional.of(parsed.matchedPositionalValue(place, ""))
+    public Optional<String> parameter(int index) {
+        return parsed.hasMatchedPositional(index)
+                ? Optional.of(parsed.matchedPositionalValue(index, ""))
                 : Optional.empty();
     }
 
-    /// The options that were given, with their values; none for one that takes none.
+    /// Returns the given options with their values. A flag has an empty list.
     public Map<String, List<String>> options() {
         var options = new LinkedHashMap<String, List<String>>();
         for (var option : parsed.matchedOptionsSet()) {
@@ -43,7 +43,7 @@ public final class ParsedOptions {
         return options;
     }
 
-    /// The words that were given, as they were.
+    /// Returns the original arguments.
     public List<String> words() {
         return List.copyOf(parsed.originalArgs());
     }
@@ -56,29 +56,29 @@ public final class ParsedOptions {
         return Optional.ofNullable(parsed.matchedOptionValue(option, (String) null));
     }
 
-    /// All values of an option that may be repeated.
+    /// Returns all values of a repeatable option.
     public List<String> all(String option) {
         return parsed.matchedOptionValue(option, List.of());
     }
 
-    /// A whole number, at least 1.
+    /// Returns an option's value as a positive int.
     public Optional<Integer> number(String option) {
         return number(option, Integer.MAX_VALUE);
     }
 
-    /// A whole number from 1 to this.
-    public Optional<Integer> number(String option, int most) {
+    /// Returns an option's value as an int from 1 to `max`.
+    public Optional<Integer> number(String option, int max) {
         return text(option)
-                .map(text -> OptionValues.count(option, text, most))
+                .map(text -> OptionValues.count(option, text, max))
                 .map(Math::toIntExact);
     }
 
-    /// A whole number, at least 1, that may be large.
+    /// Returns an option's value as a positive long.
     public Optional<Long> large(String option) {
         return text(option).map(text -> OptionValues.count(option, text, Long.MAX_VALUE));
     }
 
-    /// Any whole number.
+    /// Returns an option's value as a long of any sign.
     public Optional<Long> seed(String option) {
         return text(option)
                 .map(text -> {
@@ -90,12 +90,12 @@ public final class ParsedOptions {
                 });
     }
 
-    /// A time such as `500ms`, `60s`, `5m` or `1h`.
+    /// Returns an option's value as a duration, such as `500ms`, `60s`, `5m` or `1h`.
     public Optional<Duration> time(String option) {
         return text(option).map(text -> OptionValues.time(option, text));
     }
 
-    /// One of these words; the first of them when the option was not given.
+    /// Returns an option's value, which must be one of `words` and defaults to the first.
     public String choice(String option, List<String> words) {
         return OptionValues.choice(option, text(option).orElse(words.getFirst()), words);
     }
@@ -111,7 +111,7 @@ public final class ParsedOptions {
         return Format.of(choice("--format", List.copyOf(Lists.newArrayList(known))));
     }
 
-    /// The network asked for instead of the protocol's own.
+    /// Returns the network that overrides the protocol's, if one was given.
     public Optional<Network> network(String option) {
         return text(option)
                 .map(label ->
@@ -120,10 +120,10 @@ public final class ParsedOptions {
                                 .findFirst()
                                 .orElseThrow(() ->
                                         OptionException.noSuchValue(
-                                                option, label, networkWords())));
+                                                option, label, networkChoices())));
     }
 
-    private static String networkWords() {
+    private static String networkChoices() {
         return "one of " + String.join(", ", networks());
     }
 
@@ -131,7 +131,7 @@ public final class ParsedOptions {
         return Arrays.stream(Network.values()).map(Network::label).toList();
     }
 
-    /// Values written `name=value`, by name; the last one of a name counts.
+    /// Returns an option's `name=value` pairs. The last value of a repeated name wins.
     public Map<String, String> settings(String option) {
         var settings = new LinkedHashMap<String, String>();
         for (var each : all(option)) {

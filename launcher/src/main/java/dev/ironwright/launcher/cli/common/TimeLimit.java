@@ -17,20 +17,21 @@ import java.util.function.Supplier;
 /// The time limit of a command, counted from its start.
 public final class TimeLimit {
 
-    private static final long LOOK_MILLIS = 50;
+    private static final long POLL_MILLIS = 50;
 
     private final long start = System.nanoTime();
-    private final Duration most;
+    private final Duration limit;
     private final Control control;
 
-    public TimeLimit(Duration most, Control control) {
-        this.most = most;
+    public TimeLimit(Duration limit, Control control) {
+        this.limit = limit;
         this.control = control;
     }
 
-    /// For a command that an interrupt ends while its model is loaded.
-    public TimeLimit(Duration most) {
-        this(most, new Control());
+    /// Creates a limit that cannot be cancelled. An interrupt during loading then ends the
+    /// process.
+    public TimeLimit(Duration limit) {
+        this(limit, new Control());
     }
 
     /// Loads a model, or throws a [Failure] if the time limit expires first.
@@ -42,9 +43,9 @@ public final class TimeLimit {
         return Duration.ofNanos(System.nanoTime() - start);
     }
 
-    /// What is left; never less than a millisecond.
+    /// Returns the remaining time, but at least a millisecond.
     public Duration left() {
-        var left = most.minus(elapsed());
+        var left = limit.minus(elapsed());
         return left.toMillis() < 1 ? Duration.ofMillis(1) : left;
     }
 
@@ -53,11 +54,11 @@ public final class TimeLimit {
     public <T> Optional<T> wait(String name, Supplier<T> work) {
         var task = new FutureTask<>(work::get);
         Thread.ofPlatform().daemon().name(name).start(task);
-        while (!control.stopped() && elapsed().compareTo(most) < 0) {
+        while (!control.stopped() && elapsed().compareTo(limit) < 0) {
             try {
                 return Optional.of(
                         Uninterruptibles.getUninterruptibly(
-                                task, LOOK_MILLIS, TimeUnit.MILLISECONDS));
+                                task, POLL_MILLIS, TimeUnit.MILLISECONDS));
             } catch (TimeoutException _) {
                 // Check the limits again.
             } catch (ExecutionException e) {

@@ -92,8 +92,8 @@ public final class CourseCommand implements Command {
                                 "this copy of Ironwright does not include the course",
                                 "Use a package or a checkout."))
                 .copyTo(folder);
-        console.say("Copied the course and the manual to " + folder + ".");
-        console.say("Start with course/README.md, and run the lessons' commands in that folder.");
+        console.print("Copied the course and the manual to " + folder + ".");
+        console.print("Start with course/README.md, and run the lessons' commands in that folder.");
         return ExitCode.OK;
     }
 
@@ -105,10 +105,11 @@ public final class CourseCommand implements Command {
             var program = given.text(PROGRAM).map(CourseCommand::archive);
             var handout = Handout.of(lab);
             new LabArchive(name, handout, program).write(file);
-            console.say("Wrote %s, which contains:".formatted(file));
-            handout.files().keySet().forEach(each -> console.say("  " + name + "/" + each));
-            program.ifPresent(_ -> console.say("  %s/ironwright, for offline use".formatted(name)));
-            handout.notes().forEach(console::say);
+            console.print("Wrote %s, which contains:".formatted(file));
+            handout.files().keySet().forEach(each -> console.print("  " + name + "/" + each));
+            program.ifPresent(
+                    _ -> console.print("  %s/ironwright, for offline use".formatted(name)));
+            handout.notes().forEach(console::print);
             return ExitCode.OK;
         } catch (LabException e) {
             throw Failure.refused(String.valueOf(e.getMessage()));

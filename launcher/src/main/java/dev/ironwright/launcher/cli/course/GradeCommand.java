@@ -36,15 +36,15 @@ import java.util.stream.Stream;
 public final class GradeCommand implements Command {
 
     private static final String ALL = "--all";
-    private static final String UNPROTECTED =
+    private static final String NO_SANDBOX_WARNING =
             "Submissions will run with your permissions and no sandbox, because"
                     + " bubblewrap (bwrap) is missing or does not work. Install it to isolate"
                     + " them.";
-    private static final Duration TIME = Duration.ofMinutes(2);
+    private static final Duration DEFAULT_TIME_LIMIT = Duration.ofMinutes(2);
 
     @Override
     public CommandSpec spec() {
-        var own =
+        var gradingOptions =
                 Options.list(
                         Options.value(
                                 ALL,
@@ -60,7 +60,8 @@ public final class GradeCommand implements Command {
                         Options.format());
         return Options.spec(
                         "Grades student submissions for a lab.",
-                        Stream.concat(own.stream(), GradeFiles.options().stream()).toList(),
+                        Stream.concat(gradingOptions.stream(), GradeFiles.options().stream())
+                                .toList(),
                         List.of(
                                 "grade course/lock course/lock/handout",
                                 "grade course/lock HandOver.java --format json",
@@ -91,31 +92,33 @@ public final class GradeCommand implements Command {
         }
         try {
             var lab = Lab.read(ShippedCourse.lab(given.parameter(0).orElseThrow()));
-            return given.has(ALL) ? all(lab, given, console) : one(lab, given, console);
+            return given.has(ALL) ? gradeAll(lab, given, console) : gradeOne(lab, given, console);
         } catch (LabException e) {
             throw Failure.refused(String.valueOf(e.getMessage()));
         }
     }
 
-    private static ExitCode one(Lab lab, ParsedOptions given, Console console) throws IOException {
-        var place = existing(given.parameter(1).orElseThrow());
+    private static ExitCode gradeOne(Lab lab, ParsedOptions given, Console console)
+            throws IOException {
+        var path = requireExisting(given.parameter(1).orElseThrow());
         var files = GradeFiles.of(given, List.of());
         var grader = grader(lab, given, Runtime.getRuntime().availableProcessors(), console);
-        var grade = grader.grade(Submission.read(place, lab));
+        var grade = grader.grade(Submission.read(path, lab));
         if (grader.isStopped()) {
             throw Failure.interrupted();
         }
         if (given.format() == Format.JSON) {
-            console.say(Json.write(GradeJson.of(grade)));
+            console.print(Json.write(GradeJson.of(grade)));
         } else {
-            console.say(new GradeText(grade, console.ink()).lines());
+            console.print(new GradeText(grade, console.style()).lines());
         }
         files.write(new GradeTable(lab, List.of(grade)));
         return ExitCode.OK;
     }
 
-    private static ExitCode all(Lab lab, ParsedOptions given, Console console) throws IOException {
-        var folder = existing(given.text(ALL).orElseThrow());
+    private static ExitCode gradeAll(Lab lab, ParsedOptions given, Console console)
+            throws IOException {
+        var folder = requireExisting(given.text(ALL).orElseThrow());
         var export = read(folder, lab);
         var submissions = export.submissions();
         if (submissions.isEmpty()) {
@@ -125,16 +128,16 @@ public final class GradeCommand implements Command {
         }
         var files = GradeFiles.of(given, submissions);
         int processors = Runtime.getRuntime().availableProcessors();
-        int atOnce = Math.min(processors, submissions.size());
-        var grader = grader(lab, given, processors / atOnce, console);
+        int parallelism = Math.min(processors, submissions.size());
+        var grader = grader(lab, given, processors / parallelism, console);
         var isText = given.format() == Format.TEXT;
         var grades =
-                new Batch(grader, atOnce)
+                new Batch(grader, parallelism)
                         .grade(
                                 submissions,
                                 grade -> {
                                     if (isText) {
-                                        console.say(GradeTable.lines(grade));
+                                        console.print(GradeTable.lines(grade));
                                     }
                                 });
         if (grader.isStopped()) {
@@ -142,15 +145,15 @@ public final class GradeCommand implements Command {
         }
         var table = new GradeTable(lab, grades);
         if (isText) {
-            console.say("");
+            console.print("");
             if (!export.unassigned().isEmpty()) {
-                console.say("Files that belong to no submission:");
-                export.unassignedLines().forEach(line -> console.say("  " + line));
-                console.say("");
+                console.print("Files that belong to no submission:");
+                export.unassignedLines().forEach(line -> console.print("  " + line));
+                console.print("");
             }
-            console.say(table.summary(export.unassigned()));
+            console.print(table.summary(export.unassigned()));
         } else {
-            console.say(Json.write(GradeJson.of(lab, grades, export.unassigned())));
+            console.print(Json.write(GradeJson.of(lab, grades, export.unassigned())));
         }
         files.write(table);
         return ExitCode.OK;
@@ -166,25 +169,28 @@ public final class GradeCommand implements Command {
         }
     }
 
-    private static Path existing(String name) {
-        var place = Path.of(name);
-        if (!Files.exists(place)) {
+    private static Path requireExisting(String name) {
+        var path = Path.of(name);
+        if (!Files.exists(path)) {
             throw Failure.refused("no such file or folder: " + name);
         }
-        return place;
+        return path;
     }
 
-    /// @param workers the threads that each submission may search with
+    /// Creates a grader with the limits from the command line, and warns if no sandbox is
+    /// available.
+    ///
+    /// @param workers the number of search threads for each submission
     private static Grader grader(Lab lab, ParsedOptions given, int workers, Console console) {
         var memory =
                 given.text("--memory")
                         .map(text -> OptionValues.memory("--memory", text))
                         .orElse(1L << 30);
-        var time = given.time("--max-time").orElse(TIME);
+        var time = given.time("--max-time").orElse(DEFAULT_TIME_LIMIT);
         var sandbox = Sandbox.find();
         // Students who grade their own work need no protection from it.
         if (!sandbox.isThere() && (given.has(ALL) || !PublicLab.isPublic(lab))) {
-            console.note(LineWrapper.fold(UNPROTECTED, "  "));
+            console.note(LineWrapper.fold(NO_SANDBOX_WARNING, "  "));
         }
         var grader = new Grader(lab, new Grader.Limits(time, memory, workers), sandbox);
         Interruption.onFirst(grader::stop);

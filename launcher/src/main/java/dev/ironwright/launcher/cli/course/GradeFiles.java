@@ -52,26 +52,27 @@ record GradeFiles(
 
     /// Validates the output files before grading starts.
     ///
-    /// @param several the submissions of --all; none when there is only one
-    static GradeFiles of(ParsedOptions given, List<Submission> several) {
+    /// @param submissions the submissions of --all; none when there is only one
+    static GradeFiles of(ParsedOptions given, List<Submission> submissions) {
         var gradescope = new ArrayList<OutputFile>();
         given.text(GRADESCOPE)
                 .ifPresent(name -> {
-                    if (several.isEmpty()) {
+                    if (submissions.isEmpty()) {
                         gradescope.add(OutputFile.of(GRADESCOPE, name, given));
                     }
                     var file =
                             new OutputFile(Path.of(name), GRADESCOPE, OutputFile.isForced(given));
                     var used = new HashSet<String>();
-                    for (var submission : several) {
-                        var own = file.beside(uniqueFileName(submission.name(), used)).path();
-                        gradescope.add(OutputFile.of(GRADESCOPE, own.toString(), given));
+                    for (var submission : submissions) {
+                        var path = file.beside(uniqueFileName(submission.name(), used)).path();
+                        gradescope.add(OutputFile.of(GRADESCOPE, path.toString(), given));
                     }
                 });
         return new GradeFiles(file(CSV, given), file(JUNIT, given), gradescope);
     }
 
-    /// Names from an archive may be invalid or indistinguishable on this file system.
+    /// Converts a submission's name to a file name that is valid on this file system and
+    /// differs, ignoring case, from those in `used`.
     private static String uniqueFileName(String name, Set<String> used) {
         var valid = name.replaceAll("[\\\\/:*?\"<>|\\p{Cntrl}]", "_");
         try {

@@ -43,7 +43,7 @@ import java.util.Optional;
 public final class ConformCommand implements Command {
 
     /// The number of final steps to print. `--trace` saves the others too.
-    private static final int PRINTED = 5;
+    private static final int PRINTED_STEPS = 5;
 
     @Override
     public CommandSpec spec() {
@@ -83,43 +83,44 @@ public final class ConformCommand implements Command {
     public ExitCode run(ParsedOptions options, Console console) throws IOException {
         var folder = Path.of(options.parameter(0).orElseThrow());
         var file = TraceFile.of(options);
-        file.refuseBesideJson(options.format());
+        file.rejectStdoutConflict(options.format());
         if (!Files.isDirectory(folder)) {
             throw Failure.refused(
                     "no such folder: " + folder,
                     "Specify the folder given by `log = FOLDER` in the hosts'" + " configuration.");
         }
         try (var logs = new Logs(folder, StepLog.ENDING)) {
-            return follow(logs, folder, options, file, console);
+            return validate(logs, folder, options, file, console);
         } catch (UnreadableLogException e) {
             throw Failure.refused(String.valueOf(e.getMessage()));
         }
     }
 
-    private static ExitCode follow(
+    private static ExitCode validate(
             Logs logs, Path folder, ParsedOptions options, TraceFile file, Console console)
             throws IOException {
-        var whole = load(logs, options, console);
-        var claims = logs.checkableClaims(whole.instance());
-        var asked = whole.claiming(claims, options.network("--network"));
-        var answer = logs.follow(asked.instance());
-        var way = way(answer);
-        var hosts = way.map(RecentSteps::instance).orElse(asked.instance());
-        var ready = new Ready(asked.spec(), asked.loaded(), hosts);
+        var fullModel = load(logs, options, console);
+        var claims = logs.checkableClaims(fullModel.instance());
+        var checkedModel = fullModel.claiming(claims, options.network("--network"));
+        var result = logs.follow(checkedModel.instance());
+        var recentSteps = recentSteps(result);
+        var instance = recentSteps.map(RecentSteps::instance).orElse(checkedModel.instance());
+        var ready = new Ready(checkedModel.spec(), checkedModel.loaded(), instance);
         var trace =
-                way.map(RecentSteps::trace)
-                        .map(it -> ready.trace(it, label(answer), property(answer)));
+                recentSteps
+                        .map(RecentSteps::trace)
+                        .map(it -> ready.trace(it, label(result), property(result)));
         if (options.format() == Format.JSON) {
             var json =
                     ConformanceJson.of(
-                            ready.spec(), ready.instance(), label(answer), answer, trace);
-            console.say(Json.write(json));
+                            ready.spec(), ready.instance(), label(result), result, trace);
+            console.print(Json.write(json));
         } else {
-            console.say(lines(answer, ready, claims.size(), folder, console));
+            console.print(lines(result, ready, claims.size(), folder, console));
         }
         var written = file.write(trace, console);
         written.note().ifPresent(console::note);
-        return written.exit() == ExitCode.OK ? exit(answer) : written.exit();
+        return written.exit() == ExitCode.OK ? exit(result) : written.exit();
     }
 
     private static Ready load(Logs logs, ParsedOptions options, Console console)
@@ -156,30 +157,30 @@ public final class ConformCommand implements Command {
                 .load(loaded);
     }
 
-    private static ExitCode exit(ConformanceResult answer) {
-        return switch (answer) {
+    private static ExitCode exit(ConformanceResult result) {
+        return switch (result) {
             case ConformanceResult.Agrees _ -> ExitCode.OK;
             case ConformanceResult.Differs _ -> ExitCode.DIFFERS;
             case ConformanceResult.Violated _ -> ExitCode.VIOLATED;
         };
     }
 
-    private static String label(ConformanceResult answer) {
-        return switch (answer) {
+    private static String label(ConformanceResult result) {
+        return switch (result) {
             case ConformanceResult.Agrees _ -> "agrees";
             case ConformanceResult.Differs _ -> "differs";
             case ConformanceResult.Violated _ -> "violated";
         };
     }
 
-    private static Optional<String> property(ConformanceResult answer) {
-        return answer instanceof ConformanceResult.Violated violated
+    private static Optional<String> property(ConformanceResult result) {
+        return result instanceof ConformanceResult.Violated violated
                 ? Optional.of(violated.violation().property())
                 : Optional.empty();
     }
 
-    private static Optional<RecentSteps> way(ConformanceResult answer) {
-        return switch (answer) {
+    private static Optional<RecentSteps> recentSteps(ConformanceResult result) {
+        return switch (result) {
             case ConformanceResult.Agrees _ -> Optional.empty();
             case ConformanceResult.Differs differs -> Optional.of(differs.way());
             case ConformanceResult.Violated violated -> Optional.of(violated.way());
@@ -187,16 +188,16 @@ public final class ConformCommand implements Command {
     }
 
     private static List<String> lines(
-            ConformanceResult answer, Ready ready, int claims, Path folder, Console console) {
+            ConformanceResult result, Ready ready, int claims, Path folder, Console console) {
         var lines = new ArrayList<String>();
-        var style = console.ink();
-        way(answer)
+        var style = console.style();
+        recentSteps(result)
                 .map(RecentSteps::trace)
                 .ifPresent(trace -> {
                     lines.addAll(lastSteps(trace, ready, new TraceText(style)));
                     lines.add("");
                 });
-        var extent = answer.extent();
+        var extent = result.extent();
         lines.addAll(
                 LineWrapper.fold(
                         "%s of %s replayed; %s checked in %s."
@@ -214,21 +215,21 @@ public final class ConformCommand implements Command {
                                     + String.join(", ", extent.slow()),
                             "  "));
         }
-        var end =
-                switch (answer) {
+        var verdictLine =
+                switch (result) {
                     case ConformanceResult.Agrees _ ->
                             style.good("Agrees: ") + ready.spec() + " allows every logged step.";
-                    case ConformanceResult.Differs(var _, var place, var what, var _) ->
-                            style.bad("Differs: ") + place + ": " + what;
-                    case ConformanceResult.Violated(var _, var place, var violation, var _) ->
+                    case ConformanceResult.Differs(var _, var location, var mismatch, var _) ->
+                            style.bad("Differs: ") + location + ": " + mismatch;
+                    case ConformanceResult.Violated(var _, var location, var violation, var _) ->
                             style.bad("Violated: ")
-                                    + place
+                                    + location
                                     + ": "
                                     + ModelWords.tuple(violation.tuple(), ready.instance())
                                     + " is false after this step.";
                 };
-        lines.addAll(LineWrapper.fold(end, "  "));
-        if (!(answer instanceof ConformanceResult.Agrees)) {
+        lines.addAll(LineWrapper.fold(verdictLine, "  "));
+        if (!(result instanceof ConformanceResult.Agrees)) {
             lines.add(
                     "See it in the window: ./ironwright window %s %s"
                             .formatted(ready.spec(), folder));
@@ -236,11 +237,11 @@ public final class ConformCommand implements Command {
         return lines;
     }
 
-    /// The state before them, which holds all that was ever sent, is shown only when it is the
-    /// first.
+    /// Formats the last steps of a trace. The state before them is printed only if it is the
+    /// initial state, because a later one lists every packet sent so far.
     private static List<String> lastSteps(Trace trace, Ready ready, TraceText text) {
         var steps = trace.transitions();
-        int first = Math.max(0, steps.size() - PRINTED);
+        int first = Math.max(0, steps.size() - PRINTED_STEPS);
         if (first == 0) {
             return text.lines(TraceTree.of(trace, ready.instance()));
         }

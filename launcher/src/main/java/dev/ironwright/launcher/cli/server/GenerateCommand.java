@@ -69,14 +69,14 @@ public final class GenerateCommand implements Command {
                         .orElseThrow(GenerateCommand::missingOutputDirectory);
         var choice = ModelChoice.of(options);
         var plan = options.search().plan();
-        var again = again(choice, options);
+        var rerunCommand = rerunCommand(choice, options);
         var ready = choice.load();
-        var text = new HeaderText(console.ink());
-        console.say(text.header(ready.spec(), ready.instance(), again));
-        console.say("");
+        var text = new HeaderText(console.style());
+        console.print(text.header(ready.spec(), ready.instance(), rerunCommand));
+        console.print("");
         var output =
                 new Generation.Output(
-                        folder, options.has("--keep"), OutputFile.isForced(options), again);
+                        folder, options.has("--keep"), OutputFile.isForced(options), rerunCommand);
         var generation =
                 new Generation(
                         ready.spec(),
@@ -91,7 +91,7 @@ public final class GenerateCommand implements Command {
         var result =
                 TerminalRunner.run(
                         console, control, line -> generation.run(control, new ProgressText(line)));
-        console.say(result.document());
+        console.print(result.document());
         return switch (result.status()) {
             case WRITTEN -> ExitCode.OK;
             case DIFFERENT -> ExitCode.DIFFERS;
@@ -104,7 +104,7 @@ public final class GenerateCommand implements Command {
         return OptionException.noSuchValue("--out", "", "a folder, such as --out lock");
     }
 
-    private static String again(ModelChoice choice, ParsedOptions options) {
+    private static String rerunCommand(ModelChoice choice, ParsedOptions options) {
         return new CommandLineBuilder("generate")
                 .parameter(choice.spec())
                 .classPath(choice.classPath())

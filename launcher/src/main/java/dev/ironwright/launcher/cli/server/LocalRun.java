@@ -38,10 +38,10 @@ import java.util.stream.IntStream;
 /// Implements the local mode of `run`, which starts every server as a process on this machine.
 record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Console console) {
 
-    private static final int MOST_SERVERS = 32;
+    private static final int MAX_SERVERS = 32;
     static final String APPLICATION = "application";
 
-    /// The constant of a model's `Application` that `--app` names.
+    /// Returns the constant of a model's `Application` enum that `--app` selects.
     static String application(String name) {
         return name.endsWith(".java") ? "custom" : name.replace('-', '_');
     }
@@ -54,15 +54,15 @@ record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Co
         }
         var settings = new LinkedHashMap<>(given.settings("--set"));
         given.text("--app").ifPresent(name -> settings.put(APPLICATION, application(name)));
-        var counts = counts(ready.loaded(), code, settings);
-        given.number("--local", MOST_SERVERS)
+        var counts = serverCounts(ready.loaded(), code, settings);
+        given.number("--local", MAX_SERVERS)
                 .ifPresent(count -> counts.put(code.serverRoles().getFirst(), count));
         settings.keySet().retainAll(code.parameters().keySet());
         checkParameters(code, counts, settings);
         var folder = Files.createTempDirectory("ironwright-run-");
         if (given.format() == Format.TEXT) {
-            console.say(head(counts, folder));
-            console.say("");
+            console.print(header(counts, folder));
+            console.print("");
         }
         var log = given.text("--log").map(Path::of);
         boolean udp = given.choice("--transport", List.of("tcp", "udp")).equals("udp");
@@ -70,7 +70,7 @@ record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Co
                 new ServerProcesses.Setting(counts, settings, !given.has("--in-memory"), log, udp);
         try (var servers = ServerProcesses.start(code, generated.command(), folder, setting)) {
             return given.has("--bench")
-                    ? Measurement.of(given).take(code, servers, console)
+                    ? Measurement.of(given).run(code, servers, console)
                     : watch(new LocalCluster(servers, console));
         } finally {
             MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
@@ -83,7 +83,7 @@ record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Co
             interrupted.set(true);
             cluster.stop();
         });
-        Thread.ofPlatform().daemon().name("commands").start(() -> listen(cluster));
+        Thread.ofPlatform().daemon().name("commands").start(() -> readCommands(cluster));
         try {
             if (ready.instance().setup().serves()) {
                 cluster.serve(generated.code(), request(given), given.time("--for"));
@@ -100,13 +100,13 @@ record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Co
         return options.text("--request").orElse("1=1");
     }
 
-    private static void listen(LocalCluster cluster) {
+    private static void readCommands(LocalCluster cluster) {
         var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        in.lines().forEach(cluster::type);
+        in.lines().forEach(cluster::submitCommand);
     }
 
-    /// How many servers there are of each role, as the model says.
-    private static Map<String, Integer> counts(
+    /// Returns the model's number of hosts for each server role, and rejects unknown settings.
+    private static Map<String, Integer> serverCounts(
             Loaded loaded, HostCode code, Map<String, String> settings) {
         var bounds = loaded.model().bounds().bounds().stream().map(Bound::name).toList();
         for (var name : settings.keySet()) {
@@ -120,10 +120,10 @@ record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Co
                                                 : String.join(", ", code.parameters().keySet())));
             }
         }
-        // The model is explored with small values only, the servers take others as well.
-        var ofModel = new LinkedHashMap<>(settings);
-        ofModel.keySet().removeAll(code.parameters().keySet());
-        var setup = loaded.model().within(ofModel, Optional.empty()).setup();
+        // Server parameters may exceed the small ranges that the model allows.
+        var modelSettings = new LinkedHashMap<>(settings);
+        modelSettings.keySet().removeAll(code.parameters().keySet());
+        var setup = loaded.model().within(modelSettings, Optional.empty()).setup();
         var counts = new LinkedHashMap<String, Integer>();
         setup.roles().stream()
                 .filter(role -> code.serverRoles().contains(role.name()))
@@ -144,7 +144,7 @@ record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Co
         }
     }
 
-    private List<String> head(Map<String, Integer> counts, Path folder) {
+    private List<String> header(Map<String, Integer> counts, Path folder) {
         var servers =
                 counts.entrySet().stream()
                         .map(each -> Words.count(each.getValue(), each.getKey()))

@@ -21,19 +21,19 @@ import java.util.concurrent.TimeoutException;
 /// Measures server throughput and latency for `run --bench`.
 record Measurement(Benchmark.Load load, Workload workload, Format format) {
 
-    private static final int MOST_CLIENTS = 1024;
-    private static final int MOST_CHARACTERS = 1 << 16;
-    private static final int CLIENTS_A_CONNECTION = 64;
+    private static final int MAX_CLIENTS = 1024;
+    private static final int MAX_VALUE_SIZE = 1 << 16;
+    private static final int CLIENTS_PER_CONNECTION = 64;
     private static final int KEYS = 1000;
     private static final Duration WARM_UP = Duration.ofSeconds(30);
 
     static Measurement of(ParsedOptions options) {
-        int clients = options.number("--clients", MOST_CLIENTS).orElse(1);
+        int clients = options.number("--clients", MAX_CLIENTS).orElse(1);
         var time = options.time("--bench").orElseThrow();
-        int connections = Math.ceilDiv(clients, CLIENTS_A_CONNECTION);
+        int connections = Math.ceilDiv(clients, CLIENTS_PER_CONNECTION);
         var request = LocalRun.request(options).getBytes(StandardCharsets.UTF_8);
         var workload =
-                options.number("--value-size", MOST_CHARACTERS)
+                options.number("--value-size", MAX_VALUE_SIZE)
                         .map(Measurement::puts)
                         .orElseGet(() -> Workload.fixed(request));
         var load = new Benchmark.Load(clients, connections, WARM_UP, time);
@@ -46,11 +46,11 @@ record Measurement(Benchmark.Load load, Workload workload, Format format) {
                 "%d=%s".formatted(random.nextInt(KEYS), value).getBytes(StandardCharsets.UTF_8);
     }
 
-    ExitCode take(HostCode code, ServerProcesses servers, Console console) throws IOException {
+    ExitCode run(HostCode code, ServerProcesses servers, Console console) throws IOException {
         Interruption.onFirst(Thread.currentThread()::interrupt);
         try {
             var result = Benchmark.run(code, servers.configuration(), workload, load);
-            console.say(format == Format.JSON ? result.json() : result.text().stripTrailing());
+            console.print(format == Format.JSON ? result.json() : result.text().stripTrailing());
             return ExitCode.OK;
         } catch (TimeoutException e) {
             throw new IOException("the servers do not respond: " + e.getMessage(), e);

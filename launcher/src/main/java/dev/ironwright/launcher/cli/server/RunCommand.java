@@ -31,10 +31,10 @@ import java.util.Optional;
 public final class RunCommand implements Command {
 
     /// The options that apply only to a local cluster.
-    private static final List<String> OF_LOCAL =
+    private static final List<String> LOCAL_ONLY_OPTIONS =
             List.of("--local", "--set", "--log", "--for", "--request", "--bench", "--transport");
 
-    private static final List<String> OF_BENCH = List.of("--clients", "--value-size");
+    private static final List<String> BENCH_ONLY_OPTIONS = List.of("--clients", "--value-size");
 
     @Override
     public CommandSpec spec() {
@@ -102,34 +102,34 @@ public final class RunCommand implements Command {
     @Override
     public ExitCode run(ParsedOptions given, Console console) throws IOException {
         if (!given.has("--bench")) {
-            refuse(given, OF_BENCH, "needs --bench, as in --bench 10s");
+            rejectOptions(given, BENCH_ONLY_OPTIONS, "needs --bench, as in --bench 10s");
         }
         var ready = model(given);
         var generated = servers(ready, given, console);
         try {
             return given.has("--replica") || given.has("--config")
-                    ? replica(given, generated.code())
+                    ? runReplica(given, generated.code())
                     : new LocalRun(given, ready, generated, console).run();
         } catch (BadConfigurationException e) {
             throw Failure.refused(String.valueOf(e.getMessage()));
         }
     }
 
-    /// Runs one server in this process, which ends with it.
-    private static ExitCode replica(ParsedOptions given, HostCode code)
+    /// Runs the server selected by `--replica` in this process, until the process exits.
+    private static ExitCode runReplica(ParsedOptions given, HostCode code)
             throws BadConfigurationException {
-        refuse(
+        rejectOptions(
                 given,
-                OF_LOCAL,
+                LOCAL_ONLY_OPTIONS,
                 "applies only to run --local; omit it, and configure the server in"
                         + " the --config file");
         var file = given.text("--config").orElseThrow(() -> missing("--config", "cluster.conf"));
-        var word = given.text("--replica").orElseThrow(() -> missing("--replica", "0"));
+        var replica = given.text("--replica").orElseThrow(() -> missing("--replica", "0"));
         var configuration = ClusterConfiguration.read(Path.of(file), code);
-        var said = configuration.parameters().getOrDefault(LocalRun.APPLICATION, "");
+        var configured = configuration.parameters().getOrDefault(LocalRun.APPLICATION, "");
         given.text("--app")
                 .map(LocalRun::application)
-                .filter(application -> !application.equalsIgnoreCase(said))
+                .filter(application -> !application.equalsIgnoreCase(configured))
                 .ifPresent(application -> {
                     throw Failure.refused(
                             "--app does not match the application in the"
@@ -140,17 +140,18 @@ public final class RunCommand implements Command {
         var servers = configuration.servers();
         var server =
                 servers.stream()
-                        .filter(each -> each.toString().equals(word) || isAt(servers, each, word))
+                        .filter(each ->
+                                each.toString().equals(replica) || hasIndex(servers, each, replica))
                         .findFirst()
                         .orElseThrow(() ->
                                 OptionException.noSuchValue(
-                                        "--replica", word, "one of " + servers));
+                                        "--replica", replica, "one of " + servers));
         Interruption.onFirst(() -> new Thread(() -> System.exit(0), "exit").start());
         Server.main(code, new String[] {"--host", server.toString(), "--config", file});
         return ExitCode.OK;
     }
 
-    private static void refuse(ParsedOptions given, List<String> options, String why) {
+    private static void rejectOptions(ParsedOptions given, List<String> options, String why) {
         options.stream()
                 .filter(given::has)
                 .findFirst()
@@ -159,8 +160,8 @@ public final class RunCommand implements Command {
                 });
     }
 
-    private static boolean isAt(List<HostName> servers, HostName server, String place) {
-        return place.equals(String.valueOf(servers.indexOf(server)));
+    private static boolean hasIndex(List<HostName> servers, HostName server, String index) {
+        return index.equals(String.valueOf(servers.indexOf(server)));
     }
 
     private static Failure missing(String option, String example) {

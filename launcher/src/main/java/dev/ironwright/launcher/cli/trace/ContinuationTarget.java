@@ -86,8 +86,8 @@ public sealed interface ContinuationTarget {
         }
     }
 
-    static ExitCode exit(PathFinder.Way way) {
-        return switch (way) {
+    static ExitCode exit(PathFinder.Way result) {
+        return switch (result) {
             case PathFinder.Way.Found _ -> ExitCode.OK;
             case PathFinder.Way.None _ -> ExitCode.UNREACHED;
             case PathFinder.Way.Unknown(var limit, var _) ->

@@ -116,7 +116,7 @@ public final class ReduceCommand implements Command {
                                         "the trace names no model",
                                         "Specify the model after the file name."));
         var ready = TraceCommand.choice(spec, file, options).load();
-        var trace = replayed(ready, file);
+        var trace = replay(ready, file);
         var network = ready.instance().setup().network();
         var refusal = Interleaving.refusal(trace, network);
         if (refusal.isPresent()) {
@@ -139,7 +139,7 @@ public final class ReduceCommand implements Command {
         return reduce(log, options, console);
     }
 
-    private static Trace replayed(Ready ready, ItfFile file) {
+    private static Trace replay(Ready ready, ItfFile file) {
         return switch (new ItfReplay(ready.instance()).follow(file.story())) {
             case ItfReplay.Answer.Accepted(var trace) -> trace;
             case ItfReplay.Answer.NoSuchStart _, ItfReplay.Answer.Refused _ ->
@@ -151,26 +151,26 @@ public final class ReduceCommand implements Command {
 
     private static ExitCode reduce(EventLog log, ParsedOptions options, Console console) {
         var file = options.parameter(0).orElseThrow();
-        var text = new ReductionText(console.ink());
+        var text = new ReductionText(console.style());
         var json = options.format() == Format.JSON;
-        var breach = Obligation.breach(log);
-        if (breach.isPresent()) {
-            console.say(
+        var violation = Obligation.breach(log);
+        if (violation.isPresent()) {
+            console.print(
                     json
-                            ? List.of(Json.write(ReductionJson.of(file, log, breach.get())))
-                            : text.lines(breach.get()));
-            var verdict = REFUSED + ":" + breach.get().rule().label();
-            return ending(verdict, ExitCode.ASSUMPTION, options, console);
+                            ? List.of(Json.write(ReductionJson.of(file, log, violation.get())))
+                            : text.lines(violation.get()));
+            var verdict = REFUSED + ":" + violation.get().rule().label();
+            return exitCode(verdict, ExitCode.ASSUMPTION, options, console);
         }
         var reduced = LiptonReduction.of(log);
         if (json) {
-            console.say(Json.write(ReductionJson.of(file, log, reduced)));
-            return ending(REDUCED, ExitCode.OK, options, console);
+            console.print(Json.write(ReductionJson.of(file, log, reduced)));
+            return exitCode(REDUCED, ExitCode.OK, options, console);
         }
-        console.say(text.lines(log, reduced));
-        console.say("");
-        console.say(LineWrapper.fold(text.sentence(log, reduced), "  "));
-        return ending(REDUCED, ExitCode.OK, options, console);
+        console.print(text.lines(log, reduced));
+        console.print("");
+        console.print(LineWrapper.fold(text.sentence(log, reduced), "  "));
+        return exitCode(REDUCED, ExitCode.OK, options, console);
     }
 
     private static void checkExpected(ParsedOptions options) {
@@ -185,12 +185,14 @@ public final class ReduceCommand implements Command {
                 });
     }
 
-    /// @param verdict with the rule that is broken, when one is
-    private static ExitCode ending(
-            String verdict, ExitCode otherwise, ParsedOptions options, Console console) {
+    /// Returns the exit code, comparing the verdict with `--expect` if that was given.
+    ///
+    /// @param verdict `reduced`, or `refused:RULE` with the violated rule
+    private static ExitCode exitCode(
+            String verdict, ExitCode defaultCode, ParsedOptions options, Console console) {
         var expected = options.text("--expect");
         if (expected.isEmpty()) {
-            return otherwise;
+            return defaultCode;
         }
         if (verdict.equals(expected.get()) || verdict.startsWith(expected.get() + ":")) {
             return ExitCode.OK;

@@ -100,7 +100,8 @@ record SaveAs(OutputFile file, SaveAs.Part part, Optional<Integer> picture) {
     }
 
     /// Writes the files, and prints a confirmation and any warnings.
-    void write(ItfFile about, Trace trace, Instance instance, Console console) throws IOException {
+    void write(ItfFile itfFile, Trace trace, Instance instance, Console console)
+            throws IOException {
         var export =
                 switch (part) {
                     case PICTURE -> picture(picture.orElseThrow(), trace, instance);
@@ -109,10 +110,10 @@ record SaveAs(OutputFile file, SaveAs.Part part, Optional<Integer> picture) {
                             FileFormats.EXECUTION
                                     .of(file.path())
                                     .orElseThrow()
-                                    .export(execution(about, trace, instance));
+                                    .export(execution(itfFile, trace, instance));
                 };
         file.writeAll(export.files(file.path()));
-        console.say("Saved to " + export.destination(file.path()) + ".");
+        console.print("Saved to " + export.destination(file.path()) + ".");
         console.note(export.warnings());
     }
 
@@ -148,28 +149,28 @@ record SaveAs(OutputFile file, SaveAs.Part part, Optional<Integer> picture) {
                 .export(new PictureDrawing(diagram, PictureColours.LIGHT));
     }
 
-    private static Execution execution(ItfFile about, Trace trace, Instance instance) {
-        var model = about.model().orElse(instance.model().name());
-        var title = about.verdict().map(verdict -> model + " – " + verdict).orElse(model);
+    private static Execution execution(ItfFile itfFile, Trace trace, Instance instance) {
+        var model = itfFile.model().orElse(instance.model().name());
+        var title = itfFile.verdict().map(verdict -> model + " – " + verdict).orElse(model);
         var settings = new ArrayList<String>();
-        about.settings().forEach((name, value) -> settings.add(name + "=" + value));
+        itfFile.settings().forEach((name, value) -> settings.add(name + "=" + value));
         var execution =
                 Execution.of(
                         title,
                         settings.isEmpty() ? List.of() : List.of(String.join("  ", settings)),
                         trace,
                         instance,
-                        about.loop().map(OptionalInt::of).orElseGet(OptionalInt::empty));
+                        itfFile.loop().map(OptionalInt::of).orElseGet(OptionalInt::empty));
         return execution
-                .withNotes(about.notes())
-                .showing(execution.visible().withFailing(endsInError(about)));
+                .withNotes(itfFile.notes())
+                .showing(execution.visible().withFailing(endsInError(itfFile)));
     }
 
-    private static boolean endsInError(ItfFile about) {
-        return switch (about.verdict().orElse("").split(" ", 2)[0]) {
+    private static boolean endsInError(ItfFile itfFile) {
+        return switch (itfFile.verdict().orElse("").split(" ", 2)[0]) {
             case "violated", "not-inductive", "deadlock", "error" -> true;
             case "liveness" ->
-                    about.loop().stream().allMatch(it -> it == about.story().length() - 1);
+                    itfFile.loop().stream().allMatch(it -> it == itfFile.story().length() - 1);
             default -> false;
         };
     }

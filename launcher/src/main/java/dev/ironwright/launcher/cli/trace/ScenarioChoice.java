@@ -28,13 +28,13 @@ import java.util.stream.Stream;
 /// @param model the name or path of the scenario's model
 public record ScenarioChoice(Scenario scenario, String model) {
 
-    private static final String ENDING = ".scenario";
+    private static final String EXTENSION = ".scenario";
 
     /// A scenario bundled with a built-in protocol.
     public record BuiltIn(String model, String name, String text) {
 
         String title() {
-            return Scenario.parse(name + ENDING, text).title();
+            return Scenario.parse(name + EXTENSION, text).title();
         }
 
         String spec() {
@@ -42,7 +42,7 @@ public record ScenarioChoice(Scenario scenario, String model) {
         }
     }
 
-    /// All built-in scenarios, by model and name.
+    /// Returns all built-in scenarios, ordered by model and name.
     public static List<BuiltIn> builtIn() {
         return Library.builtIn().entries().stream()
                 .flatMap(entry ->
@@ -54,12 +54,12 @@ public record ScenarioChoice(Scenario scenario, String model) {
     }
 
     private static String nameOf(String file) {
-        return file.substring(0, file.length() - ENDING.length());
+        return file.substring(0, file.length() - EXTENSION.length());
     }
 
     static ScenarioChoice of(String spec) throws IOException {
         var path = Path.of(spec);
-        if (spec.endsWith(ENDING) && Files.isRegularFile(path)) {
+        if (spec.endsWith(EXTENSION) && Files.isRegularFile(path)) {
             var scenario = Scenario.parse(spec, read(path));
             return new ScenarioChoice(scenario, modelOf(path, scenario));
         }
@@ -70,7 +70,7 @@ public record ScenarioChoice(Scenario scenario, String model) {
                         .toList();
         return switch (named.size()) {
             case 1 -> of(named.getFirst());
-            case 0 -> beginning(spec).orElseThrow(() -> unknown(spec, all));
+            case 0 -> emptyScenario(spec).orElseThrow(() -> unknown(spec, all));
             default ->
                     throw Failure.refused(
                             "several scenarios are named " + spec,
@@ -88,40 +88,41 @@ public record ScenarioChoice(Scenario scenario, String model) {
         }
     }
 
-    /// The model that a scenario names: the one beside its file goes before one of that path here.
+    /// Resolves a scenario's model. A path relative to the scenario file takes precedence over
+    /// one relative to the working directory.
     private static String modelOf(Path path, Scenario scenario) {
         var folder = path.toAbsolutePath().resolveSibling("");
         return ModelPlace.in(folder, scenario.model()).orElse(scenario.model());
     }
 
     private static ScenarioChoice of(BuiltIn chosen) {
-        var scenario = Scenario.parse(chosen.name() + ENDING, chosen.text());
+        var scenario = Scenario.parse(chosen.name() + EXTENSION, chosen.text());
         return new ScenarioChoice(scenario, scenario.model());
     }
 
-    /// A model instead of a scenario: the one in which nothing has happened yet.
-    private static Optional<ScenarioChoice> beginning(String spec) {
+    /// Returns a scenario without steps if the argument names a model instead of a scenario.
+    private static Optional<ScenarioChoice> emptyScenario(String spec) {
         var known = Library.builtIn().entry(spec.replaceFirst(":.*", "")).isPresent();
         if (!known && !Files.exists(Path.of(spec.replaceFirst(":[^:/\\\\]*$", "")))) {
             return Optional.empty();
         }
-        var none =
+        var empty =
                 new Scenario(
                         spec, "Initial state", "", spec, Map.of(), Optional.empty(), List.of());
-        return Optional.of(new ScenarioChoice(none, spec));
+        return Optional.of(new ScenarioChoice(empty, spec));
     }
 
     private static Failure unknown(String spec, List<BuiltIn> all) {
         var names = all.stream().flatMap(each -> Stream.of(each.name(), each.spec())).toList();
         var message = "no such scenario: " + spec;
         return ClosestName.to(spec, names)
-                .map(near -> Failure.refused(message, "Did you mean " + near + "?"))
+                .map(suggestion -> Failure.refused(message, "Did you mean " + suggestion + "?"))
                 .orElseGet(() ->
                         Failure.refused(
                                 message, "Run ./ironwright scenario to list the scenarios."));
     }
 
-    /// The model within the scenario's bounds, where no others are given.
+    /// Loads the model with the scenario's bounds and network, unless options override them.
     ModelChoice.Ready load(ParsedOptions options) {
         var settings = new LinkedHashMap<>(scenario.settings());
         settings.putAll(options.settings("--set"));

@@ -82,8 +82,8 @@ public final class ScenarioCommand implements Command {
     @Override
     public ExitCode run(ParsedOptions options, Console console) throws IOException {
         var file = TraceFile.of(options);
-        var kept = ScenarioFile.of(options);
-        file.refuseBesideJson(options.format());
+        var scenarioFile = ScenarioFile.of(options);
+        file.rejectStdoutConflict(options.format());
         if (options.parameter(0).isEmpty()) {
             return list(options, console);
         }
@@ -95,22 +95,35 @@ public final class ScenarioCommand implements Command {
                             + " a trace",
                     "Replace its `lift bounds` line with `set:` lines that raise the bounds.");
         }
-        var end = end(choice, options, file.isStandardOutput() ? console.aside() : console);
+        var result =
+                replayAndContinue(
+                        choice,
+                        options,
+                        file.isStandardOutput() ? console.redirectedToErr() : console);
         var trace =
-                end.trace()
-                        .map(all -> end.ready().trace(all, "replayed", Optional.empty()))
-                        .map(json -> TraceNote.addTo(json, TraceNote.of(end.replayed())));
+                result.trace()
+                        .map(all -> result.ready().trace(all, "replayed", Optional.empty()))
+                        .map(json -> TraceNote.addTo(json, TraceNote.of(result.replayed())));
         var written = file.write(trace, console);
-        boolean same = options.all("--set").isEmpty() && !options.has("--network");
-        var saved = kept.write(() -> same ? end.whole() : end.rebound(), console);
+        boolean boundsUnchanged = options.all("--set").isEmpty() && !options.has("--network");
+        var saved =
+                scenarioFile.write(
+                        () ->
+                                boundsUnchanged
+                                        ? result.completeScenario()
+                                        : result.withCurrentBounds(),
+                        console);
         if (options.format() == Format.JSON) {
-            console.say(
+            console.print(
                     Json.write(
                             ScenarioJson.of(
-                                    end.replayed(), end.way(), end.ready().instance(), trace)));
+                                    result.replayed(),
+                                    result.search(),
+                                    result.ready().instance(),
+                                    trace)));
         }
         written.note().ifPresent(console::note);
-        return Stream.of(end.exit(), written.exit(), saved)
+        return Stream.of(result.exit(), written.exit(), saved)
                 .filter(code -> code != ExitCode.OK)
                 .findFirst()
                 .orElse(ExitCode.OK);
@@ -119,14 +132,14 @@ public final class ScenarioCommand implements Command {
     private static ExitCode list(ParsedOptions options, Console console) {
         var all = new ScenarioList(ScenarioChoice.builtIn());
         switch (options.format()) {
-            case TEXT -> console.say(all.lines(console.ink()));
-            default -> console.say(all.json());
+            case TEXT -> console.print(all.lines(console.style()));
+            default -> console.print(all.json());
         }
         return ExitCode.OK;
     }
 
     /// The result of replaying a scenario and of the optional search for a continuation.
-    private record End(Ready ready, ReplayResult replayed, Optional<PathFinder.Way> way) {
+    private record Result(Ready ready, ReplayResult replayed, Optional<PathFinder.Way> search) {
 
         ExitCode exit() {
             if (!replayed.passed()) {
@@ -134,50 +147,53 @@ public final class ScenarioCommand implements Command {
             }
             return replayed.next().isPresent()
                     ? ExitCode.LIMIT
-                    : way.map(ContinuationTarget::exit).orElse(ExitCode.OK);
+                    : search.map(ContinuationTarget::exit).orElse(ExitCode.OK);
         }
 
-        private Optional<Trace> onward() {
-            return way.flatMap(it ->
+        private Optional<Trace> continuation() {
+            return search.flatMap(it ->
                     it instanceof PathFinder.Way.Found(var trace, var _)
                             ? Optional.of(trace)
                             : Optional.empty());
         }
 
-        /// All steps, those of the way on included.
+        /// Returns the replayed trace followed by its continuation, if any.
         Optional<Trace> trace() {
             return replayed.trace()
                     .map(first ->
-                            onward().stream()
-                                    .flatMap(on -> on.transitions().stream())
+                            continuation().stream()
+                                    .flatMap(continuation -> continuation.transitions().stream())
                                     .reduce(first, Trace::then, (one, _) -> one));
         }
 
-        Optional<Scenario> whole() {
+        Optional<Scenario> completeScenario() {
             return Optional.of(
-                    onward().map(on -> replayed.scenario().then(ready.instance(), on))
+                    continuation()
+                            .map(continuation ->
+                                    replayed.scenario().then(ready.instance(), continuation))
                             .orElse(replayed.scenario()));
         }
 
-        /// The same within other bounds than its own.
-        Optional<Scenario> rebound() {
-            return whole().map(all -> all.within(ready.instance()));
+        /// Returns the complete scenario with the bounds that were actually used.
+        Optional<Scenario> withCurrentBounds() {
+            return completeScenario().map(all -> all.within(ready.instance()));
         }
     }
 
-    private static End end(ScenarioChoice choice, ParsedOptions options, Console console) {
-        var onward = ContinuationTarget.of(options);
+    private static Result replayAndContinue(
+            ScenarioChoice choice, ParsedOptions options, Console console) {
+        var target = ContinuationTarget.of(options);
         var ready = choice.load(options);
-        var text = new ScenarioText(ready.instance(), console.ink());
-        boolean tells = options.format() == Format.TEXT;
+        var text = new ScenarioText(ready.instance(), console.style());
+        boolean printsText = options.format() == Format.TEXT;
         try {
             var replayed = new ScenarioReplayer(ready.instance()).follow(choice.scenario());
-            if (tells) {
-                console.say(text.lines(replayed, choice.model()));
+            if (printsText) {
+                console.print(text.lines(replayed, choice.model()));
                 console.out().flush();
             }
-            if (onward.isEmpty() || replayed.stop().isPresent()) {
-                return new End(ready, replayed, Optional.empty());
+            if (target.isEmpty() || replayed.stop().isPresent()) {
+                return new Result(ready, replayed, Optional.empty());
             }
             if (replayed.next().isPresent()) {
                 throw Failure.refused(
@@ -186,13 +202,13 @@ public final class ScenarioCommand implements Command {
             }
             var from = replayed.trace().orElseThrow().last();
             var plan = options.search().plan();
-            var way = onward.get().from(from, ready, plan, console);
-            if (tells) {
-                console.say("");
-                console.say(LineWrapper.fold(text.way(way, onward.get().words()), "  "));
-                console.say(text.steps(way));
+            var search = target.get().from(from, ready, plan, console);
+            if (printsText) {
+                console.print("");
+                console.print(LineWrapper.fold(text.search(search, target.get().words()), "  "));
+                console.print(text.steps(search));
             }
-            return new End(ready, replayed, Optional.of(way));
+            return new Result(ready, replayed, Optional.of(search));
         } catch (MistakeException e) {
             throw Failure.mistaken(e, ready.loaded().sources());
         }

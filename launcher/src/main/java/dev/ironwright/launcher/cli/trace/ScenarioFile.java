@@ -20,13 +20,13 @@ import java.util.function.Supplier;
 /// Implements `--scenario`, which saves an execution as an editable scenario file.
 public record ScenarioFile(Optional<OutputFile> output) {
 
-    /// Reads `--scenario`. A folder that is not there is better known before a long search.
+    /// Reads `--scenario`, and validates the path before a long search starts.
     public static ScenarioFile of(ParsedOptions options) {
         return new ScenarioFile(
                 options.text("--scenario").map(name -> OutputFile.of("--scenario", name, options)));
     }
 
-    /// Writes a scenario, when one is wanted and there is one.
+    /// Writes the scenario if `--scenario` was given and there is one.
     public ExitCode write(Supplier<Optional<Scenario>> scenario, Console console) {
         if (output.isEmpty()) {
             return ExitCode.OK;
@@ -51,10 +51,10 @@ public record ScenarioFile(Optional<OutputFile> output) {
         return ExitCode.OK;
     }
 
-    /// The counterexample of a verdict, with what it shows as an assertion at its end.
+    /// Converts a verdict's counterexample to a scenario that ends by asserting the violation.
     ///
-    /// @param found a command line that finds it again
-    public static Optional<Scenario> of(Ready ready, Verdict verdict, String found) {
+    /// @param rerunCommand a command line that reproduces the counterexample
+    public static Optional<Scenario> of(Ready ready, Verdict verdict, String rerunCommand) {
         return switch (verdict) {
             case Verdict.Violated violated ->
                     Optional.of(
@@ -62,7 +62,7 @@ public record ScenarioFile(Optional<OutputFile> output) {
                                     ready,
                                     violated.trace(),
                                     "Counterexample to %s".formatted(violated.property()),
-                                    found,
+                                    rerunCommand,
                                     new Assertion.Violates(violated.property())));
             case Verdict.Deadlock(var trace) ->
                     Optional.of(
@@ -70,7 +70,7 @@ public record ScenarioFile(Optional<OutputFile> output) {
                                     ready,
                                     trace,
                                     "An execution that ends in deadlock",
-                                    found,
+                                    rerunCommand,
                                     new Assertion.Stuck()));
             case Verdict.Failed _,
                     Verdict.Holds _,
@@ -83,9 +83,9 @@ public record ScenarioFile(Optional<OutputFile> output) {
     }
 
     private static Scenario scenario(
-            Ready ready, Trace trace, String title, String found, Assertion end) {
-        var story = "Found by " + found;
-        return Scenario.of(title, story, ready.spec(), ready.instance(), trace)
-                .and(new Line.Check(0, end));
+            Ready ready, Trace trace, String title, String rerunCommand, Assertion finalAssertion) {
+        var description = "Found by " + rerunCommand;
+        return Scenario.of(title, description, ready.spec(), ready.instance(), trace)
+                .and(new Line.Check(0, finalAssertion));
     }
 }

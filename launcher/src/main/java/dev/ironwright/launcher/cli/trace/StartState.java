@@ -17,34 +17,35 @@ import java.util.regex.Pattern;
 /// @param number the 1-based state number; empty for the last state
 public record StartState(String file, OptionalInt number) {
 
-    private static final Pattern PLACE = Pattern.compile("(.+):(\\d{1,9})");
+    private static final Pattern FILE_AND_NUMBER = Pattern.compile("(.+):(\\d{1,9})");
 
-    /// Looks like a number, and is none that a state can have.
-    private static final Pattern NO_PLACE = Pattern.compile(".+:(-\\d+|\\d{10,})");
+    /// Matches a state number that is negative or too large.
+    private static final Pattern INVALID_NUMBER = Pattern.compile(".+:(-\\d+|\\d{10,})");
 
     public static Optional<StartState> of(ParsedOptions options) {
         return options.text("--from").map(StartState::parse);
     }
 
     public static StartState parse(String text) {
-        if (NO_PLACE.matcher(text).matches()) {
+        if (INVALID_NUMBER.matcher(text).matches()) {
             throw Failure.refused(
                     "states are numbered from 1; correct the state number in " + text);
         }
-        var match = PLACE.matcher(text);
+        var match = FILE_AND_NUMBER.matcher(text);
         return match.matches()
                 ? new StartState(match.group(1), OptionalInt.of(Integer.parseInt(match.group(2))))
                 : new StartState(text, OptionalInt.empty());
     }
 
-    /// The execution to that state, which the model must accept.
+    /// Replays the stored trace against the model, and returns its prefix up to this state.
     public Trace execution(Instance instance) {
-        var answer = new ItfReplay(instance).follow(stored().story());
-        return switch (answer) {
+        var result = new ItfReplay(instance).follow(stored().story());
+        return switch (result) {
             case ItfReplay.Answer.Accepted(var trace) -> upTo(trace);
-            case ItfReplay.Answer.NoSuchStart _ -> throw refused("the initial state differs");
-            case ItfReplay.Answer.Refused(var sofar, var _, var _) ->
-                    throw refused("the model cannot take step " + TraceTree.number(sofar.length()));
+            case ItfReplay.Answer.NoSuchStart _ -> throw cannotStart("the initial state differs");
+            case ItfReplay.Answer.Refused(var prefix, var _, var _) ->
+                    throw cannotStart(
+                            "the model cannot take step " + TraceTree.number(prefix.length()));
         };
     }
 
@@ -52,19 +53,19 @@ public record StartState(String file, OptionalInt number) {
         return ItfFile.read(TraceCommand.read(file));
     }
 
-    private Failure refused(String why) {
+    private Failure cannotStart(String why) {
         return Failure.refused(
                 "cannot start from the trace, because %s: %s".formatted(why, file),
                 "Run ./ironwright trace " + file + " MODEL for details.");
     }
 
     private Trace upTo(Trace trace) {
-        int wanted = number.orElse(trace.length());
-        if (wanted < 1 || wanted > trace.length()) {
+        int stateNumber = number.orElse(trace.length());
+        if (stateNumber < 1 || stateNumber > trace.length()) {
             throw Failure.refused(
                     "the trace has no state %d; choose a state from 1 to %d of %s"
-                            .formatted(wanted, trace.length(), file));
+                            .formatted(stateNumber, trace.length(), file));
         }
-        return new Trace(trace.initial(), trace.transitions().subList(0, wanted - 1));
+        return new Trace(trace.initial(), trace.transitions().subList(0, stateNumber - 1));
     }
 }

@@ -68,23 +68,24 @@ public final class TraceCommand implements Command {
         var path = options.parameter(0).orElseThrow();
         var target = SaveAs.of(options);
         var file = ItfFile.read(read(path));
-        console.say(header(path, file));
-        console.say(new TraceText(console.ink()).lines(file.story()));
-        file.loop().ifPresent(place -> console.say(loop(place, file.story())));
-        console.say("");
+        console.print(header(path, file));
+        console.print(new TraceText(console.style()).lines(file.story()));
+        file.loop().ifPresent(loopStart -> console.print(loop(loopStart, file.story())));
+        console.print("");
         console.out().flush();
         var spec = options.parameter(1).or(() -> modelOf(path, file));
         if (options.has("--no-replay")) {
             return ExitCode.OK;
         }
         if (spec.isEmpty()) {
-            console.say("Not replayed: the file names no model. Specify one after the file name.");
+            console.print(
+                    "Not replayed: the file names no model. Specify one after the file name.");
             return target.isPresent() ? ExitCode.OPTIONS : ExitCode.OK;
         }
         return replay(choice(spec.get(), file, options), file, target, console);
     }
 
-    /// The text of a stored trace or log.
+    /// Reads a stored trace or event log.
     static String read(String path) {
         try {
             return InputFile.TRACE.read(Path.of(path));
@@ -98,27 +99,27 @@ public final class TraceCommand implements Command {
     }
 
     /// Describes the cycle of a lasso-shaped trace.
-    private static String loop(int place, TraceTree story) {
-        var first = place == 0 ? story.initial() : story.later().get(place - 1).after();
-        var last = story.later().isEmpty() ? story.initial() : story.later().getLast().after();
-        boolean same = last.equals(first) && place < story.length() - 1;
+    private static String loop(int loopStart, TraceTree trace) {
+        var first = loopStart == 0 ? trace.initial() : trace.later().get(loopStart - 1).after();
+        var last = trace.later().isEmpty() ? trace.initial() : trace.later().getLast().after();
+        boolean same = last.equals(first) && loopStart < trace.length() - 1;
         return "The trace loops forever: %s state %d%s."
                 .formatted(
                         same ? "the last state is" : "after the last state comes",
-                        place + 1,
+                        loopStart + 1,
                         same ? " again" : "");
     }
 
     private static List<String> header(String path, ItfFile file) {
-        var about = new ArrayList<String>();
-        file.model().ifPresent(about::add);
-        file.settings().forEach((name, value) -> about.add(name + "=" + value));
-        file.verdict().ifPresent(about::add);
-        about.add(Words.count(file.story().length(), "state"));
-        return LineWrapper.fold(path + ": ", " · ", about);
+        var details = new ArrayList<String>();
+        file.model().ifPresent(details::add);
+        file.settings().forEach((name, value) -> details.add(name + "=" + value));
+        file.verdict().ifPresent(details::add);
+        details.add(Words.count(file.story().length(), "state"));
+        return LineWrapper.fold(path + ": ", " · ", details);
     }
 
-    /// The model that a trace names, which may lie beside it.
+    /// Returns the model that a trace names, which may be relative to the trace file.
     static Optional<String> modelOf(String path, ItfFile file) {
         return file.model().map(spec -> ModelPlace.beside(Path.of(path), spec));
     }
@@ -137,9 +138,10 @@ public final class TraceCommand implements Command {
             ModelChoice choice, ItfFile file, Optional<SaveAs> target, Console console)
             throws IOException {
         var ready = choice.load();
-        var answer = new ItfReplay(ready.instance()).follow(file.story());
-        console.say(new ReplayText(choice.spec(), ready.instance(), console.ink()).lines(answer));
-        if (answer instanceof ItfReplay.Answer.Accepted(var trace)) {
+        var result = new ItfReplay(ready.instance()).follow(file.story());
+        console.print(
+                new ReplayText(choice.spec(), ready.instance(), console.style()).lines(result));
+        if (result instanceof ItfReplay.Answer.Accepted(var trace)) {
             if (target.isPresent()) {
                 target.get().write(file, trace, ready.instance(), console);
             }

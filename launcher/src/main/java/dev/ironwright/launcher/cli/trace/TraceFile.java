@@ -24,7 +24,7 @@ public sealed interface TraceFile {
 
     record At(OutputFile file) implements TraceFile {}
 
-    /// Reads `--trace`. A folder that is not there is better known before a long search than after.
+    /// Reads `--trace`, and validates the path before a long search starts.
     static TraceFile of(ParsedOptions options) {
         return options.text("--trace").map(name -> of(name, options)).orElseGet(None::new);
     }
@@ -35,9 +35,10 @@ public sealed interface TraceFile {
                 : new At(OutputFile.of("--trace", name, options));
     }
 
-    /// A file beside it for another trace; standard output is for the first alone.
+    /// Returns a sibling file for an additional trace. Standard output receives only the first
+    /// trace.
     ///
-    /// @param name what distinguishes it, such as the claim that is false
+    /// @param name the suffix of the file name, such as the violated claim
     default TraceFile beside(String name) {
         return this instanceof At(var file) && !file.isDevice()
                 ? new At(file.beside(name))
@@ -49,7 +50,7 @@ public sealed interface TraceFile {
     }
 
     /// Rejects `--trace -` if the output format also needs standard output.
-    default void refuseBesideJson(Format format) {
+    default void rejectStdoutConflict(Format format) {
         if (isStandardOutput() && format.isReport()) {
             throw Failure.refused(
                     "--trace - and the CI report cannot both use standard output",
@@ -66,17 +67,19 @@ public sealed interface TraceFile {
     /// The result of writing a trace: an exit code and an optional message for the user.
     record Written(ExitCode exit, Optional<String> note) {}
 
-    /// Writes it, when there is one.
+    /// Writes the trace, if there is one.
     default Written write(Optional<JsonObject> trace, Console console) {
         return switch (this) {
             case None() -> new Written(ExitCode.OK, Optional.empty());
-            case StandardOutput() when trace.isEmpty() -> fine("There is no trace to print.");
+            case StandardOutput() when trace.isEmpty() -> success("There is no trace to print.");
             case StandardOutput() -> {
                 console.out().print(ItfFile.text(trace.get()));
                 yield new Written(ExitCode.OK, Optional.empty());
             }
             case At(var file) when trace.isEmpty() ->
-                    fine("There is no trace to write, so %s is unchanged.".formatted(file.path()));
+                    success(
+                            "There is no trace to write, so %s is unchanged."
+                                    .formatted(file.path()));
             case At(var file) -> write(file, trace.get());
         };
     }
@@ -85,7 +88,7 @@ public sealed interface TraceFile {
         var path = file.path();
         try {
             file.write(ItfFile.sealed(trace));
-            return fine(
+            return success(
                     "The trace is in %s; ./ironwright trace %s replays it.".formatted(path, path));
         } catch (IOException e) {
             var note =
@@ -94,7 +97,7 @@ public sealed interface TraceFile {
         }
     }
 
-    private static Written fine(String note) {
+    private static Written success(String note) {
         return new Written(ExitCode.OK, Optional.of(note));
     }
 }

@@ -23,7 +23,7 @@ class CheckpointArgumentsTest {
     @TempDir private Path folder;
 
     private static List<String> kept(String... words) {
-        var line = new CommandLine(Commands.described("check"));
+        var line = new CommandLine(Commands.specOf("check"));
         return CheckpointArguments.words(new ParsedOptions(line.parseArgs(words)));
     }
 

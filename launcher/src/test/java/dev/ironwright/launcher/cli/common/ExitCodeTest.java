@@ -69,7 +69,7 @@ class ExitCodeTest {
     void everyMistakeHasItsNumber(Mistake.Kind kind, int whenRun, int whenRead) {
         var mistake = new Mistake(kind, Mistake.Site.of(Never.class), "what", "cause");
         assertEquals(whenRun, number(new Verdict.Failed(mistake, Optional.empty())));
-        assertEquals(whenRead, ExitCode.whenRead(kind).number());
+        assertEquals(whenRead, ExitCode.ofLoadError(kind).number());
     }
 
     @Test

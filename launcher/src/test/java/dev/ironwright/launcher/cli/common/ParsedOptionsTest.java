@@ -74,6 +74,6 @@ class ParsedOptionsTest {
     }
 
     private static ParsedOptions given(String command, String... words) {
-        return new ParsedOptions(new CommandLine(Commands.described(command)).parseArgs(words));
+        return new ParsedOptions(new CommandLine(Commands.specOf(command)).parseArgs(words));
     }
 }
