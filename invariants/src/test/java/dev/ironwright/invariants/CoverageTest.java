@@ -60,7 +60,7 @@ class CoverageTest {
 
     @ParameterizedTest
     @EnumSource
-    void actionCoverageMatchesDirectCountOnQuickSeeds(Network network) {
+    void actionCoverageMatchesDirectCountOnSelectedSeeds(Network network) {
         assertEquals(2, countCompared(QuickSeeds.finiteProtocols(network), network));
     }
 

@@ -137,7 +137,7 @@ class EstimateTest {
 
     @ParameterizedTest
     @EnumSource
-    void packetFactorsMatchExactCountOnQuickSeeds(Network network) {
+    void packetFactorsMatchExactCountOnSelectedSeeds(Network network) {
         assertEquals(2, countCompared(QuickSeeds.finiteProtocols(network), network));
     }
 

@@ -227,7 +227,7 @@ class FaultsAndCapacityTest {
     }
 
     @Test
-    void partialOrderReductionKeepsTheDeadlocks() {
+    void partialOrderReductionFindsDeadlocksDespiteFaults() {
         for (var instance : deadlocking()) {
             assertEquals(
                     "deadlock",
@@ -237,7 +237,7 @@ class FaultsAndCapacityTest {
     }
 
     @Test
-    void simulationFindsTheDeadlocks() {
+    void randomSimulationFindsDeadlocksDespiteFaults() {
         for (var instance : deadlocking()) {
             var tables = new Tables(instance);
             var plan = new WalkPlan(1, 50, 20, true, WalkPlan.Choice.UNIFORM);

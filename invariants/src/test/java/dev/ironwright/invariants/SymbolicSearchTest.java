@@ -150,7 +150,7 @@ class SymbolicSearchTest {
     }
 
     @Test
-    void anErrorInAPrunedStateIsNotReached() {
+    void stepErrorInPrunedStateIsNotReported() {
         var members =
                 """
                 record Fail() implements HostAction<Counter> {

@@ -46,7 +46,7 @@ class ClusterAgreementTest {
 
     @ParameterizedTest
     @EnumSource
-    void clusterMatchesLocalSearchOnOneQuickSeed(Network network) {
+    void clusterMatchesLocalSearchOnOneSelectedSeed(Network network) {
         Sweeps.inParallel(
                 QuickSeeds.randomProtocols(network).limit(1), network, this::assertAgreement);
     }

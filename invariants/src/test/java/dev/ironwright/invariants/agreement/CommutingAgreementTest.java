@@ -61,7 +61,7 @@ class CommutingAgreementTest {
         "ORDERED, 5 23 25",
         "ORDERED_LOSSY, 12 19 23"
     })
-    void sleepSetsPreserveEveryStateOnQuickSeeds(Network network, String seeds) {
+    void sleepSetsPreserveEveryStateOnSelectedSeeds(Network network, String seeds) {
         Sweeps.inParallel(
                 Sweeps.fixed(seeds),
                 network,

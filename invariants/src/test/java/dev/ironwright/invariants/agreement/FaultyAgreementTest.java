@@ -28,7 +28,7 @@ class FaultyAgreementTest {
 
     @ParameterizedTest
     @EnumSource
-    void checkerMatchesReferenceExplorerOnQuickSeeds(Network network) {
+    void checkerMatchesReferenceExplorerOnSelectedSeeds(Network network) {
         Sweeps.inParallel(
                 QuickSeeds.faultyProtocols(network),
                 network,

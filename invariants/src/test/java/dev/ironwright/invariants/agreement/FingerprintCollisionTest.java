@@ -34,7 +34,7 @@ class FingerprintCollisionTest {
 
     @ParameterizedTest
     @EnumSource
-    void exactSearchSeparatesCollidingStatesOnQuickSeeds(Network network) {
+    void exactSearchSeparatesCollidingStatesOnSelectedSeeds(Network network) {
         Sweeps.forEach(QuickSeeds.randomProtocols(network), seed -> assertAgreement(seed, network));
     }
 

@@ -40,7 +40,7 @@ class OrderAgreementTest {
 
     @ParameterizedTest
     @EnumSource
-    void everySearchOrderMatchesReferenceExplorerOnQuickSeeds(Network network) {
+    void everySearchOrderMatchesReferenceExplorerOnSelectedSeeds(Network network) {
         Sweeps.inParallel(
                 QuickSeeds.randomProtocols(network), network, OrderAgreementTest::assertAgreement);
     }
@@ -74,7 +74,8 @@ class OrderAgreementTest {
         new TraceValidator(instance).assertValidTraces(report);
     }
 
-    /// It may find something else, further away, but never nothing.
+    /// Asserts that depth-first search finds a counterexample if the reference does, though
+    /// possibly a longer or different one, and otherwise reports the same findings.
     private static void assertDepthFirst(Findings expected, Instance instance, Plan plan) {
         var report = Agreement.check(instance, plan.withOrder(Order.DEPTH_FIRST));
         if (COUNTEREXAMPLE_VERDICTS.contains(expected.verdict())) {

@@ -63,7 +63,7 @@ class PacketSearchesTest {
         "Throws, 7",
         "Refines, 0"
     })
-    void everyModeFindsALateViolationOnQuickSeeds(String claim, long seed) {
+    void everyModeFindsALateViolationOnSelectedSeeds(String claim, long seed) {
         assertTrue(assertAgreement(seed, claim), "no violation after the caches fill");
     }
 

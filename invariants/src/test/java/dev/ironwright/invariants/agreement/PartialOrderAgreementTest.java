@@ -50,7 +50,7 @@ class PartialOrderAgreementTest {
         "ORDERED, 29 35 68",
         "ORDERED_LOSSY, 23 26 33"
     })
-    void reductionPreservesVerdictOnQuickSeeds(Network network, String seeds) {
+    void reductionPreservesVerdictOnSelectedSeeds(Network network, String seeds) {
         assertEquals(3, countReduced(Sweeps.fixed(seeds), network));
     }
 

@@ -64,7 +64,7 @@ class RandomAgreementTest {
 
     @ParameterizedTest
     @EnumSource
-    void checkerMatchesReferenceExplorerOnQuickSeeds(Network network) {
+    void checkerMatchesReferenceExplorerOnSelectedSeeds(Network network) {
         Sweeps.inParallel(
                 QuickSeeds.randomProtocols(network),
                 network,

@@ -135,7 +135,7 @@ class ResumeAfterEditTest {
     }
 
     @Test
-    void commentsAndLayoutNeedNoRecheck() {
+    void editOfCommentsOrLayoutNeedsNoRecheckOnResume() {
         assertFalse(needsRecheck(compile("// A comment.\n\n" + MODEL), save(false)));
     }
 

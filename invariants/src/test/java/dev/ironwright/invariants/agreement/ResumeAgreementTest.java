@@ -58,7 +58,7 @@ class ResumeAgreementTest {
 
     @ParameterizedTest
     @EnumSource
-    void resumedSearchMatchesUninterruptedSearchOnQuickSeeds(Network network) {
+    void resumedSearchMatchesUninterruptedSearchOnSelectedSeeds(Network network) {
         Sweeps.inParallel(
                 QuickSeeds.randomProtocols(network),
                 network,

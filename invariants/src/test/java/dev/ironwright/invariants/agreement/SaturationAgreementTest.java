@@ -42,7 +42,7 @@ class SaturationAgreementTest {
     /// On every network, saturation completes the search of at least two models of these seeds.
     @ParameterizedTest
     @EnumSource
-    void saturationMatchesExplicitSearchOnQuickSeeds(Network network) {
+    void saturationMatchesExplicitSearchOnSelectedSeeds(Network network) {
         assertSaturationAgrees(network, LongStream.of(1, 2, 4), 4, 400);
     }
 

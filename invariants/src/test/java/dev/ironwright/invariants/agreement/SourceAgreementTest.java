@@ -52,7 +52,7 @@ class SourceAgreementTest {
 
     @ParameterizedTest
     @CsvSource({"15, holds", "3, violated"})
-    void loadedModelMatchesReferenceExplorerOnQuickSeeds(long seed, String verdict)
+    void loadedModelMatchesReferenceExplorerOnSelectedSeeds(long seed, String verdict)
             throws IOException, ClassNotFoundException {
         assertEquals(verdict, compare(seed).verdict());
     }

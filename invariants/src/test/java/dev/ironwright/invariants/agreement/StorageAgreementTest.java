@@ -39,7 +39,7 @@ class StorageAgreementTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyStorageModeMatchesReferenceExplorerOnQuickSeeds(Network network) {
+    void everyStorageModeMatchesReferenceExplorerOnSelectedSeeds(Network network) {
         Sweeps.forEach(QuickSeeds.randomProtocols(network), seed -> assertAgreement(seed, network));
     }
 

@@ -167,7 +167,7 @@ class SuccessorPathsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED_DUPLICATING", "UNORDERED", "ORDERED"})
-    void directEvaluationMatchesUnoptimizedSearchOnQuickSeeds(Network network) {
+    void directEvaluationMatchesUnoptimizedSearchOnSelectedSeeds(Network network) {
         var runs = compare(QuickSeeds.randomProtocols(network), network, Optimizations.DIRECT);
 
         assertAtLeast(2, runs, run -> run.paths.contains(Path.DIRECT));
@@ -188,7 +188,7 @@ class SuccessorPathsTest {
 
     @ParameterizedTest
     @EnumSource
-    void switchingBetweenCachedAndDirectEvaluationPreservesResultsOnQuickSeeds(Network network) {
+    void switchingBetweenCachedAndDirectEvaluationPreservesResultsOnSelectedSeeds(Network network) {
         var runs = compare(QuickSeeds.randomProtocols(network), network, Optimizations.SWITCHING);
 
         assertAtLeast(
@@ -206,7 +206,7 @@ class SuccessorPathsTest {
     }
 
     @Test
-    void packetBitsetsMatchUnoptimizedSearchOnQuickSeeds() {
+    void packetBitsetsMatchUnoptimizedSearchOnSelectedSeeds() {
         assertPacketBitsAgree(Sweeps.fixed("0 2 8"), 3, 1);
     }
 

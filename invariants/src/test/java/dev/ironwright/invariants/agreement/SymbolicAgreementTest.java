@@ -28,7 +28,7 @@ class SymbolicAgreementTest {
 
     @ParameterizedTest
     @EnumSource
-    void symbolicSearchByLevelsMatchesExplicitSearchOnQuickSeeds(Network network) {
+    void symbolicSearchByLevelsMatchesExplicitSearchOnSelectedSeeds(Network network) {
         Sweeps.inParallel(
                 QuickSeeds.randomProtocols(network),
                 network,

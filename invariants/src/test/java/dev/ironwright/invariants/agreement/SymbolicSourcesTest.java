@@ -29,7 +29,7 @@ class SymbolicSourcesTest {
     }
 
     @Test
-    void symbolicSearchMatchesExplicitSearchOnQuickSeeds() {
+    void symbolicSearchMatchesExplicitSearchOnSelectedSeeds() {
         assertSourcesAgree(LongStream.of(15, 3));
     }
 

@@ -109,7 +109,7 @@ class SymmetryAgreementTest {
         "ORDERED, 1, 8, 1",
         "ORDERED_LOSSY, 7, 6, 0"
     })
-    void reductionVisitsOneStatePerOrbitOnQuickSeeds(
+    void reductionVisitsOneStatePerOrbitOnSelectedSeeds(
             Network network, long plain, long faulty, long asymmetric) {
         assertExact(plain, network);
         assertExactWithFaults(network, faulty);
@@ -118,7 +118,7 @@ class SymmetryAgreementTest {
 
     @ParameterizedTest
     @CsvSource({"UNORDERED, 1, PARTIAL_ORDER", "UNORDERED, 8, SYMMETRY", "UNORDERED, 5, NONE"})
-    void automaticReductionPreservesVerdictOnQuickSeeds(
+    void automaticReductionPreservesVerdictOnSelectedSeeds(
             Network network, long seed, ChosenReduction expected) {
         assertEquals(expected, compareAutomaticSearch(seed, network, Plan.DEFAULT));
     }

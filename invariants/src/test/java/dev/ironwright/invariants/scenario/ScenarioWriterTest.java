@@ -46,7 +46,7 @@ class ScenarioWriterTest {
 
     @ParameterizedTest
     @EnumSource
-    void writtenScenarioReplaysToTheSameTraceOnQuickSeeds(Network network) {
+    void writtenScenarioReplaysToTheSameTraceOnSelectedSeeds(Network network) {
         Sweeps.forEach(
                 QuickSeeds.randomProtocols(network),
                 seed -> assertRoundTrip(RandomProtocols.instance(seed, network), seed));
