@@ -68,7 +68,7 @@ public record DelegationMap(List<Low> lows) {
         return new DelegationMap(defragmented(changed));
     }
 
-    /// Neighbours of one owner become one entry.
+    /// Merges adjacent ranges that have the same owner.
     private static List<Low> defragmented(List<Low> lows) {
         var merged = new ArrayList<Low>();
         for (var low : lows) {

@@ -60,7 +60,7 @@ public record Deliveries(
         return new Deliveries(remembers, once, again, resent, next);
     }
 
-    /// A reply to a get has the value, and one to a set has nothing new to tell.
+    /// Records a reply in the history: the value for a get, and `DONE` for a set.
     private History answered(int client, HostStep step) {
         if (!(step.received().orElseThrow().message() instanceof SingleMessage message)
                 || !(message.m() instanceof KvMessage.Reply(int _, var value))) return history;

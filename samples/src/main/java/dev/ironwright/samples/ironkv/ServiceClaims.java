@@ -49,7 +49,7 @@ interface ServiceClaims {
                     replies());
         }
 
-        /// Each key's value, from the one place that claims it.
+        /// Builds the abstract table by reading each key from the host or packet that owns it.
         private Hashtable table() {
             var placement = Placement.of(hosts, sent);
             var values = new TreeMap<Integer, Integer>();

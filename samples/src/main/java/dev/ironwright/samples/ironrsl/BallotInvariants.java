@@ -156,7 +156,7 @@ public interface BallotInvariants {
         return bal.proposerId() == sender.id().index() && bal.isAtMost(ballot(sender.state()));
     }
 
-    /// True when this replica does not lead the ballot, or has been in phase 2 of it.
+    /// Returns true unless the replica is this ballot's proposer and has not passed its phase 1.
     private static boolean reachedState2(At<Replica> primary, Ballot bal) {
         var mine = ballot(primary.state());
         return bal.proposerId() != primary.id().index()

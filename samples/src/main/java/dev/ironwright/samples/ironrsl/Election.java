@@ -79,7 +79,7 @@ public record Election(
         return entering(currentView.successor(replicas), Set.of(), clock, parameters);
     }
 
-    /// A new view gets twice the time that the one before had.
+    /// Returns the state after entering a view, which doubles the epoch length.
     private Election entering(
             Ballot view, Set<Integer> suspectors, long clock, Parameters parameters) {
         long length = parameters.boundedSum(epochLength, epochLength);
@@ -118,7 +118,7 @@ public record Election(
                 || isAmong(requestsReceivedThisEpoch, request);
     }
 
-    /// Uses a loop, which is twice as fast as a stream on this hot path.
+    /// Returns whether a request matches `wanted`. A loop is twice as fast as a stream here.
     private static boolean isAmong(List<Request> requests, Request wanted) {
         for (var request : requests) {
             if (request.matches(wanted)) return true;
@@ -140,7 +140,7 @@ public record Election(
                 without(requestsReceivedPrevEpochs, executed));
     }
 
-    /// An executed request makes those of its client superfluous that have no newer number.
+    /// Removes the requests whose number is at most that of their client's executed request.
     private static List<Request> without(List<Request> requests, Map<HostId, Long> executed) {
         return requests.stream()
                 .filter(each -> each.seqno() > executed.getOrDefault(each.client(), -1L))

@@ -51,7 +51,7 @@ public interface ElectionInvariants {
             return clean || after.epochLength() >= before.epochLength();
         }
 
-        /// An epoch of one view is over when it has another end, or its requests are older now.
+        /// Returns whether an epoch ended within a view: its deadline moved or its requests aged.
         private static boolean isOver(Election before, Election after) {
             return after.currentView().equals(before.currentView())
                     && (after.epochEndTime() != before.epochEndTime()

@@ -238,7 +238,7 @@ public final class IronRsl
                 : lively.symmetric(Client.class);
     }
 
-    /// Paxos is live only if the view eventually stays, so the bounds are deliberate here.
+    /// Adds fairness and assumptions. Paxos is live only if view changes eventually stop.
     private static Setup withLivenessAssumptions(Setup setup) {
         return setup.roundRobin()
                 .fairDelivery()

@@ -70,7 +70,7 @@ public record Observer(
         return Math.toIntExact((long) client * requests + seqno - 1);
     }
 
-    /// True when this is an action that may send this message.
+    /// Returns whether the action is one that may send this type of message.
     private static boolean belongs(Message sent, Action<?> action) {
         return switch (sent) {
             case Message1a _ -> action instanceof SchedulerActions.MaybeEnterNewViewAndSend1a;

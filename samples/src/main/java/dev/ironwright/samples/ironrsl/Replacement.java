@@ -55,7 +55,7 @@ public final class Replacement {
                         .with(idleProposer(initial, promised, Ballot.later(view, promised))));
     }
 
-    /// A learner may hold the lost replica's vote for a batch that no survivor has voted for yet.
+    /// Returns each slot's newest vote, including those that only a learner has received.
     private static Map<Long, Vote> newestVotes(Map<HostId, Replica> survivors) {
         var votes = new TreeMap<Long, Vote>();
         for (var survivor : survivors.values()) {
@@ -73,7 +73,7 @@ public final class Replacement {
         votes.merge(opn, vote, (a, b) -> a.maxValueBal().isBefore(b.maxValueBal()) ? b : a);
     }
 
-    /// Votes are not sent again, so the replacement needs those for undecided slots.
+    /// Merges the survivors' learners, because votes for undecided slots are not resent.
     private static Learner mergedLearner(Map<HostId, Replica> survivors) {
         var learner = Learner.initial();
         for (var survivor : survivors.values()) {
@@ -91,7 +91,7 @@ public final class Replacement {
         return learner;
     }
 
-    /// Treats all of its own ballots up to the promised one as used.
+    /// Creates a non-leading proposer that treats its ballots up to `promised` as used.
     private static Proposer idleProposer(Replica initial, Ballot promised, Ballot view) {
         long seqno = promised.seqno() - (promised.proposerId() < initial.index() ? 1 : 0);
         var election =

@@ -32,7 +32,7 @@ record ViewChange(
                 .toList();
     }
 
-    /// The request waits for longer than an epoch at both of them.
+    /// Returns the proof links by which a pending request makes both replicas suspect the view.
     private List<Link> suspicion() {
         boolean both = pending(leader) && pending(other);
         var request = new MessageRequest(1, "increment");
@@ -53,7 +53,7 @@ record ViewChange(
                         .by(SchedulerActions.CheckForViewTimeout.class, other.id()));
     }
 
-    /// The other replica's heartbeat reports its suspicion or the new view.
+    /// Returns the proof links by which heartbeats spread the suspicion and the new view.
     private List<Link> propagation() {
         return List.of(
                 link("both suspect the view", suspects(leader) && suspects(other))

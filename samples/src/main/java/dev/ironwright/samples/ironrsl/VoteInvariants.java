@@ -57,7 +57,7 @@ public interface VoteInvariants {
                     >= bounds.quorum();
         }
 
-        /// The quorum has a vote for the batch, and otherwise no vote that is newer.
+        /// Returns whether the newest vote in some quorum of promises is for the proposed batch.
         private boolean permittedByNewest(List<Message1b> about, Message2a proposal) {
             return about.stream()
                     .flatMap(promise -> voteOf(promise, proposal.opn()).stream())

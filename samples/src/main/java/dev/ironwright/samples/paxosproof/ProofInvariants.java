@@ -25,13 +25,13 @@ interface ProofInvariants {
         return new Vote(accepted.message().ballot(), accepted.message().value());
     }
 
-    /// True when a vote is this one or in a newer ballot.
+    /// Returns whether `known` equals `cast` or belongs to a higher ballot.
     private static boolean covers(Optional<Vote> known, Vote cast) {
         return known.isPresent()
                 && (known.get().ballot() > cast.ballot() || known.get().equals(cast));
     }
 
-    /// True unless the vote is in this proposer's ballot and not for what it has proposed.
+    /// Returns false only for a vote in this proposer's ballot for a value it did not propose.
     private static boolean wasProposed(Optional<Vote> vote, At<Proposer> proposer) {
         return vote.isEmpty()
                 || vote.get().ballot() != PaxosProof.ballotOf(proposer.id())

@@ -47,7 +47,7 @@ public interface Requests {
                     self, new Entry.Execute(in.source(), request.number(), request.command()), at);
         }
 
-        /// A request that was applied is answered as before; one in the log will be answered.
+        /// Handles a retry: repeats the stored reply if the request has already been applied.
         private Outcome<Server> answerAgain(Server self, Packet<Request> in) {
             return self.store()
                     .answer(in.source(), in.message().number())
@@ -55,7 +55,7 @@ public interface Requests {
                     .orElseGet(this::stay);
         }
 
-        /// A read needs no log entry, but a majority must confirm the leader.
+        /// Starts a read, which needs no log entry but a majority's confirmation of the leader.
         private Outcome<Server> read(Server self, Packet<Request> in, String key, Local at) {
             long number = in.message().number();
             // Without peers, no response to a round will trigger another reply to a retry.
@@ -70,7 +70,7 @@ public interface Requests {
             return Leading.settle(self.with(next), at);
         }
 
-        /// One server comes or goes at a time. A new leader first commits an entry of its own term.
+        /// Starts a single-server membership change, once the leader has committed in its term.
         private Outcome<Server> change(
                 Server self, Packet<Request> in, Set<HostId> members, Local at) {
             var now = self.log().configuration();

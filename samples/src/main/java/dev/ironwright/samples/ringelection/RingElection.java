@@ -130,7 +130,7 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
             return nodes.all().get(bounds.after(hops));
         }
 
-        /// How many names wait before the greatest in this queue; -1 when it is not there.
+        /// Returns the position of the greatest name in this node's incoming queue, or -1.
         private int ahead(int hop) {
             var greatest = new Candidacy(nodeAt(0).state().name());
             return sent.stream()

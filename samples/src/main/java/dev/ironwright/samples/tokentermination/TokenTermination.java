@@ -94,7 +94,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         return bounds.fair ? ring.weaklyFair(InitiateProbe.class, PassToken.class) : ring;
     }
 
-    /// All rings of so many nodes.
+    /// Returns every combination of node states for a ring of the given size.
     private static Stream<List<Node>> rings(int nodes) {
         return nodes == 0
                 ? Stream.of(List.of())

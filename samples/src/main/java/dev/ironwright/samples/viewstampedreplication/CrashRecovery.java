@@ -51,7 +51,7 @@ interface CrashRecovery {
             return oneOf(states.stream().map(Outcome::to).toList());
         }
 
-        /// Whether a quorum has answered of which nobody was in a later view.
+        /// Returns whether a quorum has responded with views no later than that of `latest`.
         private boolean isLatest(RecoveryResponse latest, Inbox<RecoveryResponse> in) {
             var quorum =
                     in.sources(it -> it.nonce() == latest.nonce() && it.view() <= latest.view());

@@ -28,7 +28,7 @@ public final class ViewstampedReplication
         return bounds.clients() > 1 ? setup.symmetric(Client.class) : setup;
     }
 
-    /// A client starts with its first request in flight.
+    /// Returns a client's initial state, in which its first request is in flight.
     private static Outcome<Client> asking(Local at) {
         return Outcome.to(new Client(1))
                 .broadcast(at.hosts(Replica.class), new Request(new Operation(at.self(), 1)));
