@@ -32,18 +32,18 @@ class AgreementTest {
 
     @ParameterizedTest
     @EnumSource
-    void bothFindTheSame(Network network) {
-        LongStream.range(0, 12).forEach(seed -> bothFindTheSame(seed, network));
+    void checkerAgreesWithReferenceOnRandomProtocols(Network network) {
+        LongStream.range(0, 12).forEach(seed -> assertSameFindings(seed, network));
     }
 
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void bothFindTheSameForManySeeds(Network network) {
-        LongStream.range(12, 300).forEach(seed -> bothFindTheSame(seed, network));
+    void checkerAgreesWithReferenceOnManyRandomProtocols(Network network) {
+        LongStream.range(12, 300).forEach(seed -> assertSameFindings(seed, network));
     }
 
-    private static void bothFindTheSame(long seed, Network network) {
+    private static void assertSameFindings(long seed, Network network) {
         var instance = RandomProtocols.instance(seed, network);
         var expected = ReferenceExplorer.explore(instance, RandomProtocols.plan(seed));
         for (int workers = 1; workers <= 2; workers++) {
@@ -66,13 +66,15 @@ class AgreementTest {
 
     @ParameterizedTest
     @EnumSource
-    void bothTakeTheSameSteps(Network network) {
+    void stepperAndReferenceComputeSameSuccessors(Network network) {
         LongStream.range(0, 40)
-                .forEach(seed -> walk(RandomProtocols.instance(seed, network), seed));
+                .forEach(seed ->
+                        assertSameSuccessorsOnRandomWalk(
+                                RandomProtocols.instance(seed, network), seed));
     }
 
-    private static void walk(Instance instance, long seed) {
-        var dice = new SplittableRandom(seed);
+    private static void assertSameSuccessorsOnRandomWalk(Instance instance, long seed) {
+        var random = new SplittableRandom(seed);
         var stepper = new Stepper(instance);
         var steps = new Steps(instance);
         var state = stepper.initial().getFirst();
@@ -86,7 +88,7 @@ class AgreementTest {
             if (successors.isEmpty()) {
                 return;
             }
-            state = successors.get(dice.nextInt(successors.size())).after();
+            state = successors.get(random.nextInt(successors.size())).after();
         }
     }
 }

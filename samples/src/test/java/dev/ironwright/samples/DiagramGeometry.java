@@ -27,16 +27,16 @@ record DiagramGeometry(SequenceLayout layout) {
     void assertReadable() {
         var labels = layout.bands().stream().flatMap(Band::labels).toList();
         var wires = layout.bands().stream().flatMap(band -> band.wires().stream()).toList();
-        assertApart(labels);
+        assertLabelsDisjoint(labels);
         for (var wire : wires) {
             assertAttached(wire);
-            layout.bands().forEach(band -> assertClear(wire, band));
+            layout.bands().forEach(band -> assertNoOverlap(wire, band));
             wires.forEach(other -> assertDistinct(wire, other));
         }
         assertLabelled(wires);
     }
 
-    private void assertApart(List<Label> labels) {
+    private void assertLabelsDisjoint(List<Label> labels) {
         var page = new Rectangle2D.Double(0, 0, layout.width(), layout.height());
         for (int i = 0; i < labels.size(); i++) {
             var label = labels.get(i);
@@ -49,7 +49,7 @@ record DiagramGeometry(SequenceLayout layout) {
         }
     }
 
-    private void assertClear(Wire wire, Band band) {
+    private void assertNoOverlap(Wire wire, Band band) {
         for (var caption : band.captions()) {
             assertFalse(
                     touches(wire, caption.label().bounds(), 2),
@@ -67,8 +67,8 @@ record DiagramGeometry(SequenceLayout layout) {
         }
     }
 
-    /// A line starts at its sending step and ends at its receiving step, unless a symbol marks
-    /// the end as open.
+    /// Asserts that a line starts at its sending step and ends at its receiving step, unless
+    /// a symbol marks that end as open.
     private void assertAttached(Wire wire) {
         var arrow = wire.arrow();
         if (wire.start() == Tip.NONE) {
@@ -87,7 +87,7 @@ record DiagramGeometry(SequenceLayout layout) {
         assertTrue(box.getMinX() < point.getX() && point.getX() < box.getMaxX(), box::toString);
     }
 
-    /// Only lines from the same step or to the same step may run on top of each other.
+    /// Asserts that two lines do not overlap, unless they start or end at the same step.
     private static void assertDistinct(Wire one, Wire other) {
         if (one.arrow().sentAt() == other.arrow().sentAt()
                 || one.arrow().endsAt() == other.arrow().endsAt() && one.end() == Tip.HEAD) {
@@ -96,7 +96,7 @@ record DiagramGeometry(SequenceLayout layout) {
         for (var a : segments(one)) {
             for (var b : segments(other)) {
                 var common =
-                        grown(a.getBounds2D(), 1).createIntersection(grown(b.getBounds2D(), 1));
+                        expand(a.getBounds2D(), 1).createIntersection(expand(b.getBounds2D(), 1));
                 assertFalse(
                         !common.isEmpty() && Math.max(common.getWidth(), common.getHeight()) > 3,
                         () -> one + " runs along " + other);
@@ -132,7 +132,7 @@ record DiagramGeometry(SequenceLayout layout) {
     }
 
     private static boolean touches(Wire wire, Rectangle2D box, double distance) {
-        var area = grown(box, distance);
+        var area = expand(box, distance);
         return segments(wire).stream().anyMatch(area::intersectsLine);
     }
 
@@ -143,11 +143,11 @@ record DiagramGeometry(SequenceLayout layout) {
                 .toList();
     }
 
-    private static Rectangle2D grown(Rectangle2D box, double by) {
+    private static Rectangle2D expand(Rectangle2D box, double margin) {
         return new Rectangle2D.Double(
-                box.getX() - by,
-                box.getY() - by,
-                box.getWidth() + 2 * by,
-                box.getHeight() + 2 * by);
+                box.getX() - margin,
+                box.getY() - margin,
+                box.getWidth() + 2 * margin,
+                box.getHeight() + 2 * margin);
     }
 }

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 class ExactSamplesTest {
 
     @Test
-    void theBuildMadeTheirArithmeticExact() throws IOException, URISyntaxException {
+    void compiledSamplesContainOverflowChecks() throws IOException, URISyntaxException {
         var classes =
                 Path.of(Lock.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         assumeTrue(classes.endsWith("target/classes"), "the classes are not Maven's");

@@ -31,7 +31,7 @@ class FaultsTest {
                     log-shipping,                       partitions=0, holds,    49,     69,  7
                     log-shipping:trusts-the-connection, partitions=0, holds,    49,     69,  7
                     """)
-    void theStatesAreCounted(
+    void samplesWithPartitionsHaveExpectedStateCounts(
             String spec,
             String settings,
             String verdict,
@@ -55,7 +55,7 @@ class FaultsTest {
                     0, 0, 1
                     1, 1, 0
                     """)
-    void aSlowExplorerAgreesAboutVotes(int crashes, int drops, int duplicates) {
+    void checkerAgreesWithReferenceOnLeaderVote(int crashes, int drops, int duplicates) {
         var settings =
                 "voters=2;crashes=%s;drops=%s;duplicates=%s".formatted(crashes, drops, duplicates);
         assertAgreement(instance("leader-vote", settings));
@@ -69,7 +69,7 @@ class FaultsTest {
                     leader-lease,                  1
                     leader-lease:ignores-the-skew, 1
                     """)
-    void aSlowExplorerAgreesAboutLeases(String spec, int partitions) {
+    void checkerAgreesWithReferenceOnLeaderLease(String spec, int partitions) {
         assertAgreement(instance(spec, "lastTick=3;length=1;partitions=" + partitions));
     }
 
@@ -81,7 +81,7 @@ class FaultsTest {
                     log-shipping,                       2
                     log-shipping:trusts-the-connection, 1
                     """)
-    void aSlowExplorerAgreesAboutConnections(String spec, int partitions) {
+    void checkerAgreesWithReferenceOnLogShipping(String spec, int partitions) {
         assertAgreement(instance(spec, "entries=2;partitions=" + partitions));
     }
 

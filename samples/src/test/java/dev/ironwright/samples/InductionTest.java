@@ -36,7 +36,7 @@ class InductionTest {
     private static final List<String> LOCK =
             List.of("TransferIsHistory", "HolderIsLast", "PastIsPast", "LockedWasTransferred");
 
-    /// Those that imply agreement; with three acceptors none can be left out.
+    /// The lemmas that imply agreement. With three acceptors, each of them is needed.
     private static final List<String> PAXOS =
             List.of(
                     "PromiseIsKept",
@@ -52,11 +52,11 @@ class InductionTest {
                     "HeardIsTruthful",
                     "ProposalIsPermitted");
 
-    /// Lemmas of IronFleet's proof that say more than agreement needs.
-    private static final List<String> MORE =
+    /// Lemmas of IronFleet's proof that agreement does not need.
+    private static final List<String> EXTRA_LEMMAS =
             List.of("PrepareIsOwn", "AcceptedWasAsked", "ChosenIsProposed");
 
-    private static InductionReport decide(
+    private static InductionReport checkInduction(
             Class<? extends Protocol<?>> type,
             Map<String, String> bounds,
             List<String> invariants,
@@ -76,8 +76,8 @@ class InductionTest {
         return all.stream().filter(each -> !each.equals(one)).toList();
     }
 
-    /// What is broken, as `claim after action`, with how it is reached.
-    private static String broken(InductionReport report) {
+    /// Lists the proof obligations that do not hold, each as `claim after action`.
+    private static String failedObligations(InductionReport report) {
         return report.matrix().stream()
                 .filter(each -> !(each.answer() instanceof InductionAnswer.Holds))
                 .map(each -> each.invariant() + " after " + each.action())
@@ -92,9 +92,10 @@ class InductionTest {
     }
 
     @Test
-    void theLocksInvariantsAreInductiveAndImplyMutualExclusion() {
-        var report = decide(Lock.class, SMALL_RING, LOCK, "MutualExclusion", "LockedIsHistory");
-        assertEquals("inductive", report.verdict(), () -> broken(report));
+    void lockInvariantsAreInductiveAndImplyMutualExclusion() {
+        var report =
+                checkInduction(Lock.class, SMALL_RING, LOCK, "MutualExclusion", "LockedIsHistory");
+        assertEquals("inductive", report.verdict(), () -> failedObligations(report));
     }
 
     @ParameterizedTest
@@ -106,16 +107,16 @@ class InductionTest {
                     HolderIsLast         | TransferIsHistory after Grant; PastIsPast after Grant
                     PastIsPast           | HolderIsLast after Accept
                     """)
-    void theLockNeedsEachOfThem(String dropped, String expected) {
-        var report = decide(Lock.class, SMALL_RING, without(LOCK, dropped));
-        assertEquals(expected, broken(report));
+    void lockInvariantsAreNotInductiveWithoutAnyOneLemma(String dropped, String expected) {
+        var report = checkInduction(Lock.class, SMALL_RING, without(LOCK, dropped));
+        assertEquals(expected, failedObligations(report));
         assertUnreachable(report);
     }
 
     @Test
-    void whatIsAnnouncedWasHandedOverSaysMoreThanTheOthers() {
+    void lockedWasTransferredIsNotImpliedByOtherLockInvariants() {
         var report =
-                decide(
+                checkInduction(
                         Lock.class,
                         SMALL_RING,
                         without(LOCK, "LockedWasTransferred"),
@@ -124,39 +125,40 @@ class InductionTest {
     }
 
     @Test
-    void mutualExclusionAloneIsTooWeak() {
-        var report = decide(Lock.class, SMALL_RING, List.of("MutualExclusion"));
-        assertEquals("MutualExclusion after Accept", broken(report));
+    void mutualExclusionAloneIsNotInductive() {
+        var report = checkInduction(Lock.class, SMALL_RING, List.of("MutualExclusion"));
+        assertEquals("MutualExclusion after Accept", failedObligations(report));
         assertUnreachable(report);
     }
 
     @Test
     @Tag("long")
-    void theLemmasOfPaxosAreInductiveAndImplyAgreement() {
-        var report = decide(PaxosProof.class, Map.of(), PAXOS, "Agreement");
-        assertEquals("inductive", report.verdict(), () -> broken(report));
+    void paxosLemmasAreInductiveAndImplyAgreement() {
+        var report = checkInduction(PaxosProof.class, Map.of(), PAXOS, "Agreement");
+        assertEquals("inductive", report.verdict(), () -> failedObligations(report));
     }
 
     @Test
     @Tag("long")
-    void soAreTheyWithTheLemmasThatSayMore() {
-        var all = Stream.concat(PAXOS.stream(), MORE.stream()).toList();
-        var report = decide(PaxosProof.class, Map.of(), all, "Agreement");
-        assertEquals("inductive", report.verdict(), () -> broken(report));
+    void paxosLemmasRemainInductiveWithExtraLemmas() {
+        var all = Stream.concat(PAXOS.stream(), EXTRA_LEMMAS.stream()).toList();
+        var report = checkInduction(PaxosProof.class, Map.of(), all, "Agreement");
+        assertEquals("inductive", report.verdict(), () -> failedObligations(report));
     }
 
     @Test
-    void whatIsChosenFollowsAndTheOthersSayMore() {
+    void paxosLemmasImplyChosenIsProposedButNotOtherExtraLemmas() {
         var report =
-                decide(
+                checkInduction(
                         PaxosProof.class,
                         Map.of("acceptors", "2"),
                         PAXOS,
-                        MORE.toArray(String[]::new));
+                        EXTRA_LEMMAS.toArray(String[]::new));
         assertEquals(Set.of("AcceptedWasAsked", "PrepareIsOwn"), report.broken());
     }
 
-    /// What breaks without a lemma: steps that break others, or that agreement follows.
+    /// The columns are the dropped lemma, the obligations that then fail, and whether
+    /// agreement still follows.
     @ParameterizedTest
     @Tag("long")
     @CsvSource(
@@ -176,21 +178,23 @@ class InductionTest {
                     HeardIsTruthful      | ''                                                                     | broken
                     ProposalIsPermitted  | ''                                                                     | broken
                     """)
-    void withThreeAcceptorsPaxosNeedsEachLemma(String dropped, String expected, String agreement) {
-        var report = decide(PaxosProof.class, Map.of(), without(PAXOS, dropped), "Agreement");
-        assertEquals(expected, broken(report));
+    void threeAcceptorPaxosProofFailsWithoutAnyOneLemma(
+            String dropped, String expected, String agreement) {
+        var report =
+                checkInduction(PaxosProof.class, Map.of(), without(PAXOS, dropped), "Agreement");
+        assertEquals(expected, failedObligations(report));
         assertEquals(agreement, report.implications().getFirst().answer().label());
         assertUnreachable(report);
     }
 
     @Test
-    void withTwoAcceptorsToo() {
-        var report = decide(PaxosProof.class, Map.of("acceptors", "2"), PAXOS, "Agreement");
-        assertEquals("inductive", report.verdict(), () -> broken(report));
+    void paxosLemmasAreInductiveWithTwoAcceptors() {
+        var report = checkInduction(PaxosProof.class, Map.of("acceptors", "2"), PAXOS, "Agreement");
+        assertEquals("inductive", report.verdict(), () -> failedObligations(report));
     }
 
-    /// A sample of [#withThreeAcceptorsPaxosNeedsEachLemma]. Where a majority is all, a vote within the
-    /// promise is not needed.
+    /// A subset of [#threeAcceptorPaxosProofFailsWithoutAnyOneLemma]. With two acceptors
+    /// every quorum contains both, so `VoteWithinPromise` is not needed.
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -201,9 +205,10 @@ class InductionTest {
                     PromiseIsTruthful    | HeardIsTruthful after HearPromise
                     AcceptIsProposed     | VoteIsRemembered after CastVote; VoteWasProposed after CastVote
                     """)
-    void paxosNeedsItsLemmas(String dropped, String expected) {
-        var report = decide(PaxosProof.class, Map.of("acceptors", "2"), without(PAXOS, dropped));
-        assertEquals(expected, broken(report));
+    void twoAcceptorPaxosProofFailsWithoutRequiredLemma(String dropped, String expected) {
+        var report =
+                checkInduction(PaxosProof.class, Map.of("acceptors", "2"), without(PAXOS, dropped));
+        assertEquals(expected, failedObligations(report));
         assertUnreachable(report);
     }
 }

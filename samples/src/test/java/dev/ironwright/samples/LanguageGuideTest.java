@@ -49,7 +49,7 @@ class LanguageGuideTest {
                     Shop,       stock=2,  UNORDERED,             holds,    15
                     LostUpdate, ,         UNORDERED_DUPLICATING, violated, 5
                     """)
-    void aProtocolDoesWhatTheGuideSays(
+    void exampleProtocolHasDocumentedVerdictAndStateCount(
             String name, String setting, Network network, String verdict, long states) {
         var model = Loader.compile(List.of(new SourceFile(name + ".java", protocol(name)))).model();
         var report = check(model.within(settings(setting), Optional.of(network)));
@@ -59,7 +59,7 @@ class LanguageGuideTest {
     }
 
     @Test
-    void theVariantIsFoundAsItsTextSays(@TempDir Path folder) throws IOException {
+    void exampleVariantHasDocumentedCounterexample(@TempDir Path folder) throws IOException {
         var text = snippets().stream().filter(s -> s.contains("expect:")).findFirst().orElseThrow();
         Files.writeString(folder.resolve("Token.java"), protocol("Token"));
         Files.writeString(folder.resolve("Token.keeps-it.variant"), text);
@@ -71,7 +71,7 @@ class LanguageGuideTest {
     }
 
     @Test
-    void everyOtherSnippetIsTakenFromASample() throws IOException {
+    void everyCodeFragmentInGuideOccursInSamples() throws IOException {
         String samples;
         try (var files = Files.walk(Path.of("src", "main", "java"))) {
             samples =

@@ -49,7 +49,8 @@ class LivenessTest {
                     iron-kv:lossy | keys=1,2 | holds-within | 20897
                     """,
             delimiter = '|')
-    void whatMustHappenDoes(String model, String settings, String verdict, @Nullable Long states) {
+    void sampleHasExpectedLivenessVerdictAndStateCount(
+            String model, String settings, String verdict, @Nullable Long states) {
         var found = check(model, settings);
         assertEquals(verdict, found.report().verdict().label());
         if (states != null) {
@@ -58,7 +59,7 @@ class LivenessTest {
     }
 
     @Test
-    void aConstraintIsSaidToLeaveBehavioursOut() {
+    void livenessUnderStateConstraintIsReportedAsBounded() {
         var verdict = check("alternating-bit", "fair=true").report().verdict();
         assertTrue(
                 verdict instanceof Verdict.HoldsWithin(var limit, var _, var _)
@@ -66,7 +67,7 @@ class LivenessTest {
     }
 
     @Test
-    void aLassoIsNoWholeComponentAndSaysHowItIsFair() {
+    void lassoIsShortAndReportsHowFairnessIsSatisfied() {
         var lasso = lasso("philosophers", "philosophers=4;rightHanded=true;fair=WEAK");
         assertEquals(7, lasso.trace().length());
         assertEquals(lasso.trace().last(), lasso.trace().states().get(lasso.loop()));
@@ -78,7 +79,7 @@ class LivenessTest {
     }
 
     @Test
-    void aBehaviourMayStopWhereNothingIsFair() {
+    void counterexampleStuttersWhenNoFairActionIsEnabled() {
         assertTrue(lasso("peterson:dawdles", "").stutters());
     }
 
@@ -97,7 +98,7 @@ class LivenessTest {
                     iron-rsl:needs-everybody,            DISABLED
                     leader-lease:lends-for-longer,       LATE
                     """)
-    void aBrokenLinkSaysWhatIsWrong(String model, LinkReport.Kind kind) {
+    void brokenProofChainLinkReportsKindOfFlaw(String model, LinkReport.Kind kind) {
         var flaws =
                 check(model, "").claims().stream()
                         .flatMap(claim -> claim.chains().stream())
@@ -108,7 +109,7 @@ class LivenessTest {
         assertTrue(flaws.contains(kind), flaws::toString);
     }
 
-    /// Who never resends starves the chain where it begins; who acknowledges once, at its end only.
+    /// Never resending breaks both links. Acknowledging only once breaks the last link only.
     @ParameterizedTest
     @CsvSource(
             textBlock =
@@ -118,7 +119,7 @@ class LivenessTest {
                     iron-kv:hears-no-ack, true,  false
                     iron-kv:lossy,        true,  true
                     """)
-    void theLinkThatABugBreaksIsTheOneThatItIsAbout(String model, boolean taken, boolean acked) {
+    void seededBugBreaksExpectedProofChainLinks(String model, boolean taken, boolean acked) {
         var links =
                 check(model, "keys=1").claims().stream()
                         .flatMap(claim -> claim.chains().stream())
@@ -131,13 +132,13 @@ class LivenessTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"two-phase-commit:waits-for-somebody", "iron-rsl:forgets-the-requests"})
-    void aChainThatIsBrokenMayClaimWhatIsTrue(String model) {
+    void brokenProofChainIsReportedAsBrokenRatherThanViolated(String model) {
         var claim = check(model, "").claims().getFirst();
         assertTrue(claim.answer() instanceof LivenessVerdict.Broken);
     }
 
     @Test
-    void aLinkThatNeedsTimingSaysWhyAndHowMuch() {
+    void timedProofChainLinkReportsItsTimingAssumption() {
         var timings =
                 check("leader-lease:in-time", "").claims().getFirst().chains().stream()
                         .map(ChainReport::links)
@@ -156,7 +157,7 @@ class LivenessTest {
 
     @Tag("long")
     @Test
-    void theNextLeaderAnswersByTwentySixSoundLinks() {
+    void ironRslViewChangeLivenessHoldsWithSoundProofChain() {
         var found = check("iron-rsl:next-leader", "");
         assertEquals("holds", found.report().verdict().label());
         var chain = found.claims().getFirst().chains().getFirst();
@@ -165,7 +166,7 @@ class LivenessTest {
     }
 
     @Test
-    void everyLinkOfASoundChainNamesItsFairness() {
+    void soundProofChainReportsFairnessUsedByEachLink() {
         var chains = check("lock", "fair=true").claims().getFirst().chains();
         assertTrue(chains.stream().allMatch(ChainReport::sound));
         assertEquals(

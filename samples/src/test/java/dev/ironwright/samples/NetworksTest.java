@@ -30,7 +30,7 @@ class NetworksTest {
                     UNORDERED_LOSSY,       2, 2
                     ORDERED_LOSSY,         2, 2
                     """)
-    void paxosAgreesOverEveryNetwork(Network network, int acceptors, int lastBallot) {
+    void paxosHoldsOnEveryNetworkType(Network network, int acceptors, int lastBallot) {
         var settings = Map.of("acceptors", "" + acceptors, "lastBallot", "" + lastBallot);
         assertEquals("holds", verdict(Paxos.class, settings, network));
     }

@@ -29,7 +29,8 @@ class OpenAddressingTest {
                     2, 4, 3,  5_503
                     2, 5, 3,  5_623
                     """)
-    void nothingIsLostOrNewTwice(String threads, String keys, String slots, String distinct) {
+    void concurrentSetNeitherLosesNorDuplicatesKeys(
+            String threads, String keys, String slots, String distinct) {
         var settings = Map.of("threads", threads, "keys", keys, "slots", slots);
         var instance = Loader.load("open-addressing").model().within(settings, Optional.empty());
         var report = Checker.check(instance, Plan.DEFAULT, new Control(), Progress.Listener.SILENT);
@@ -39,7 +40,7 @@ class OpenAddressingTest {
 
     @Tag("long")
     @Test
-    void neitherIsItWithThreeThreads() {
-        nothingIsLostOrNewTwice("3", "3", "2", "93_369");
+    void concurrentSetHoldsWithThreeThreads() {
+        concurrentSetNeitherLosesNorDuplicatesKeys("3", "3", "2", "93_369");
     }
 }

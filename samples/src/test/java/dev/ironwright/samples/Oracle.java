@@ -48,9 +48,9 @@ record Oracle(
                 bounds(cells[1]),
                 number(cells[2]).map(OptionalLong::of).orElse(OptionalLong.empty()),
                 number(cells[3]).map(OptionalLong::of).orElse(OptionalLong.empty()),
-                small(cells[4]),
+                optionalInt(cells[4]),
                 cells[5],
-                small(cells[6]));
+                optionalInt(cells[6]));
     }
 
     private static Map<String, String> bounds(String cell) {
@@ -62,7 +62,7 @@ record Oracle(
         return cell.isEmpty() ? Optional.empty() : Optional.of(Long.valueOf(cell));
     }
 
-    private static OptionalInt small(String cell) {
+    private static OptionalInt optionalInt(String cell) {
         return number(cell).map(it -> OptionalInt.of(it.intValue())).orElse(OptionalInt.empty());
     }
 

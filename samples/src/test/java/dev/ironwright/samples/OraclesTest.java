@@ -19,18 +19,18 @@ import java.util.stream.Stream;
 
 /// Compares the samples' state counts with those of other model checkers.
 class OraclesTest {
-    /// More states than this take the reference explorer too long.
-    private static final long FEW = 2_000;
+    /// The largest state space that the reference explorer searches quickly enough.
+    private static final long MAX_REFERENCE_STATES = 2_000;
 
-    /// More states than this are for the long tests.
-    private static final long MANY = 30_000;
+    /// Larger state spaces are searched in the long tests.
+    private static final long MAX_DEFAULT_STATES = 30_000;
 
     static Stream<Oracle> rows() {
-        return all().filter(row -> row.distinct().orElse(0) <= MANY);
+        return all().filter(row -> row.distinct().orElse(0) <= MAX_DEFAULT_STATES);
     }
 
     static Stream<Oracle> largeRows() {
-        return all().filter(row -> row.distinct().orElse(0) > MANY);
+        return all().filter(row -> row.distinct().orElse(0) > MAX_DEFAULT_STATES);
     }
 
     private static Stream<Oracle> all() {
@@ -39,21 +39,23 @@ class OraclesTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void theCountsAreKnown(Oracle row) {
-        var report = agrees(row);
-        if (report.census().distinct() <= FEW) {
-            theReferenceSaysTheSame(report);
+    void stateCountsMatchOtherModelCheckers(Oracle row) {
+        var report = checkAgainstOracle(row);
+        if (report.census().distinct() <= MAX_REFERENCE_STATES) {
+            assertReferenceAgrees(report);
         }
     }
 
     @Tag("long")
     @ParameterizedTest
     @MethodSource("largeRows")
-    void theLargeCountsAreKnown(Oracle row) {
-        assertTrue(agrees(row).coverage().actions().stream().allMatch(it -> it.enabled() > 0));
+    void largeStateCountsMatchOtherModelCheckers(Oracle row) {
+        assertTrue(
+                checkAgainstOracle(row).coverage().actions().stream()
+                        .allMatch(it -> it.enabled() > 0));
     }
 
-    private static Report agrees(Oracle row) {
+    private static Report checkAgainstOracle(Oracle row) {
         var report =
                 Checker.check(row.instance(), row.plan(), new Control(), Progress.Listener.SILENT);
         var found = ReferenceExplorer.Findings.of(report);
@@ -68,8 +70,9 @@ class OraclesTest {
         return report;
     }
 
-    /// Not only what is in the table: also the property, the goals, and every step of every trace.
-    private static void theReferenceSaysTheSame(Report report) {
+    /// Asserts that the reference explorer finds the same counts, violated property and
+    /// goals, and allows every step of every trace.
+    private static void assertReferenceAgrees(Report report) {
         var steps = new Steps(report.instance());
         assertEquals(
                 ReferenceExplorer.explore(report.instance(), report.plan()),

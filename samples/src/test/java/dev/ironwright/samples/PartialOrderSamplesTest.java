@@ -27,7 +27,7 @@ class PartialOrderSamplesTest {
                     register-paxos, 3026
                     ring-election,  22
                     """)
-    void aSampleHasFewerStates(String sample, long states) {
+    void partialOrderReductionYieldsExpectedStateCount(String sample, long states) {
         var instance = Loader.load(sample).model().within(Map.of(), Optional.empty());
         var plan = Plan.DEFAULT.withPartialOrder(PartialOrder.ON);
         var report = Checker.check(instance, plan, new Control(), Progress.Listener.SILENT);

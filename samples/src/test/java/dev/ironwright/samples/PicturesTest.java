@@ -44,7 +44,8 @@ class PicturesTest {
         "paxos, lastBallot=1, ValueIsLearned, learned RED",
         "raft, terms=1, EntryIsCommitted, LEADER"
     })
-    void aSampleIsDrawn(String name, String setting, String goal, String last) {
+    void everyStateOfGoalTraceIsDrawnWithoutErrors(
+            String name, String setting, String goal, String last) {
         var bound = setting.split("=", 2);
         var instance =
                 Loader.load(name)
@@ -66,7 +67,7 @@ class PicturesTest {
     }
 
     @Test
-    void aHistoryIsATimeline() {
+    void historyDiagramMarksNonLinearizableOperationInEveryFormat() {
         var instance =
                 Loader.load("single-copy-register")
                         .model()
@@ -77,11 +78,11 @@ class PicturesTest {
         var stuck = history.operations().stream().filter(HistoryDiagram.Operation::stuck).toList();
         assertEquals(1, stuck.size());
         assertTrue(stuck.getFirst().text().startsWith("Read → "));
-        var mermaid = saved(history, "x.mmd");
+        var mermaid = export(history, "x.mmd");
         assertTrue(mermaid.contains("Read → - :crit, "), mermaid);
-        var plantUml = saved(history, "x.puml");
+        var plantUml = export(history, "x.puml");
         assertTrue(plantUml.contains("is \"Read → <U+002D>\" #pink\n"), plantUml);
-        var svg = saved(history, "x.svg");
+        var svg = export(history, "x.svg");
         assertTrue(svg.contains(">Read → -</text>"), svg);
     }
 
@@ -128,36 +129,36 @@ class PicturesTest {
             }
             """;
 
-    private static Instance token(String implemented, String nested, String beside) {
+    private static Instance token(String implemented, String nested, String sibling) {
         var text =
                 MODEL.replace("/* implemented */", implemented).replace("/* nested */", nested)
-                        + beside;
+                        + sibling;
         return Loader.compile(List.of(new SourceFile("Token.java", text)))
                 .model()
                 .within(Map.of(), Optional.empty());
     }
 
     @Test
-    void aPictureIsNoPartOfWhatIsSearched(@TempDir Path folder) {
+    void addingPictureChangesNeitherStateCountNorCheckpointCompatibility(@TempDir Path folder) {
         var plain = token("", "", "");
-        var among = "interface Pictures { " + PICTURE + " }";
-        var drawn =
+        var picturesInterface = "interface Pictures { " + PICTURE + " }";
+        var withPictures =
                 List.of(
                         token("", PICTURE, ""),
                         token("", "", PICTURE),
-                        token(", Pictures", "", among));
-        for (var instance : drawn) {
+                        token(", Pictures", "", picturesInterface));
+        for (var instance : withPictures) {
             assertTrue(StatePictures.isDrawn(instance));
-            var saved = folder.resolve("saved" + drawn.indexOf(instance));
-            assertTrue(states(plain, saving(saved, Origin.ANEW).withMaxDepth(2)) < 6);
-            assertEquals(6, states(instance, saving(saved, Origin.SAVED)));
+            var saved = folder.resolve("saved" + withPictures.indexOf(instance));
+            assertTrue(states(plain, withCheckpoints(saved, Origin.ANEW).withMaxDepth(2)) < 6);
+            assertEquals(6, states(instance, withCheckpoints(saved, Origin.SAVED)));
             assertEquals(6, states(instance, Plan.DEFAULT));
         }
         var other = token(", Other", "", "interface Other { int SIZE = 3; }");
         assertNotEquals(Subject.of(plain, Plan.DEFAULT), Subject.of(other, Plan.DEFAULT));
     }
 
-    private static Plan saving(Path folder, Origin origin) {
+    private static Plan withCheckpoints(Path folder, Origin origin) {
         var checkpoints = new Checkpoints(folder, Duration.ofMinutes(5), origin, List.of());
         return Plan.DEFAULT.withStorage(Plan.DEFAULT.storage().withCheckpoints(checkpoints));
     }
@@ -168,7 +169,7 @@ class PicturesTest {
                 .distinct();
     }
 
-    private static String saved(HistoryDiagram history, String name) {
+    private static String export(HistoryDiagram history, String name) {
         return new String(
                 FileFormats.HISTORY.of(Path.of(name)).orElseThrow().bytes(history), UTF_8);
     }

@@ -22,13 +22,13 @@ class ReplacementModelsTest {
                 "raft/RaftReplacement.java:empty-disk",
                 "raft/RaftReplacement.java:write-and-read"
             })
-    void hasTheExpectedVerdict(String spec) {
+    void diskReplacementModelHasExpectedVerdict(String spec) {
         var loaded = Loader.load("replacement/" + spec, List.of(Path.of("target/classes")));
         var variant = loaded.variant().orElseThrow();
         var instance = loaded.model().within(variant.settings(), Optional.empty());
         assertEquals(
                 variant.expect().orElseThrow(),
-                SeededBugsTest.words(SeededBugsTest.check(instance, Plan.DEFAULT)));
+                SeededBugsTest.formatVerdict(SeededBugsTest.check(instance, Plan.DEFAULT)));
     }
 
     @Tag("long")
@@ -41,7 +41,7 @@ class ReplacementModelsTest {
                 "rsl/RslReplacement.java:empty-disk",
                 "rsl/RslReplacement.java:no-fence"
             })
-    void aLargerSearchHasTheExpectedVerdict(String spec) {
-        hasTheExpectedVerdict(spec);
+    void largeDiskReplacementModelHasExpectedVerdict(String spec) {
+        diskReplacementModelHasExpectedVerdict(spec);
     }
 }

@@ -54,16 +54,16 @@ class ScenariosTest {
 
     @ParameterizedTest
     @MethodSource("scenarios")
-    void aScenarioTellsWhatToNotice(Scenario scenario) {
+    void everyScenarioHasDescriptionNoteAndAssertion(Scenario scenario) {
         assertFalse(scenario.story().isBlank());
         assertTrue(scenario.lines().stream().anyMatch(Line.Note.class::isInstance));
         assertTrue(scenario.lines().stream().anyMatch(Line.Check.class::isInstance));
     }
 
-    /// So that one which is opened in the window and saved again differs in what was changed alone.
+    /// Saving a scenario from the workbench must change only the edited lines.
     @ParameterizedTest
     @MethodSource("scenarios")
-    void aScenarioIsWrittenAsItWouldBeWrittenBack(Scenario scenario) {
+    void parsingAndWritingScenarioReproducesItsFile(Scenario scenario) {
         var text =
                 files().filter(file -> file.name().equals(scenario.name()))
                         .map(SourceFile::text)
@@ -72,20 +72,19 @@ class ScenariosTest {
         assertEquals(text.orElseThrow(), scenario.text());
     }
 
-    /// Whatever its author chose to say, the steps alone tell the same execution.
     @ParameterizedTest
     @MethodSource("scenarios")
-    void whatIsWrittenFromAnExecutionReplaysToIt(Scenario scenario) {
+    void scenarioCreatedFromTraceReplaysToSameTrace(Scenario scenario) {
         var loaded = Loader.load(scenario.model());
         var suggested = loaded.variant().map(Variant::settings).orElse(Map.of());
         var instance = scenario.instance(loaded.model(), suggested);
         var trace = new ScenarioReplayer(instance).follow(scenario).trace().orElseThrow();
-        var again = Scenario.of(scenario.title(), "", scenario.model(), instance, trace);
-        var back = new ScenarioReplayer(again.instance(loaded.model(), suggested)).follow(again);
-        assertEquals(trace, back.trace().orElseThrow());
+        var rebuilt = Scenario.of(scenario.title(), "", scenario.model(), instance, trace);
+        var replayed = new ScenarioReplayer(rebuilt.instance(loaded.model(), suggested)).follow(rebuilt);
+        assertEquals(trace, replayed.trace().orElseThrow());
     }
 
-    /// What the bounds of the sample are there for, each to be looked at step by step.
+    /// Each of these goals of IronRSL has a scenario that shows how it is reached.
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -101,7 +100,7 @@ class ScenariosTest {
                 "TwoLeadersAtOnce",
                 "VoteIsCarriedOver",
             })
-    void aFeatureOfIronRslIsKeptAsAScenario(String goal) {
+    void eachIronRslFeatureGoalHasScenario(String goal) {
         assertTrue(
                 scenarios()
                         .filter(it -> it.model().equals("iron-rsl"))
@@ -113,37 +112,38 @@ class ScenariosTest {
         return Library.builtIn().entries().stream().map(Library.Entry::name);
     }
 
-    /// A walk at random, written and read back.
     @ParameterizedTest
     @MethodSource("models")
-    void whateverAModelDoesCanBeWritten(String name) {
+    void randomWalkOfEverySampleRoundTripsThroughScenarioText(String name) {
         var model = Loader.load(name).model();
         var instance = model.within(Map.of(), Optional.empty());
-        var trace = walk(new Stepper(instance));
-        var told = Scenario.of("A walk", "", name, instance, trace);
-        var read = Scenario.parse(told.name(), told.text());
+        var trace = randomWalk(new Stepper(instance));
+        var written = Scenario.of("A walk", "", name, instance, trace);
+        var read = Scenario.parse(written.name(), written.text());
         assertEquals(trace, new ScenarioReplayer(instance).follow(read).trace().orElseThrow());
     }
 
-    private static Trace walk(Stepper stepper) {
-        var dice = new SplittableRandom(1);
+    private static Trace randomWalk(Stepper stepper) {
+        var random = new SplittableRandom(1);
         var trace = new Trace(stepper.initial().getFirst(), List.of());
         for (int i = 0; i < 15; i++) {
             var successors = stepper.successors(trace.last());
             if (successors.isEmpty()) {
                 return trace;
             }
-            trace = trace.then(successors.get(dice.nextInt(successors.size())));
+            trace = trace.then(successors.get(random.nextInt(successors.size())));
         }
         return trace;
     }
 
     @Test
-    void thereAreAtLeastTwelveOfViewChanges() {
-        var of =
+    void protocolsWithViewChangesHaveAtLeastTwelveScenarios() {
+        var viewChangeScenarios =
                 scenarios()
                         .filter(it -> VIEW_CHANGES.contains(it.model().replaceFirst(":.*", "")))
                         .toList();
-        assertTrue(of.size() >= 12, () -> of.stream().map(Scenario::name).toList().toString());
+        assertTrue(
+                viewChangeScenarios.size() >= 12,
+                () -> viewChangeScenarios.stream().map(Scenario::name).toList().toString());
     }
 }

@@ -37,10 +37,10 @@ import java.util.stream.Stream;
 @TestInstance(Lifecycle.PER_CLASS)
 abstract class SeededBugsTest {
 
-    /// How many states everyday tests search for one.
-    private static final long SOON = 5_000;
+    /// The state limit for each variant in the default tests.
+    private static final long MAX_DEFAULT_STATES = 5_000;
 
-    /// Those that take more wait for the long tests.
+    /// The variants that exceed that limit, and run in the long tests.
     private static final ImmutableSet<String> LARGE =
             """
             abd-register:hasty-readers
@@ -94,32 +94,33 @@ abstract class SeededBugsTest {
                     .lines()
                     .collect(toImmutableSet());
 
-    /// Those of this class: two share them out, so that they are searched side by side.
+    /// Returns this subclass's share of the variants. Two subclasses split them to run in
+    /// parallel.
     abstract Stream<String> variants();
 
-    Stream<String> smallOnes() {
+    Stream<String> smallVariants() {
         return variants().filter(spec -> !LARGE.contains(spec));
     }
 
-    Stream<String> largeOnes() {
+    Stream<String> largeVariants() {
         return variants().filter(LARGE::contains);
     }
 
-    /// One that takes more states fails here, and belongs among the large ones.
+    /// A variant that exceeds the state limit fails here, and belongs in [#LARGE].
     @ParameterizedTest
-    @MethodSource("smallOnes")
-    void aSeededBugIsFoundAsItsTextSays(String spec) {
-        assertFound(spec, SOON);
+    @MethodSource("smallVariants")
+    void smallVariantHasItsExpectedVerdict(String spec) {
+        assertFound(spec, MAX_DEFAULT_STATES);
     }
 
     @Tag("long")
     @ParameterizedTest
-    @MethodSource("largeOnes")
-    void soIsOneThatTakesManyStates(String spec) {
+    @MethodSource("largeVariants")
+    void largeVariantHasItsExpectedVerdict(String spec) {
         assertFound(spec, Long.MAX_VALUE);
     }
 
-    /// Those that expect something; what is there to be measured may be too large for tests.
+    /// Returns the variants with an expected verdict. The others may be too large for tests.
     static Stream<String> all() {
         return Library.builtIn().entries().stream()
                 .flatMap(entry ->
@@ -128,54 +129,61 @@ abstract class SeededBugsTest {
                                 .map(variant -> entry.name() + ":" + variant.name()));
     }
 
-    /// True of IronRSL and IronKV, which have half of them.
-    static boolean isOfIronFleet(String spec) {
+    /// Returns whether the variant belongs to IronRSL or IronKV, which have half of all
+    /// variants.
+    static boolean isIronFleetVariant(String spec) {
         return spec.startsWith("iron-");
     }
 
-    /// Partial-order reduction and symmetry find it all the same, where they are possible.
+    /// Asserts that the variant has its expected verdict, also with partial-order reduction
+    /// and symmetry reduction where they apply.
     ///
-    /// @param most how many states are searched
-    private static void assertFound(String spec, long most) {
-        var plan = Plan.DEFAULT.withMaxStates(most);
+    /// @param maxStates the maximum number of states to search
+    private static void assertFound(String spec, long maxStates) {
+        var plan = Plan.DEFAULT.withMaxStates(maxStates);
         var loaded = Loader.load(spec);
         var variant = loaded.variant().orElseThrow();
         var instance = loaded.model().within(variant.settings(), Optional.empty());
         var expected = variant.expect().orElseThrow();
         assertEquals(List.of(), loaded.warnings());
         var found = Liveness.check(instance, plan, new Control(), SILENT);
-        assertEquals(expected, words(found.report()), spec);
-        // Behaviours are decided once no state is wrong, and on all states.
-        var ofStates = found.claims().isEmpty() ? expected : "holds";
+        assertEquals(expected, formatVerdict(found.report()), spec);
+        // Liveness is checked only after safety holds, and the reduced searches skip it.
+        var safetyVerdict = found.claims().isEmpty() ? expected : "holds";
         if (PartialOrderSupport.obstacle(instance).isEmpty()) {
             var reduced = Plan.DEFAULT.withPartialOrder(PartialOrder.ON);
-            assertEquals(ofStates, words(check(instance, reduced)), () -> spec + " reduced");
+            assertEquals(
+                    safetyVerdict,
+                    formatVerdict(check(instance, reduced)),
+                    () -> spec + " reduced");
         }
         if (SymmetricSamplesTest.isSmall(spec) && !instance.setup().symmetries().isEmpty()) {
-            assertFoundBySymmetry(instance, ofStates, found.report());
+            assertFoundBySymmetry(instance, safetyVerdict, found.report());
         }
     }
 
-    /// As near as without symmetry, by a real trace.
+    /// Asserts that symmetry reduction gives the same verdict and counterexample length, and
+    /// that its traces are valid executions.
     ///
-    /// @param found by the search that turns to symmetry once there are many states
+    /// @param found the report of the default search, which enables symmetry for large state
+    ///     spaces
     private static void assertFoundBySymmetry(Instance instance, String expected, Report found) {
         if (found.symmetry().reduced()) {
             var plain = Plan.DEFAULT.withSymmetry(Symmetry.OFF);
-            assertEquals(expected, words(check(instance, plain)));
+            assertEquals(expected, formatVerdict(check(instance, plain)));
         }
         var reduced = check(instance, Plan.DEFAULT.withSymmetry(Symmetry.ON));
-        assertEquals(expected, words(reduced));
+        assertEquals(expected, formatVerdict(reduced));
         assertEquals(Findings.of(found).unreached(), Findings.of(reduced).unreached());
-        SymmetricSamplesTest.assertReal(reduced);
+        SymmetricSamplesTest.assertTracesAreValid(reduced);
     }
 
     static Report check(Instance instance, Plan plan) {
         return Checker.check(instance, plan, new Control(), SILENT);
     }
 
-    /// The verdict as the text of a variant puts it.
-    static String words(Report report) {
+    /// Formats the verdict as in the `expect:` line of a variant.
+    static String formatVerdict(Report report) {
         return switch (report.verdict()) {
             case Verdict.Violated(var property, var _, var trace, var _) ->
                     "violated " + property + " " + trace.length();

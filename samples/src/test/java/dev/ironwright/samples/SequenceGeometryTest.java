@@ -87,13 +87,13 @@ class SequenceGeometryTest {
         int hosts = random.nextInt(1, 7);
         int length = 40;
         var rows = new ArrayList<>(List.of(new Row(0, -1, "Initial state")));
-        var beside = new ArrayList<Row>();
+        var specificationRows = new ArrayList<Row>();
         var arrows = new ArrayList<Arrow>();
         for (int row = 1; row < length; row++) {
             int lane = random.nextInt(8) == 0 ? -1 : random.nextInt(hosts);
             rows.add(new Row(row, lane, text(random, "Step")));
             if (random.nextInt(6) == 0) {
-                beside.add(new Row(row, hosts, text(random, "Abstract")));
+                specificationRows.add(new Row(row, hosts, text(random, "Abstract")));
             }
             for (int i = lane < 0 ? 1 : random.nextInt(3); i > 0; i--) {
                 int sentAt = Math.max(0, row - random.nextInt(random.nextBoolean() ? 4 : 30));
@@ -113,7 +113,7 @@ class SequenceGeometryTest {
             }
         }
         var lanes = IntStream.rangeClosed(0, hosts).mapToObj(i -> new Lane("host" + i, 0)).toList();
-        return new Sequence(lanes, rows, arrows, beside, OptionalInt.empty());
+        return new Sequence(lanes, rows, arrows, specificationRows, OptionalInt.empty());
     }
 
     private static String text(SplittableRandom random, String name) {

@@ -22,7 +22,7 @@ import java.util.Optional;
 /// Tests the detection and explanation of non-linearizable histories in the samples.
 class ServicesTest {
 
-    /// The configurations in which these claims hold are with the other variants.
+    /// The configurations in which these claims hold are tested in [SeededBugsTest].
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -35,7 +35,7 @@ class ServicesTest {
                     iron-rsl:forgets-the-state | RepliesAreOneMachines | requests=1          | 1   | [2, 3, 4, 5, 6]
                     iron-rsl:exactly-once      | RepliesAreOneMachines | requests=1          | 2   | [1]
                     """)
-    void theOperationWithoutAPlaceIsNamed(
+    void linearizabilityViolationReportsActualAndPossibleResults(
             String spec, String claim, String setting, String found, String possible) {
         var loaded = Loader.load(spec);
         var settings = new HashMap<String, String>();

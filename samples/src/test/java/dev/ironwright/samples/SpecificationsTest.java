@@ -29,11 +29,11 @@ import java.util.stream.Stream;
 /// Tests that the samples' specifications are short and can be checked on their own.
 class SpecificationsTest {
     /// A specification has fewer lines than this.
-    private static final int MANY = 80;
+    private static final int LINE_LIMIT = 80;
 
     private static final Path SOURCES = Path.of("src/main/java");
 
-    /// Every class of the samples that says in its source that it is a specification.
+    /// Returns the names of the sample classes that implement `Specification`.
     static Stream<String> specifications() throws IOException {
         try (var files = Files.walk(SOURCES)) {
             return files
@@ -48,20 +48,20 @@ class SpecificationsTest {
     }
 
     @Test
-    void thereAreSome() throws IOException {
+    void samplesContainAtLeastOneSpecification() throws IOException {
         assertNotEquals(0, specifications().count());
     }
 
     @ParameterizedTest
     @MethodSource("specifications")
-    void aSpecificationIsShort(String name) {
+    void specificationHasFewerThanEightyLines(String name) {
         var lines = text(SOURCES.resolve(name.replace('.', '/') + ".java")).lines().count();
-        assertTrue(lines < MANY, () -> "too long: lines=" + lines);
+        assertTrue(lines < LINE_LIMIT, () -> "too long: lines=" + lines);
     }
 
     @ParameterizedTest
     @MethodSource("specifications")
-    void aSpecificationIsOneMachine(String name) throws ReflectiveOperationException {
+    void specificationHasOnlySharedStateActions(String name) throws ReflectiveOperationException {
         var type = Class.forName(name).asSubclass(Specification.class);
         var model = Model.of(type);
         assertTrue(name.endsWith("Spec"));
@@ -78,7 +78,7 @@ class SpecificationsTest {
                     twophasecommit.TransactionCommitSpec,   34
                     paxos.ConsensusSpec,                     5
                     """)
-    void aSpecificationCanBeExplored(String name, long distinct)
+    void specificationCheckedAloneHoldsWithExpectedStateCount(String name, long distinct)
             throws ReflectiveOperationException {
         var type = Class.forName("dev.ironwright.samples." + name).asSubclass(Specification.class);
         var instance = Model.of(type).within(Map.of(), Optional.empty());

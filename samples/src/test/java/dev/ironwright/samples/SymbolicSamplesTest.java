@@ -44,14 +44,14 @@ class SymbolicSamplesTest {
                 "single-copy-register",
                 "two-phase-commit"
             })
-    void aSmallSampleHasTheSameResult(String name) {
+    void symbolicAndExplicitSearchAgreeOnSmallSamples(String name) {
         assertSameResult(name);
     }
 
     @Tag("long")
     @ParameterizedTest
     @MethodSource("samples")
-    void everySampleHasTheSameResult(String name) {
+    void symbolicAndExplicitSearchAgreeOnAllSamples(String name) {
         assertSameResult(name);
     }
 
@@ -60,12 +60,13 @@ class SymbolicSamplesTest {
         var explicit = SeededBugsTest.check(instance, Plan.DEFAULT);
         var symbolic = SeededBugsTest.check(instance, SYMBOLIC);
 
-        assertEquals(SeededBugsTest.words(explicit), SeededBugsTest.words(symbolic));
+        assertEquals(
+                SeededBugsTest.formatVerdict(explicit), SeededBugsTest.formatVerdict(symbolic));
         if (explicit.exploredAll()) {
             assertEquals(explicit.census().distinct(), symbolic.census().distinct());
             assertEquals(explicit.remarks().edge(), symbolic.remarks().edge());
         }
-        SymmetricSamplesTest.assertReal(symbolic);
+        SymmetricSamplesTest.assertTracesAreValid(symbolic);
     }
 
     static Stream<String> variants() {
@@ -75,22 +76,22 @@ class SymbolicSamplesTest {
     @Tag("long")
     @ParameterizedTest
     @MethodSource("variants")
-    void everySeededSafetyBugIsFound(String spec) {
+    void symbolicSearchFindsEverySeededSafetyBug(String spec) {
         var loaded = Loader.load(spec);
         var expected = loaded.variant().flatMap(Variant::expect).orElseThrow();
         var report = SeededBugsTest.check(instance(loaded), SYMBOLIC);
 
         if (expected.startsWith("liveness") || expected.equals("holds-within")) {
-            assertEquals("holds", SeededBugsTest.words(report));
+            assertEquals("holds", SeededBugsTest.formatVerdict(report));
         } else if (report.findsShortest() || report.verdict().counterexample().isEmpty()) {
-            assertEquals(expected, SeededBugsTest.words(report));
+            assertEquals(expected, SeededBugsTest.formatVerdict(report));
         } else {
             // A longer counterexample can end in another claim than the shortest one.
             int shortest = Integer.parseInt(expected.substring(expected.lastIndexOf(' ') + 1));
             assertTrue(expected.startsWith(report.verdict().label()), report.verdict()::toString);
             assertTrue(report.verdict().counterexample().orElseThrow().length() >= shortest);
         }
-        SymmetricSamplesTest.assertReal(report);
+        SymmetricSamplesTest.assertTracesAreValid(report);
     }
 
     /// Explicit search confirms the first two counts, and an independent prototype the third.
@@ -103,7 +104,8 @@ class SymbolicSamplesTest {
                     multi-paxos,               lastBallot, 3, 100976608
                     iron-rsl:full-view-change, slots,      1, 968848996
                     """)
-    void aLargeConfigurationHolds(String spec, String bound, String value, long states) {
+    void largeConfigurationHoldsWithExpectedStateCount(
+            String spec, String bound, String value, long states) {
         var report = SeededBugsTest.check(instance(Loader.load(spec)).with(bound, value), SYMBOLIC);
 
         assertEquals(new Verdict.Holds(), report.verdict());

@@ -32,7 +32,7 @@ class SymmetricSamplesTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void theClassesOfStatesAreKnown(Oracle row) {
+    void symmetryReducedStateCountsMatchOtherModelCheckers(Oracle row) {
         var report = check(row.instance(), Plan.Symmetry.ON);
         assertTrue(report.symmetry().reduced(), () -> report.symmetry().why());
         assertAll(
@@ -48,7 +48,7 @@ class SymmetricSamplesTest {
         return bugs().filter(spec -> !isSmall(spec)).flatMap(SymmetricSamplesTest::symmetric);
     }
 
-    /// Those that are searched with symmetry each time: see [VariantsTest].
+    /// Returns whether [VariantsTest] already searches the variant with symmetry reduction.
     static boolean isSmall(String spec) {
         return !spec.startsWith("iron") && !spec.startsWith("viewstamped");
     }
@@ -61,7 +61,7 @@ class SymmetricSamplesTest {
                                 .map(variant -> entry.name() + ":" + variant.name()));
     }
 
-    /// The variant, when it declares symmetry.
+    /// Returns the variant's instance if it declares a symmetry, and otherwise nothing.
     private static Stream<Named<Instance>> symmetric(String spec) {
         var loaded = Loader.load(spec);
         var settings = loaded.variant().orElseThrow().settings();
@@ -73,7 +73,7 @@ class SymmetricSamplesTest {
     @Tag("long")
     @ParameterizedTest
     @MethodSource("largeBugs")
-    void aSeededBugOfALargeProtocolIsFoundAsNear(Instance instance) {
+    void symmetryReductionPreservesCounterexampleLengthInLargeProtocols(Instance instance) {
         var plain = check(instance, Plan.Symmetry.OFF);
         var reduced = check(instance, Plan.Symmetry.ON);
         var expected = Findings.of(plain);
@@ -82,11 +82,11 @@ class SymmetricSamplesTest {
         assertEquals(expected.property(), found.property());
         assertEquals(expected.length(), found.length());
         assertEquals(expected.unreached(), found.unreached());
-        assertReal(reduced);
+        assertTracesAreValid(reduced);
     }
 
     /// Asserts that each trace is an execution.
-    static void assertReal(Report reduced) {
+    static void assertTracesAreValid(Report reduced) {
         var steps = new Steps(reduced.instance());
         assertTrue(
                 Stream.concat(

@@ -7,6 +7,6 @@ class VariantsOfIronFleetTest extends SeededBugsTest {
 
     @Override
     Stream<String> variants() {
-        return all().filter(SeededBugsTest::isOfIronFleet);
+        return all().filter(SeededBugsTest::isIronFleetVariant);
     }
 }

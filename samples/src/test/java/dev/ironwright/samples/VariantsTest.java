@@ -21,10 +21,10 @@ class VariantsTest extends SeededBugsTest {
 
     @Override
     Stream<String> variants() {
-        return all().filter(spec -> !isOfIronFleet(spec));
+        return all().filter(spec -> !isIronFleetVariant(spec));
     }
 
-    /// What the stories promise of the claim that a course is about.
+    /// Each bug violates the protocol's main claim when the lemmas are not checked.
     @ParameterizedTest
     @CsvSource(
             textBlock =
@@ -38,11 +38,12 @@ class VariantsTest extends SeededBugsTest {
                     paxos:breaks-promise,          Agreement,       lastBallot=2,       17
                     two-phase-commit:commits-early, Consistent,     resourceManagers=3,  6
                     """)
-    void theClaimThatMattersBreaksToo(String spec, String claim, String setting, int length) {
+    void seededBugViolatesMainSafetyClaim(String spec, String claim, String setting, int length) {
         var model = Loader.load(spec).model().claiming(List.of(claim));
         var parts = setting.split("=", 2);
         var instance = model.within(Map.of(parts[0], parts[1]), Optional.empty());
-        assertEquals("violated " + claim + " " + length, words(check(instance, Plan.DEFAULT)));
+        assertEquals(
+                "violated " + claim + " " + length, formatVerdict(check(instance, Plan.DEFAULT)));
     }
 
     @ParameterizedTest
@@ -53,8 +54,8 @@ class VariantsTest extends SeededBugsTest {
                     paxos,            4
                     two-phase-commit, 2
                     """)
-    void aCourseHasBugsToFind(String protocol, int least) {
+    void courseProtocolHasEnoughVariants(String protocol, int minVariants) {
         var bugs = Library.builtIn().entry(protocol).orElseThrow().variants();
-        assertTrue(bugs.size() >= least, bugs::toString);
+        assertTrue(bugs.size() >= minVariants, bugs::toString);
     }
 }

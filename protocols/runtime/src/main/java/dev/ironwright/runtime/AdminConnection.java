@@ -105,7 +105,7 @@ final class AdminConnection implements Connection.Owner, AutoCloseable {
     @Override
     public int greeted(Connection connection, Greeting other) throws RefusedException {
         greeting.checkSameCluster(other);
-        other.checkIs(server);
+        other.checkSender(server);
         Tls.checkName(connection.channel(), server);
         opened.complete(connection);
         return TcpTransport.CLIENT_FRAME;
@@ -119,7 +119,7 @@ final class AdminConnection implements Connection.Owner, AutoCloseable {
     }
 
     @Override
-    public void closed(Connection connection, CloseReason why, String detail) {
+    public void closed(Connection connection, CloseReason reason, String detail) {
         fail(detail);
     }
 

@@ -52,10 +52,10 @@ final class AdminService {
     static final int OK = 0;
     static final int FAILED = 1;
 
-    /// The host resumes by itself if the command hangs.
+    /// The longest pause, after which the host resumes even if the command hangs.
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private static final int PAUSED_TICK = 10;
+    private static final int PAUSED_TICK_MILLIS = 10;
     private static final int CHUNK_BYTES = 1 << 20;
 
     private final ClusterConfiguration configuration;
@@ -86,7 +86,7 @@ final class AdminService {
 
     long turn(long now) {
         if (pausedBy != null && System.nanoTime() - pausedAt < PAUSE_NANOS) {
-            return PAUSED_TICK;
+            return PAUSED_TICK_MILLIS;
         }
         pausedBy = null;
         long delay = loop.turn(now);
@@ -97,12 +97,12 @@ final class AdminService {
         return delay;
     }
 
-    void closed(Connection connection, CloseReason why, String detail) {
+    void closed(Connection connection, CloseReason reason, String detail) {
         images.keySet().remove(connection);
         if (connection.equals(pausedBy)) {
             pausedBy = null;
         }
-        events.closed(connection, why, detail);
+        events.closed(connection, reason, detail);
     }
 
     void received(Connection connection, byte[] request) {
@@ -140,7 +140,7 @@ final class AdminService {
         switch (in.read()) {
             case STATUS -> {
                 return CompletableFuture.completedFuture(
-                        new Gson().toJson(status.now()).getBytes(UTF_8));
+                        new Gson().toJson(status.current()).getBytes(UTF_8));
             }
             case READ -> {
                 return read(connection, in.readInt());

@@ -71,19 +71,19 @@ final class BackupFile {
                 throw new IllegalArgumentException(
                         file + " is not a backup. Name a file that the backup command wrote.");
             }
-            for (int left = in.readInt(); left > 0; left--) {
+            for (int remaining = in.readInt(); remaining > 0; remaining--) {
                 int length = in.readInt();
                 if (length <= 0) {
-                    throw damaged(file);
+                    throw damagedFileError(file);
                 }
                 parts.add(in.readNBytes(length));
             }
             int expected = (int) checksum.getValue();
             if (in.readInt() != expected || in.read() >= 0 || parts.isEmpty()) {
-                throw damaged(file);
+                throw damagedFileError(file);
             }
         } catch (EOFException _) {
-            throw damaged(file);
+            throw damagedFileError(file);
         }
         var images = new ArrayList<ServerImage>();
         for (var part : parts) {
@@ -92,7 +92,7 @@ final class BackupFile {
         return images;
     }
 
-    private static IllegalArgumentException damaged(Path file) {
+    private static IllegalArgumentException damagedFileError(Path file) {
         return new IllegalArgumentException(
                 file + " is damaged or truncated. Use another copy of the backup.");
     }

@@ -28,25 +28,25 @@ import java.util.concurrent.atomic.LongAdder;
 /// client sends its next request when it receives a response.
 public final class Benchmark {
 
-    private static final Duration FIRST_ANSWER = Duration.ofMinutes(1);
+    private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofMinutes(1);
 
     /// Warm-up ends when throughput has not grown by `FASTER` for this many seconds.
     private static final int STEADY_SECONDS = 3;
 
-    private static final double FASTER = 1.05;
+    private static final double MIN_GROWTH = 1.05;
 
-    private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final int DIGITS = 3;
+    private static final long MAX_LATENCY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int SIGNIFICANT_DIGITS = 3;
     private static final double NANOS_PER_MILLI = 1e6;
     private static final double BYTES_PER_MEGABYTE = 1e6;
 
     private final List<Client> clients;
     private final Workload workload;
     private final SplittableRandom random = new SplittableRandom(1);
-    private final Histogram latencies = new Histogram(LONGEST_NANOS, DIGITS);
-    private final LongAdder answers = new LongAdder();
+    private final Histogram latencies = new Histogram(MAX_LATENCY_NANOS, SIGNIFICANT_DIGITS);
+    private final LongAdder responses = new LongAdder();
     private volatile boolean measuring;
-    private volatile boolean over;
+    private volatile boolean finished;
 
     private Benchmark(List<Client> clients, Workload workload) {
         this.clients = clients;
@@ -75,26 +75,27 @@ public final class Benchmark {
 
         /// Formats the result as a JSON object.
         public String json() {
-            return new Gson().toJson(figures());
+            return new Gson().toJson(measurements());
         }
 
         /// Formats the result with one measurement per line.
         public String text() {
             var text = new StringBuilder();
-            figures().forEach((name, value) -> text.append("%-24s %s%n".formatted(name, value)));
+            measurements()
+                    .forEach((name, value) -> text.append("%-24s %s%n".formatted(name, value)));
             return text.toString();
         }
 
-        private Map<String, Object> figures() {
-            var figures = new LinkedHashMap<String, Object>();
-            figures.put("requestsPerSecond", Math.round(requestsPerSecond));
-            figures.put("p50Millis", rounded(p50Millis));
-            figures.put("p99Millis", rounded(p99Millis));
+        private Map<String, Object> measurements() {
+            var measurements = new LinkedHashMap<String, Object>();
+            measurements.put("requestsPerSecond", Math.round(requestsPerSecond));
+            measurements.put("p50Millis", rounded(p50Millis));
+            measurements.put("p99Millis", rounded(p99Millis));
             serverMicrosPerRequest.ifPresent(
-                    micros -> figures.put("serverMicrosPerRequest", rounded(micros)));
+                    micros -> measurements.put("serverMicrosPerRequest", rounded(micros)));
             serverMegabytes.ifPresent(
-                    megabytes -> figures.put("serverMegabytes", Math.round(megabytes)));
-            return figures;
+                    megabytes -> measurements.put("serverMegabytes", Math.round(megabytes)));
+            return measurements;
         }
 
         private static Double rounded(double value) {
@@ -108,14 +109,14 @@ public final class Benchmark {
     public static Result run(
             HostCode code, ClusterConfiguration configuration, Workload workload, Load load)
             throws IOException, InterruptedException, TimeoutException {
-        int sharing = Math.ceilDiv(load.clients, load.connections);
-        try (var first = Client.connect(code, configuration, sharing)) {
+        int clientsPerConnection = Math.ceilDiv(load.clients, load.connections);
+        try (var first = Client.connect(code, configuration, clientsPerConnection)) {
             var clients = new ArrayList<>(List.of(first));
             while (clients.size() < load.connections) {
-                clients.add(first.beside());
+                clients.add(first.newSibling());
             }
             var benchmark = new Benchmark(clients, workload);
-            var _ = first.ask(workload.next(benchmark.random), FIRST_ANSWER);
+            var _ = first.ask(workload.next(benchmark.random), FIRST_RESPONSE_TIMEOUT);
             benchmark.connectAll();
             return benchmark.measure(configuration, load);
         }
@@ -123,10 +124,12 @@ public final class Benchmark {
 
     /// Waits for one response per client, so that connection setup is not measured.
     private void connectAll() throws InterruptedException, TimeoutException {
-        var answers = new CompletableFuture<?>[clients.size()];
-        Arrays.setAll(answers, i -> clients.get(i).ask(workload.next(random)));
+        var responses = new CompletableFuture<?>[clients.size()];
+        Arrays.setAll(responses, i -> clients.get(i).ask(workload.next(random)));
         try {
-            var _ = CompletableFuture.allOf(answers).get(FIRST_ANSWER.toNanos(), NANOSECONDS);
+            var _ =
+                    CompletableFuture.allOf(responses)
+                            .get(FIRST_RESPONSE_TIMEOUT.toNanos(), NANOSECONDS);
         } catch (ExecutionException e) {
             throw new IllegalStateException(
                     "a request failed: " + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
@@ -139,7 +142,7 @@ public final class Benchmark {
         clients.getFirst()
                 .execute(() -> {
                     for (int i = 0; i < load.clients; i++) {
-                        ask(clients.get(i % clients.size()));
+                        sendNextRequest(clients.get(i % clients.size()));
                     }
                 });
         warmUp(load.warmUp);
@@ -150,46 +153,48 @@ public final class Benchmark {
         measuring = false;
         double nanos = System.nanoTime() - begin;
         var after = ClusterResourceUsage.now(configuration);
-        over = true;
+        finished = true;
         clients.getFirst().close();
         long requests = latencies.getTotalCount();
         return new Result(
                 requests * TimeUnit.SECONDS.toNanos(1) / nanos,
                 latencies.getValueAtPercentile(50) / NANOS_PER_MILLI,
                 latencies.getValueAtPercentile(99) / NANOS_PER_MILLI,
-                before.flatMap(then -> after.map(now -> perRequest(then, now, requests))),
+                before.flatMap(then -> after.map(now -> cpuMicrosPerRequest(then, now, requests))),
                 after.map(use -> use.residentBytes() / BYTES_PER_MEGABYTE));
     }
 
     /// Waits for JIT compilation in the servers to settle.
-    private void warmUp(Duration most) throws InterruptedException {
+    private void warmUp(Duration maxDuration) throws InterruptedException {
         long best = 0;
-        int steady = 0;
-        for (long second = 0; second < most.toSeconds() && steady < STEADY_SECONDS; second++) {
-            answers.reset();
+        int steadySeconds = 0;
+        for (long second = 0;
+                second < maxDuration.toSeconds() && steadySeconds < STEADY_SECONDS;
+                second++) {
+            responses.reset();
             Thread.sleep(Duration.ofSeconds(1));
-            steady = answers.sum() > best * FASTER ? 0 : steady + 1;
-            best = Math.max(best, answers.sum());
+            steadySeconds = responses.sum() > best * MIN_GROWTH ? 0 : steadySeconds + 1;
+            best = Math.max(best, responses.sum());
         }
     }
 
-    private static double perRequest(
+    private static double cpuMicrosPerRequest(
             ClusterResourceUsage then, ClusterResourceUsage now, long requests) {
         return (double) (now.processorMicros() - then.processorMicros()) / Math.max(1, requests);
     }
 
-    private void ask(Client client) {
+    private void sendNextRequest(Client client) {
         long begin = System.nanoTime();
         var _ =
                 client.ask(workload.next(random))
                         .whenComplete((_, failure) -> {
-                            answers.increment();
+                            responses.increment();
                             if (measuring && failure == null) {
-                                long taken = System.nanoTime() - begin;
-                                latencies.recordValue(Math.min(taken, LONGEST_NANOS));
+                                long latency = System.nanoTime() - begin;
+                                latencies.recordValue(Math.min(latency, MAX_LATENCY_NANOS));
                             }
-                            if (!over) {
-                                ask(client);
+                            if (!finished) {
+                                sendNextRequest(client);
                             }
                         });
     }

@@ -1,7 +1,7 @@
 package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.internal.net.Endpoint;
-import dev.ironwright.runtime.internal.session.RequestTracker.Question;
+import dev.ironwright.runtime.internal.session.RequestTracker.PendingRequest;
 import dev.ironwright.runtime.internal.session.SessionPool;
 
 import java.io.IOException;
@@ -38,12 +38,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class Client implements AutoCloseable {
 
     /// The default limit on requests in flight.
-    private static final int AT_ONCE = 256;
+    private static final int DEFAULT_MAX_IN_FLIGHT = 256;
 
-    private static final int MOST_WAITING = 1 << 16;
+    private static final int MAX_QUEUED = 1 << 16;
 
     /// The maximum request size, leaving room for the protocol's headers.
-    private static final int MOST_BYTES = TcpTransport.CLIENT_FRAME - (1 << 10);
+    private static final int MAX_REQUEST_BYTES = TcpTransport.CLIENT_FRAME - (1 << 10);
 
     private static final int TICK_MILLIS = 25;
 
@@ -52,7 +52,7 @@ public final class Client implements AutoCloseable {
 
     private final HostCode code;
     private final ClusterConfiguration configuration;
-    private final int atOnce;
+    private final int maxInFlight;
     private final ServerConnections connections;
     private final int maxRequestLength;
     private volatile SessionPool pool;
@@ -60,23 +60,23 @@ public final class Client implements AutoCloseable {
     /// Exhausted pools with requests still in flight.
     private final List<SessionPool> draining = new ArrayList<>();
 
-    private final List<Client> others = new ArrayList<>();
-    private final Queue<Question> waiting = new ArrayDeque<>();
-    private final Queue<Question> handedOver = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean handingOver = new AtomicBoolean();
+    private final List<Client> siblings = new ArrayList<>();
+    private final Queue<PendingRequest> queued = new ArrayDeque<>();
+    private final Queue<PendingRequest> submitted = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean drainScheduled = new AtomicBoolean();
     private volatile boolean closed;
 
     private Client(
             HostCode code,
             ClusterConfiguration configuration,
-            int atOnce,
+            int maxInFlight,
             ServerConnections connections) {
         this.code = code;
         this.configuration = configuration;
-        this.atOnce = atOnce;
+        this.maxInFlight = maxInFlight;
         this.connections = connections;
         maxRequestLength = code.maxRequestLength(configuration.parameters());
-        pool = new SessionPool(code, configuration, connections, this::askWaiting);
+        pool = new SessionPool(code, configuration, connections, this::dispatchQueued);
         connections.start(pool);
     }
 
@@ -86,34 +86,38 @@ public final class Client implements AutoCloseable {
     /// @throws IOException if the TLS certificates cannot be loaded
     public static Client connect(HostCode code, ClusterConfiguration configuration)
             throws IOException {
-        return connect(code, configuration, AT_ONCE);
+        return connect(code, configuration, DEFAULT_MAX_IN_FLIGHT);
     }
 
     /// Creates a client with a limit on concurrent requests.
     ///
-    /// @param atOnce the maximum number of requests in flight; further requests are queued
+    /// @param maxInFlight the maximum number of requests in flight; further requests are queued
     /// @throws IOException if the TLS certificates cannot be loaded
-    public static Client connect(HostCode code, ClusterConfiguration configuration, int atOnce)
+    public static Client connect(HostCode code, ClusterConfiguration configuration, int maxInFlight)
             throws IOException {
-        if (atOnce < 1 || atOnce > ServerConnections.MOST_SESSIONS) {
+        if (maxInFlight < 1 || maxInFlight > ServerConnections.MOST_SESSIONS) {
             throw new IllegalArgumentException(
                     "the limit on concurrent requests must be from 1 to %d, but is %d"
-                            .formatted(ServerConnections.MOST_SESSIONS, atOnce));
+                            .formatted(ServerConnections.MOST_SESSIONS, maxInFlight));
         }
         var connections =
                 ServerConnections.of(
                         configuration,
-                        Math.min(atOnce + SPARE_SESSIONS, ServerConnections.MOST_SESSIONS));
-        var client = new Client(code, configuration, atOnce, connections);
+                        Math.min(maxInFlight + SPARE_SESSIONS, ServerConnections.MOST_SESSIONS));
+        var client = new Client(code, configuration, maxInFlight, connections);
         connections.every(TICK_MILLIS, client::tick);
         return client;
     }
 
-    /// Another client on the thread of this one, which is closed with it.
-    Client beside() {
+    /// Creates another client that shares this one's thread and is closed with it.
+    Client newSibling() {
         var other =
-                new Client(code, configuration, atOnce, connections.beside(connections.sessions()));
-        connections.execute(() -> others.add(other));
+                new Client(
+                        code,
+                        configuration,
+                        maxInFlight,
+                        connections.beside(connections.sessions()));
+        connections.execute(() -> siblings.add(other));
         return other;
     }
 
@@ -122,27 +126,27 @@ public final class Client implements AutoCloseable {
     /// @return the response; it completes on the client's I/O thread, so callbacks must not
     ///   block
     public CompletableFuture<byte[]> ask(byte[] request) {
-        var question = new Question(request, new CompletableFuture<>());
-        if (request.length > MOST_BYTES) {
-            return tooLong("bytes", request.length, MOST_BYTES);
+        var pending = new PendingRequest(request, new CompletableFuture<>());
+        if (request.length > MAX_REQUEST_BYTES) {
+            return rejectTooLong("bytes", request.length, MAX_REQUEST_BYTES);
         }
         if (request.length > maxRequestLength) {
-            int length = characters(request);
+            int length = countCharacters(request);
             if (length > maxRequestLength) {
-                return tooLong("characters", length, maxRequestLength);
+                return rejectTooLong("characters", length, maxRequestLength);
             }
         }
         if (connections.isOwnThread()) {
-            begin(question);
-            return question.answer();
+            enqueue(pending);
+            return pending.response();
         }
-        handedOver.add(question);
+        submitted.add(pending);
         if (closed) {
-            failAll(handedOver);
-        } else if (handingOver.compareAndSet(false, true)) {
-            connections.execute(this::takeHandedOver);
+            failAll(submitted);
+        } else if (drainScheduled.compareAndSet(false, true)) {
+            connections.execute(this::drainSubmitted);
         }
-        return question.answer();
+        return pending.response();
     }
 
     /// Sends a request and waits for the response.
@@ -156,19 +160,19 @@ public final class Client implements AutoCloseable {
                     "cannot block on the client's I/O thread; use the asynchronous"
                             + " ask(byte[]) instead");
         }
-        var answer = ask(request);
+        var response = ask(request);
         try {
-            return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            answer.cancel(false);
-            var late =
+            response.cancel(false);
+            var timeoutError =
                     new TimeoutException(
                             "no response within %d ms%s"
                                     .formatted(timeout.toMillis(), describeProblems()));
-            late.initCause(e);
-            throw late;
+            timeoutError.initCause(e);
+            throw timeoutError;
         } catch (InterruptedException e) {
-            answer.cancel(false);
+            response.cancel(false);
             throw e;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof SessionExpiredException expired) {
@@ -208,45 +212,45 @@ public final class Client implements AutoCloseable {
         return text.toString();
     }
 
-    private void takeHandedOver() {
-        handingOver.set(false);
-        for (var question = handedOver.poll(); question != null; question = handedOver.poll()) {
-            begin(question);
+    private void drainSubmitted() {
+        drainScheduled.set(false);
+        for (var pending = submitted.poll(); pending != null; pending = submitted.poll()) {
+            enqueue(pending);
         }
     }
 
-    private void begin(Question question) {
-        if (waiting.size() >= MOST_WAITING) {
-            waiting.removeIf(other -> other.answer().isDone());
+    private void enqueue(PendingRequest pending) {
+        if (queued.size() >= MAX_QUEUED) {
+            queued.removeIf(other -> other.response().isDone());
         }
         if (closed) {
-            question.answer().completeExceptionally(closedNow());
-        } else if (waiting.size() >= MOST_WAITING) {
-            question.answer()
+            pending.response().completeExceptionally(closedError());
+        } else if (queued.size() >= MAX_QUEUED) {
+            pending.response()
                     .completeExceptionally(
                             new RejectedExecutionException(
                                     "too many requests are queued; keep their number below "
-                                            + MOST_WAITING));
+                                            + MAX_QUEUED));
         } else {
-            waiting.add(question);
-            askWaiting();
+            queued.add(pending);
+            dispatchQueued();
         }
     }
 
-    private void askWaiting() {
+    private void dispatchQueued() {
         while (!closed
-                && !waiting.isEmpty()
+                && !queued.isEmpty()
                 && pool.connections().isAnyConnected()
-                && inFlight() < atOnce) {
-            if (waiting.element().answer().isDone()) {
-                waiting.remove();
+                && inFlight() < maxInFlight) {
+            if (queued.element().response().isDone()) {
+                queued.remove();
             } else if (pool.isExhausted()) {
                 draining.add(pool);
                 var next = pool.connections().successor();
-                pool = new SessionPool(code, configuration, next, this::askWaiting);
+                pool = new SessionPool(code, configuration, next, this::dispatchQueued);
                 next.start(pool);
             } else {
-                pool.ask(waiting.remove());
+                pool.startRequest(queued.remove());
             }
         }
     }
@@ -269,8 +273,8 @@ public final class Client implements AutoCloseable {
                 draining.remove(old);
             }
         }
-        askWaiting();
-        others.forEach(Client::tick);
+        dispatchQueued();
+        siblings.forEach(Client::tick);
     }
 
     /// Ends the sessions and closes the connections. Pending requests fail.
@@ -287,28 +291,28 @@ public final class Client implements AutoCloseable {
             // Already closed.
         }
         connections.close();
-        failAll(handedOver);
+        failAll(submitted);
     }
 
     private void endSessions() {
         closed = true;
         pool.close();
         draining.forEach(SessionPool::close);
-        others.forEach(Client::endSessions);
-        failAll(waiting);
+        siblings.forEach(Client::endSessions);
+        failAll(queued);
     }
 
-    private static void failAll(Queue<Question> questions) {
-        for (var question = questions.poll(); question != null; question = questions.poll()) {
-            question.answer().completeExceptionally(closedNow());
+    private static void failAll(Queue<PendingRequest> requests) {
+        for (var pending = requests.poll(); pending != null; pending = requests.poll()) {
+            pending.response().completeExceptionally(closedError());
         }
     }
 
-    private static IllegalStateException closedNow() {
+    private static IllegalStateException closedError() {
         return new IllegalStateException("the client is closed");
     }
 
-    private static CompletableFuture<byte[]> tooLong(String unit, int length, int limit) {
+    private static CompletableFuture<byte[]> rejectTooLong(String unit, int length, int limit) {
         return CompletableFuture.failedFuture(
                 new IllegalArgumentException(
                         ("the request is too long: it has %d %s, and the limit is %d."
@@ -316,8 +320,9 @@ public final class Client implements AutoCloseable {
                                 .formatted(length, unit, limit)));
     }
 
-    /// Counts as servers do: each byte that is not valid UTF-8 is one character.
-    private static int characters(byte[] request) {
+    /// Returns the request's length in characters as servers count it: each byte that is not
+    /// valid UTF-8 is one character.
+    private static int countCharacters(byte[] request) {
         var decoder = StandardCharsets.UTF_8.newDecoder();
         var in = ByteBuffer.wrap(request);
         var out = CharBuffer.allocate(request.length);

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 record ClusterArguments(String command, List<String> operands, Map<String, String> options) {
 
     private static final Pattern TIME = Pattern.compile("([1-9]\\d{0,5})(ms|s|m|h)");
-    private static final int MOST_CLIENTS = 1024;
+    private static final int MAX_CLIENTS = 1024;
 
     static ClusterArguments parse(List<String> words) {
         var operands = new ArrayList<String>();
@@ -43,10 +43,11 @@ record ClusterArguments(String command, List<String> operands, Map<String, Strin
                         .findFirst();
         require(syntax.isPresent(), "unknown command " + command);
         var expected = syntax.orElseThrow().arguments();
-        int least = expected.isEmpty() ? 0 : 1;
+        int minOperands = expected.isEmpty() ? 0 : 1;
         require(
-                operands.size() == least || (operands.size() > least && expected.contains("...")),
-                "%s takes %s".formatted(command, least == 0 ? "no arguments" : expected));
+                operands.size() == minOperands
+                        || (operands.size() > minOperands && expected.contains("...")),
+                "%s takes %s".formatted(command, minOperands == 0 ? "no arguments" : expected));
         require(
                 command.equals("bench")
                         || !(options.containsKey("--for") || options.containsKey("--clients")),
@@ -80,8 +81,8 @@ record ClusterArguments(String command, List<String> operands, Map<String, Strin
     int clients() {
         var text = options.getOrDefault("--clients", "1");
         require(
-                text.matches("[1-9]\\d{0,3}") && Integer.parseInt(text) <= MOST_CLIENTS,
-                "--clients must be a number from 1 to " + MOST_CLIENTS);
+                text.matches("[1-9]\\d{0,3}") && Integer.parseInt(text) <= MAX_CLIENTS,
+                "--clients must be a number from 1 to " + MAX_CLIENTS);
         return Integer.parseInt(text);
     }
 

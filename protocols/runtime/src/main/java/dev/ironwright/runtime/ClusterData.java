@@ -37,16 +37,16 @@ record ClusterData(HostCode code, ClusterConfiguration configuration) {
                     "the backup would be incomplete. Start these servers: "
                             + String.join("; ", admin.unreachable.values()));
         }
-        var images = complete(admin.capture(Map.of()), newIncarnations(absent));
+        var images = withRebuiltImages(admin.capture(Map.of()), newIncarnations(absent));
         // Restores of different backups differ even if they use the same token.
-        reincarnate(images, List.copyOf(newIncarnations(configuration.servers()).values()));
+        assignIncarnations(images, List.copyOf(newIncarnations(configuration.servers()).values()));
         BackupFile.write(file, images);
     }
 
-    private static void reincarnate(List<ServerImage> images, List<Long> incarnations)
+    private static void assignIncarnations(List<ServerImage> images, List<Long> incarnations)
             throws IOException {
         for (int i = 0; i < images.size(); i++) {
-            images.set(i, images.get(i).reincarnated(i, incarnations));
+            images.set(i, images.get(i).withIncarnations(i, incarnations));
         }
     }
 
@@ -57,7 +57,7 @@ record ClusterData(HostCode code, ClusterConfiguration configuration) {
         var images = new ArrayList<>(BackupFile.read(file));
         images.replaceAll(image -> image.with("cluster", configuration.name()));
         checkCompatible(configuration.servers().getFirst(), images.getFirst());
-        reincarnate(
+        assignIncarnations(
                 images,
                 images.stream()
                         .map(image ->
@@ -91,17 +91,18 @@ record ClusterData(HostCode code, ClusterConfiguration configuration) {
         }
         var incarnations = newIncarnations(lost);
         // Fencing cannot be undone, so find out first whether the servers can be rebuilt.
-        var _ = complete(admin.capture(Map.of()), incarnations);
-        install(complete(admin.capture(incarnations), incarnations), lost);
+        var _ = withRebuiltImages(admin.capture(Map.of()), incarnations);
+        install(withRebuiltImages(admin.capture(incarnations), incarnations), lost);
     }
 
-    /// Exactly-once client sessions exist on one server only, and cannot be rebuilt.
+    /// Returns whether the server can be rebuilt from the others. Exactly-once client
+    /// sessions prevent this, because they exist on one server only.
     private boolean isReplicated(HostName server) {
         return code.toleratesDuplicates() && setup(server).start().replicaView().isPresent();
     }
 
     /// Returns the images of all servers in order, with the lost ones rebuilt.
-    private List<ServerImage> complete(
+    private List<ServerImage> withRebuiltImages(
             Map<HostName, ServerImage> captured, Map<HostName, Long> lost) throws IOException {
         if (lost.isEmpty()) {
             return new ArrayList<>(captured.values());
@@ -139,7 +140,7 @@ record ClusterData(HostCode code, ClusterConfiguration configuration) {
             var image = new ServerImage(0, properties, rebuild(server, survivors, time));
             images.put(
                     server,
-                    image.reincarnated(
+                    image.withIncarnations(
                             all.indexOf(server), all.stream().map(incarnations::get).toList()));
         }
         return new ArrayList<>(all.stream().map(images::get).toList());
@@ -180,15 +181,15 @@ record ClusterData(HostCode code, ClusterConfiguration configuration) {
     }
 
     private void checkCompatible(HostName server, ServerImage image) throws IOException {
-        var wanted = setup(server).identity(configuration.name());
+        var expected = setup(server).identity(configuration.name());
         for (var key : List.of("protocol", "servers", "format")) {
-            if (!image.property(key).equals(wanted.get(key))) {
+            if (!image.property(key).equals(expected.get(key))) {
                 throw new IllegalArgumentException(
                         "the data has %s %s, not %s. Use a matching configuration."
-                                .formatted(key, image.property(key), wanted.get(key)));
+                                .formatted(key, image.property(key), expected.get(key)));
             }
         }
-        new Upgrade(setup(server), image.properties(), wanted, false).check();
+        new Upgrade(setup(server), image.properties(), expected, false).check();
     }
 
     private void checkEmpty(List<HostName> servers) throws IOException {

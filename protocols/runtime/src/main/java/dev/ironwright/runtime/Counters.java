@@ -49,11 +49,11 @@ public final class Counters {
         LEADER_CHANGES
     }
 
-    private static final long LONGEST_SYNC_MICROS = 60_000_000;
+    private static final long MAX_SYNC_MICROS = 60_000_000;
 
     private final Map<Count, LongAdder> counts = new EnumMap<>(Count.class);
     private final LongAdder syncNanos = new LongAdder();
-    private final AtomicHistogram syncs = new AtomicHistogram(LONGEST_SYNC_MICROS, 2);
+    private final AtomicHistogram syncs = new AtomicHistogram(MAX_SYNC_MICROS, 2);
 
     /// Creates counters that are all zero.
     public Counters() {
@@ -68,8 +68,8 @@ public final class Counters {
     }
 
     /// Adds an amount to a counter.
-    public void add(Count count, long many) {
-        adder(count).add(many);
+    public void add(Count count, long amount) {
+        adder(count).add(amount);
     }
 
     /// Returns a counter's current value.
@@ -85,9 +85,9 @@ public final class Counters {
         return syncNanos.sum() / 1000;
     }
 
-    void synced(long nanos) {
+    void recordSync(long nanos) {
         syncNanos.add(nanos);
-        syncs.recordValue(Math.clamp(nanos / 1000, 0, LONGEST_SYNC_MICROS));
+        syncs.recordValue(Math.clamp(nanos / 1000, 0, MAX_SYNC_MICROS));
     }
 
     /// Returns a histogram of journal write latency, including fsync, in microseconds.

@@ -38,13 +38,13 @@ import java.util.function.Supplier;
 public final class HostLoop implements Transport.Listener, Closeable {
 
     /// The interval between idle turns, in milliseconds.
-    private static final long TICK = 10;
+    private static final long TICK_MILLIS = 10;
 
     /// Buffered journal records are written at this size even if no output depends on them.
-    private static final int UNWRITTEN_BYTES = 1 << 20;
+    private static final int FLUSH_THRESHOLD_BYTES = 1 << 20;
 
     /// The host stalls when this many bytes are buffered behind a write in progress.
-    private static final int MOST_UNWRITTEN_BYTES = 1 << 24;
+    private static final int MAX_UNWRITTEN_BYTES = 1 << 24;
 
     private final DurableHost host;
     private final LoopOptions options;
@@ -57,10 +57,10 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private final List<Link> allLinks = new ArrayList<>();
     private final FrameQueue fromServers;
     private final FrameQueue fromClients;
-    private final HeldFrames held = new HeldFrames();
+    private final HeldFrames heldFrames = new HeldFrames();
     private final RequestBatching batching = new RequestBatching();
-    private @Nullable CompletableFuture<?> writing;
-    private long writingSince;
+    private @Nullable CompletableFuture<?> pendingWrite;
+    private long writeStartNanos;
 
     /// The snapshot to start when the current write completes.
     private @Nullable Supplier<byte[]> snapshot;
@@ -69,7 +69,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private final SessionExpiry sessions;
 
     private boolean paused;
-    private @Nullable HostStoppedException stopped;
+    private @Nullable HostStoppedException fatalError;
 
     private HostLoop(
             HostSetup setup,
@@ -122,7 +122,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
     public void connected(HostName peer) {
         var link = links.get(peer);
         if (link != null) {
-            held.drop(peer);
+            heldFrames.drop(peer);
             link.connected();
         }
     }
@@ -145,15 +145,15 @@ public final class HostLoop implements Transport.Listener, Closeable {
     /// @return the milliseconds until the next turn is due without input; 0 if work remains
     /// @throws HostStoppedException on a fatal error, and on every later call
     public long turn(long now) {
-        if (stopped != null) {
-            throw stopped;
+        if (fatalError != null) {
+            throw fatalError;
         }
         try {
             return run(now);
         } catch (HostStoppedException e) {
-            stopped = e;
+            fatalError = e;
         } catch (IOException e) {
-            stopped =
+            fatalError =
                     new HostStoppedException(
                             "cannot write to the data directory; check the disk and restart the"
                                     + " server: "
@@ -161,34 +161,34 @@ public final class HostLoop implements Transport.Listener, Closeable {
                             e);
         } catch (RuntimeException | Error e) {
             // The step may be half done, so close() must not write a snapshot.
-            stopped = new HostStoppedException("a protocol action threw " + e, e);
+            fatalError = new HostStoppedException("a protocol action threw " + e, e);
         }
-        throw stopped;
+        throw fatalError;
     }
 
     private long run(long now) throws IOException {
         counters.add(Count.TURNS);
         host.advance(clock.elapsed(host.time, now));
         finishWriting();
-        if (writing != null && host.log().size() > MOST_UNWRITTEN_BYTES) {
-            return TICK;
+        if (pendingWrite != null && host.log().size() > MAX_UNWRITTEN_BYTES) {
+            return TICK_MILLIS;
         }
-        boolean unsettled = step();
+        boolean hasMoreWork = step();
         reportOversized();
         limitBacklogs();
-        if (writing == null) {
+        if (pendingWrite == null) {
             send();
         }
-        if (writing == null && journal.wantsSnapshot()) {
+        if (pendingWrite == null && journal.wantsSnapshot()) {
             snapshot = Snapshots.capture(host, options.reports());
             write();
             finishWriting();
         }
-        if (unsettled || !fromServers.isEmpty()) {
+        if (hasMoreWork || !fromServers.isEmpty()) {
             return 0;
         }
         return paused || fromClients.isEmpty()
-                ? TICK
+                ? TICK_MILLIS
                 : batching.delay(fromClients.size(), host.time);
     }
 
@@ -204,20 +204,20 @@ public final class HostLoop implements Transport.Listener, Closeable {
         sessions.sweep(fromClients);
         boolean requested =
                 batching.delay(fromClients.size(), host.time) == 0 && deliverClientPackets();
-        boolean unsettled = hostTurn.runUntilIdle(changed || requested);
+        boolean hasMoreWork = hostTurn.runUntilIdle(changed || requested);
         batching.turnEnded(
                 requested && host.sent > sent, host.pendingReplies() > replies, host.time);
-        return unsettled;
+        return hasMoreWork;
     }
 
     private boolean deliverServerFrames() {
-        int taken = 0;
-        while (taken < options.packetsPerTurn() && !fromServers.isEmpty()) {
+        int delivered = 0;
+        while (delivered < options.packetsPerTurn() && !fromServers.isEmpty()) {
             var frame = fromServers.remove();
             var link = links.get(frame.source());
             try {
                 if (link != null) {
-                    taken += link.receive(frame.bytes(), accepts(link));
+                    delivered += link.receive(frame.bytes(), acceptsFrom(link));
                 }
             } catch (IOException e) {
                 counters.add(Count.MALFORMED);
@@ -227,20 +227,20 @@ public final class HostLoop implements Transport.Listener, Closeable {
                                         .formatted(frame.source(), e.getMessage()));
             }
         }
-        counters.add(Count.PEER_PACKETS, taken);
-        return taken > 0;
+        counters.add(Count.PEER_PACKETS, delivered);
+        return delivered > 0;
     }
 
     private boolean deliverClientPackets() {
-        int taken = 0;
-        for (; taken < options.packetsPerTurn() && !fromClients.isEmpty(); taken++) {
+        int delivered = 0;
+        for (; delivered < options.packetsPerTurn() && !fromClients.isEmpty(); delivered++) {
             var frame = fromClients.remove();
             if (host.receive(frame.source(), frame.bytes()) == Host.Reception.MALFORMED) {
                 counters.add(Count.MALFORMED);
             }
         }
-        counters.add(Count.CLIENT_PACKETS, taken);
-        return taken > 0;
+        counters.add(Count.CLIENT_PACKETS, delivered);
+        return delivered > 0;
     }
 
     private void reportOversized() {
@@ -248,14 +248,14 @@ public final class HostLoop implements Transport.Listener, Closeable {
         if (count == 0) {
             return;
         }
-        var what =
+        var message =
                 "cannot send a message that exceeds the limit of %d bytes"
-                        .formatted(Link.MOST_BYTES);
+                        .formatted(Link.MAX_MESSAGE_BYTES);
         if (!toleratesLoss) {
-            throw new HostStoppedException(what + ", and the protocol does not tolerate loss");
+            throw new HostStoppedException(message + ", and the protocol does not tolerate loss");
         }
         counters.add(Count.LOST, count);
-        options.reports().accept(what);
+        options.reports().accept(message);
     }
 
     /// Drops messages for a peer whose queue is full, or pauses if none may be lost.
@@ -281,8 +281,9 @@ public final class HostLoop implements Transport.Listener, Closeable {
         }
     }
 
-    /// A paused host still receives from its peers, until that has doubled another peer's queue.
-    private boolean accepts(Link from) {
+    /// Returns whether to accept messages from a peer. A paused host still accepts them until
+    /// another peer's queue has reached twice its limit.
+    private boolean acceptsFrom(Link from) {
         return !paused
                 || from.backlog().exceeds(1)
                 || allLinks.stream().noneMatch(link -> link.backlog().exceeds(2));
@@ -292,23 +293,23 @@ public final class HostLoop implements Transport.Listener, Closeable {
         var replies = host.takeReplies();
         replies.removeIf(
                 reply -> !transport.isAwaitedBy(reply.to())); // Asked again, it answers again.
-        boolean sends = !replies.isEmpty();
+        boolean hasOutput = !replies.isEmpty();
         for (var link : allLinks) {
-            sends |= link.wantsToSend();
+            hasOutput |= link.wantsToSend();
         }
-        if (!sends) {
-            if (host.log().size() > UNWRITTEN_BYTES) {
+        if (!hasOutput) {
+            if (host.log().size() > FLUSH_THRESHOLD_BYTES) {
                 write();
             }
             return;
         }
         write();
         for (var reply : replies) {
-            held.add(reply.to(), reply.message());
+            heldFrames.add(reply.to(), reply.message());
         }
         counters.add(Count.SENT_TO_CLIENTS, replies.size());
         for (var link : allLinks) {
-            link.send(held::add);
+            link.send(heldFrames::add);
         }
         finishWriting();
     }
@@ -318,7 +319,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         if (host.log().isEmpty()) {
             return;
         }
-        writingSince = System.nanoTime();
+        writeStartNanos = System.nanoTime();
         if (!(journal instanceof NoJournal)) {
             host.digests.append(host.log(), host.host);
         }
@@ -326,7 +327,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         counters.add(Count.JOURNAL_BYTES, changes.remaining());
         counters.add(Count.SYNCS);
         var written = journal.write(changes);
-        writing = written;
+        pendingWrite = written;
         if (!written.isDone()) {
             var _ = written.whenComplete((_, _) -> transport.wake());
         }
@@ -334,14 +335,14 @@ public final class HostLoop implements Transport.Listener, Closeable {
 
     /// If the write has completed, releases the held frames and starts any pending snapshot.
     private void finishWriting() throws IOException {
-        var written = writing;
+        var written = pendingWrite;
         if (written != null) {
             if (!written.isDone()) {
                 return;
             }
             awaitWriting();
         }
-        held.release(transport);
+        heldFrames.release(transport);
         if (snapshot != null) {
             journal.snapshot(snapshot);
             snapshot = null;
@@ -350,14 +351,14 @@ public final class HostLoop implements Transport.Listener, Closeable {
     }
 
     private void awaitWriting() throws IOException {
-        if (writing != null) {
+        if (pendingWrite != null) {
             try {
-                var _ = writing.join();
+                var _ = pendingWrite.join();
             } catch (CompletionException e) {
                 throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
             }
-            writing = null;
-            counters.synced(System.nanoTime() - writingSince);
+            pendingWrite = null;
+            counters.recordSync(System.nanoTime() - writeStartNanos);
         }
     }
 
@@ -408,9 +409,9 @@ public final class HostLoop implements Transport.Listener, Closeable {
             link.fence(incarnation);
             writeAll();
         } catch (IOException e) {
-            stopped =
+            fatalError =
                     new HostStoppedException("the journal cannot be written: " + e.getMessage(), e);
-            throw stopped;
+            throw fatalError;
         }
     }
 
@@ -427,14 +428,14 @@ public final class HostLoop implements Transport.Listener, Closeable {
     }
 
     boolean isWriting() {
-        return writing != null;
+        return pendingWrite != null;
     }
 
     /// Writes a snapshot, so that the next start replays nothing, and closes the journal.
     @Override
     public void close() throws IOException {
         try (journal) {
-            if (stopped == null) {
+            if (fatalError == null) {
                 writeAll();
                 journal.snapshot(Snapshots.capture(host, options.reports()));
             }

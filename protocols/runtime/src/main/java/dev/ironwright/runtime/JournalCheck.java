@@ -22,21 +22,21 @@ public final class JournalCheck {
     /// state.
     ///
     /// @throws IOException if the journal cannot be read
-    public static boolean isWhole(HostLoop stopped, HostSetup setup, Opening journal)
+    public static boolean isWhole(HostLoop crashed, HostSetup setup, Opening journal)
             throws IOException {
-        var before = stopped.durable();
+        var before = crashed.durable();
         var state = before.state().get();
         var written = before.log().lastTaken();
-        if (gives(state, setup, journal, List.of())) {
+        if (replaysTo(state, setup, journal, List.of())) {
             return true;
         }
         var unwritten = before.log().take(before.sent);
-        return gives(state, setup, journal, List.of(unwritten))
-                || (stopped.isWriting()
-                        && gives(state, setup, journal, List.of(written, unwritten)));
+        return replaysTo(state, setup, journal, List.of(unwritten))
+                || (crashed.isWriting()
+                        && replaysTo(state, setup, journal, List.of(written, unwritten)));
     }
 
-    private static boolean gives(
+    private static boolean replaysTo(
             byte[] state, HostSetup setup, Opening journal, List<ByteBuffer> missing)
             throws IOException {
         var host = new DurableHost(setup);

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 /// too, so after a retry the session prefers the responsive server with the fewest timeouts.
 public final class NumberedSession implements ClientSession {
 
-    /// A server that answered none of so many requests may be gone.
-    private static final int RECENT = 3;
+    /// A server that answered none of this many recent requests is presumed to be down.
+    private static final int RECENT_REQUESTS = 3;
 
     /// The marker bit and the reply that the language's `SessionTable` defines.
     private static final long EVICTABLE = 1L << 56;
@@ -24,30 +24,30 @@ public final class NumberedSession implements ClientSession {
     private static final Pattern EVICTED = Pattern.compile("!expired (\\d{17,18}) (\\d{17,18})");
 
     private final List<HostName> servers;
-    private final Wording wording;
+    private final Wording codec;
 
-    /// How often a server was asked alone in vain since it last served.
+    /// The number of timeouts of each server since it last responded as the preferred one.
     private final Map<HostName, Integer> failures = new HashMap<>();
 
     /// The last request that each server answered.
-    private final Map<HostName, Long> answered = new HashMap<>();
+    private final Map<HostName, Long> lastAnswered = new HashMap<>();
 
     private HostName preferred;
 
-    /// The number of the last request, counted from 1, and what is added to it in messages.
+    /// The number of the last request, starting at 1. Messages carry it plus `offset`.
     private long number;
 
     private long offset;
     private byte[] message = {};
-    private boolean waits;
-    private boolean asksAll;
+    private boolean awaitingResponse;
+    private boolean isBroadcasting;
     private boolean evictable;
 
     /// The last request that another server answered before the preferred one; 0 once the
     /// preferred server has answered it too, and -1 initially.
-    private long overtaken = -1;
+    private long lastOvertakenRequest = -1;
 
-    private boolean duplicated;
+    private boolean repliesAreDuplicated;
 
     /// Encodes requests as protocol messages and decodes responses.
     public interface Wording {
@@ -66,12 +66,12 @@ public final class NumberedSession implements ClientSession {
     public record Answer(long number, byte[] content) {}
 
     /// Creates a session that initially sends to the first of the servers.
-    public NumberedSession(List<HostName> servers, Wording wording) {
+    public NumberedSession(List<HostName> servers, Wording codec) {
         if (servers.isEmpty()) {
             throw new IllegalArgumentException("a client session requires at least one server");
         }
         this.servers = List.copyOf(servers);
-        this.wording = wording;
+        this.codec = codec;
         this.preferred = servers.getFirst();
     }
 
@@ -97,46 +97,48 @@ public final class NumberedSession implements ClientSession {
         }
     }
 
-    /// Tries the next server, or timeouts shorter than the first retry would never find the leader.
+    /// Prefers the next server. Otherwise a client whose timeout is shorter than the first
+    /// retry would never find the leader.
     @Override
     public void replace(ClientSession abandoned) {
-        if (abandoned instanceof NumberedSession other && !other.asksAll) {
+        if (abandoned instanceof NumberedSession other && !other.isBroadcasting) {
             preferred = servers.get((servers.indexOf(other.preferred) + 1) % servers.size());
         }
     }
 
-    private byte[] say(long next, byte[] request) {
+    private byte[] encode(long next, byte[] request) {
         try {
-            return wording.request(offset + next, request);
+            return codec.request(offset + next, request);
         } catch (ArithmeticException e) {
             if (offset == 0) {
                 throw e;
             }
             offset = 0; // The protocol has short numbers.
-            return wording.request(next, request);
+            return codec.request(next, request);
         }
     }
 
     @Override
     public List<Host.Sent> ask(byte[] request) {
-        if (waits) {
+        if (awaitingResponse) {
             throw new IllegalStateException(
                     "a session allows one request at a time; wait for the response to request "
                             + number);
         }
-        message = say(number + 1, request);
+        message = encode(number + 1, request);
         number++;
-        waits = true;
-        prefer();
-        asksAll = false;
+        awaitingResponse = true;
+        updatePreferredServer();
+        isBroadcasting = false;
         return List.of(new Host.Sent(preferred, message));
     }
 
-    private void prefer() {
-        if (asksAll) {
+    private void updatePreferredServer() {
+        if (isBroadcasting) {
             servers.stream()
                     .filter(server ->
-                            answered.getOrDefault(server, -1L - RECENT) >= number - RECENT)
+                            lastAnswered.getOrDefault(server, -1L - RECENT_REQUESTS)
+                                    >= number - RECENT_REQUESTS)
                     .min(Comparator.comparing(server -> failures.getOrDefault(server, 0)))
                     .ifPresent(server -> preferred = server);
         }
@@ -144,13 +146,13 @@ public final class NumberedSession implements ClientSession {
 
     @Override
     public List<Host.Sent> askAgain() {
-        if (!waits) {
+        if (!awaitingResponse) {
             return List.of();
         }
-        if (!asksAll) {
+        if (!isBroadcasting) {
             failures.merge(preferred, 1, Integer::sum);
         }
-        asksAll = true;
+        isBroadcasting = true;
         var all = new ArrayList<Host.Sent>();
         servers.forEach(server -> all.add(new Host.Sent(server, message)));
         return all;
@@ -163,35 +165,35 @@ public final class NumberedSession implements ClientSession {
 
     @Override
     public boolean isRedundant(HostName server) {
-        return duplicated && !server.equals(preferred);
+        return repliesAreDuplicated && !server.equals(preferred);
     }
 
     /// Returns the preferred server, unless the last request had to be retried.
     @Override
     public Optional<HostName> leader() {
-        return number == 0 || asksAll ? Optional.empty() : Optional.of(preferred);
+        return number == 0 || isBroadcasting ? Optional.empty() : Optional.of(preferred);
     }
 
     @Override
-    public Heard hear(HostName source, byte[] said) {
-        var any = wording.answer(said);
-        any.ifPresent(each -> answered.merge(source, each.number() - offset, Math::max));
+    public Heard hear(HostName source, byte[] received) {
+        var decoded = codec.answer(received);
+        decoded.ifPresent(each -> lastAnswered.merge(source, each.number() - offset, Math::max));
         if (source.equals(preferred)
-                && any.isPresent()
-                && any.get().number() - offset == overtaken) {
-            overtaken = 0;
+                && decoded.isPresent()
+                && decoded.get().number() - offset == lastOvertakenRequest) {
+            lastOvertakenRequest = 0;
         }
-        var answer = any.filter(each -> each.number() - offset == number);
-        if (!waits || answer.isEmpty()) {
+        var answer = decoded.filter(each -> each.number() - offset == number);
+        if (!awaitingResponse || answer.isEmpty()) {
             return new Heard(Optional.empty(), List.of());
         }
         checkEviction(source, answer.get());
-        waits = false;
+        awaitingResponse = false;
         if (!source.equals(preferred)) {
-            duplicated = overtaken == 0 && !asksAll;
-            overtaken = number;
+            repliesAreDuplicated = lastOvertakenRequest == 0 && !isBroadcasting;
+            lastOvertakenRequest = number;
         }
-        if (!asksAll) {
+        if (!isBroadcasting) {
             failures.remove(preferred);
         }
         return new Heard(answer.map(Answer::content), List.of());

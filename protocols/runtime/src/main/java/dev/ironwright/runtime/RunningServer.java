@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 /// ```
 public final class RunningServer implements AutoCloseable {
 
-    private static final int PATIENCE_SECONDS = 2;
+    private static final int STATUS_TIMEOUT_SECONDS = 2;
 
     private final TcpTransport transport;
     private final HostLoop loop;
@@ -39,11 +39,11 @@ public final class RunningServer implements AutoCloseable {
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
     private RunningServer(
-            HostSetup setup, ClusterConfiguration configuration, Open open, HostLoop loop)
+            HostSetup setup, ClusterConfiguration configuration, Resources resources, HostLoop loop)
             throws IOException {
-        transport = open.transport;
+        transport = resources.transport;
         this.loop = loop;
-        status = new ServerStatus(setup, configuration, transport, loop, open.counters);
+        status = new ServerStatus(setup, configuration, transport, loop, resources.counters);
         log = openLog(setup, configuration);
         page = openPage(setup, configuration);
         try {
@@ -59,14 +59,19 @@ public final class RunningServer implements AutoCloseable {
         }
         var admin =
                 new AdminService(
-                        configuration, transport, loop, status, open.counters, open.reports);
+                        configuration,
+                        transport,
+                        loop,
+                        status,
+                        resources.counters,
+                        resources.reports);
         transport.administer(admin);
         transport.start(
                 configuration, new TcpTransport.Runner(loop, admin::turn, failure::complete));
     }
 
     /// The resources that are created before the server starts.
-    private record Open(TcpTransport transport, Counters counters, Consumer<String> reports) {}
+    private record Resources(TcpTransport transport, Counters counters, Consumer<String> reports) {}
 
     /// Recovers a server from its data directory, if any, and starts it on its configured
     /// address.
@@ -84,7 +89,8 @@ public final class RunningServer implements AutoCloseable {
         return start(code, self, configuration, transport, reports);
     }
 
-    /// Starts a server that listens already; it closes the transport with itself.
+    /// Starts a server on a transport that is already bound. The server takes ownership of
+    /// it.
     static RunningServer start(
             HostCode code,
             HostName self,
@@ -103,16 +109,16 @@ public final class RunningServer implements AutoCloseable {
                 origin = (DiskJournal.exists(folder) ? "recovered from " : "initialized ") + folder;
                 journal = DiskJournal.open(folder, setup.identity(configuration.name()));
             }
-            var open = new Open(transport, new Counters(), reports);
+            var resources = new Resources(transport, new Counters(), reports);
             var options = LoopOptions.defaults(reports);
-            var loop = HostLoop.open(setup, options, journal, transport, open.counters);
+            var loop = HostLoop.open(setup, options, journal, transport, resources.counters);
             ServerLog.info(
                     reports,
                     "%s in %s ms"
                             .formatted(
                                     origin,
                                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin)));
-            return new RunningServer(setup, configuration, open, loop);
+            return new RunningServer(setup, configuration, resources, loop);
         } catch (IOException | RuntimeException e) {
             transport.close();
             journal.close();
@@ -155,7 +161,7 @@ public final class RunningServer implements AutoCloseable {
         return transport.address();
     }
 
-    /// The port of the status page on this machine, when there is one.
+    /// Returns the port of the status page, if one is configured.
     public Optional<Integer> statusPort() {
         return page.map(StatusPage::port);
     }
@@ -167,7 +173,7 @@ public final class RunningServer implements AutoCloseable {
 
     /// Returns the contents of `/status.json`.
     Map<String, Object> status() throws ExecutionException, InterruptedException, TimeoutException {
-        return transport.submit(status::now).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return transport.submit(status::current).get(STATUS_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     /// Stops the server, writes a final snapshot and releases its resources.

@@ -17,13 +17,14 @@ import java.util.List;
 /// ```
 public final class Server {
 
-    /// The command, the configuration, an address or a folder cannot be used.
-    private static final int UNUSABLE = 2;
+    /// The exit status if the command line, configuration, address or data directory is
+    /// unusable.
+    private static final int EXIT_BAD_INPUT = 2;
 
-    /// The server stopped because it failed.
-    private static final int FAILED = 1;
+    /// The exit status after a fatal error.
+    private static final int EXIT_FAILURE = 1;
 
-    /// For those who start servers as their children.
+    /// The option that makes a child server exit when its standard input closes.
     static final String ENDS_WITH_INPUT = "--ends-with-input";
 
     private static final String USAGE = "--host NAME --config FILE";
@@ -44,7 +45,7 @@ public final class Server {
     public static void main(String[] args) {
         if (args.length == 0 || args[0].startsWith("-")) {
             System.err.println("usage: CODE_CLASS " + USAGE);
-            System.exit(UNUSABLE);
+            System.exit(EXIT_BAD_INPUT);
         }
         HostCode code;
         try {
@@ -56,7 +57,7 @@ public final class Server {
         } catch (ReflectiveOperationException | ClassCastException e) {
             System.err.println(
                     "expected the name of a HostCode class on the class path, but got " + args[0]);
-            System.exit(UNUSABLE);
+            System.exit(EXIT_BAD_INPUT);
             return;
         }
         main(code, Arrays.copyOfRange(args, 1, args.length));
@@ -76,20 +77,20 @@ public final class Server {
             ClusterCommands.COMMANDS.forEach(command -> to.println(command.help()));
             to.printf("%nOptions:%n");
             ClusterCommands.OPTIONS.forEach(option -> to.println(option.help()));
-            return args.isEmpty() ? UNUSABLE : 0;
+            return args.isEmpty() ? EXIT_BAD_INPUT : 0;
         }
         return args.contains("--host") ? runServer(args) : runCommand(args);
     }
 
     private int runCommand(List<String> args) {
         try {
-            return ClusterCommands.run(code, args, out) ? 0 : FAILED;
+            return ClusterCommands.run(code, args, out) ? 0 : EXIT_FAILURE;
         } catch (BadConfigurationException | IllegalArgumentException e) {
             err.println(e.getMessage());
-            return UNUSABLE;
+            return EXIT_BAD_INPUT;
         } catch (IOException | InterruptedException e) {
             err.println(e.getMessage());
-            return FAILED;
+            return EXIT_FAILURE;
         }
     }
 
@@ -97,14 +98,14 @@ public final class Server {
         try {
             var options = options(args);
             if (options.endsWithInput) {
-                Thread.ofPlatform().daemon().name("input").start(Server::endWithInput);
+                Thread.ofPlatform().daemon().name("input").start(Server::exitWhenInputCloses);
             }
             var configuration = ClusterConfiguration.read(options.config, code);
             var self = host(options.host, configuration);
             return start(self, configuration);
         } catch (BadConfigurationException | IllegalArgumentException e) {
             err.println(e.getMessage());
-            return UNUSABLE;
+            return EXIT_BAD_INPUT;
         }
     }
 
@@ -114,7 +115,7 @@ public final class Server {
     ///   parent dies
     private record Options(String host, Path config, boolean endsWithInput) {}
 
-    private static void endWithInput() {
+    private static void exitWhenInputCloses() {
         try {
             System.in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException _) {
@@ -127,13 +128,13 @@ public final class Server {
         var host = "";
         var config = "";
         boolean endsWithInput = false;
-        for (int at = 0; at + 1 < args.size(); at += 2) {
-            var value = args.get(at + 1);
-            switch (args.get(at)) {
+        for (int i = 0; i + 1 < args.size(); i += 2) {
+            var value = args.get(i + 1);
+            switch (args.get(i)) {
                 case "--host" -> host = value;
                 case "--config" -> config = value;
                 case ENDS_WITH_INPUT -> endsWithInput = value.equals("true");
-                default -> throw new BadConfigurationException("unknown option " + args.get(at));
+                default -> throw new BadConfigurationException("unknown option " + args.get(i));
             }
         }
         if (host.isEmpty() || config.isEmpty() || args.size() % 2 != 0) {
@@ -159,7 +160,7 @@ public final class Server {
             return serve(RunningServer.start(code, self, configuration, log), self, log);
         } catch (IOException | IllegalArgumentException e) {
             log.error("cannot start: " + e.getMessage());
-            return UNUSABLE;
+            return EXIT_BAD_INPUT;
         }
     }
 
@@ -178,10 +179,10 @@ public final class Server {
             failure.printStackTrace(err);
         }
         log.error("has stopped: " + (explained ? failure.getMessage() : failure));
-        return FAILED;
+        return EXIT_FAILURE;
     }
 
-    /// A clean shutdown on a signal exits with status 0.
+    /// Shuts the server down on a signal, and halts the JVM with status 0 if that succeeds.
     private void stop(RunningServer server, ServerLog log) {
         boolean failed = server.failure().isDone();
         try {
@@ -193,6 +194,6 @@ public final class Server {
             log.error("the final snapshot failed: " + e.getMessage());
             failed = true;
         }
-        Runtime.getRuntime().halt(failed ? FAILED : 0);
+        Runtime.getRuntime().halt(failed ? EXIT_FAILURE : 0);
     }
 }

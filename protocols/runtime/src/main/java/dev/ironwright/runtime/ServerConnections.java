@@ -24,17 +24,17 @@ import java.util.concurrent.TimeUnit;
 public final class ServerConnections implements Executor, AutoCloseable {
 
     /// The maximum number of sessions per client.
-    public static final int MOST_SESSIONS = Greeting.MOST_NAMES;
+    public static final int MOST_SESSIONS = Greeting.MAX_NAMES;
 
-    private static final int QUEUE = 1 << 26;
-    private static final int ANSWER = 1 << 28;
+    private static final int SEND_QUEUE_BYTES = 1 << 26;
+    private static final int MAX_RESPONSE_BYTES = 1 << 28;
 
-    private final Greeting hello;
+    private final Greeting greeting;
     private final ClusterConfiguration configuration;
     private final Endpoint endpoint;
     private final Map<HostName, Connection> servers = new HashMap<>();
     private final Map<HostName, String> problems = new ConcurrentSkipListMap<>();
-    private boolean flushComes;
+    private boolean flushScheduled;
     private final List<Dialer> dialers = new ArrayList<>();
     private boolean retired;
 
@@ -58,7 +58,7 @@ public final class ServerConnections implements Executor, AutoCloseable {
         var first =
                 new HostName(
                         ConnectionRegistry.CLIENT, random.nextInt(Integer.MAX_VALUE - sessions));
-        hello =
+        greeting =
                 new Greeting(
                         Greeting.Cluster.of(configuration), first, sessions, random.nextLong());
     }
@@ -73,21 +73,22 @@ public final class ServerConnections implements Executor, AutoCloseable {
         return new ServerConnections(configuration, sessions, endpoint);
     }
 
-    /// Connections of another client on the same thread, which are closed with these.
+    /// Creates connections for another client, which share this thread and are closed with
+    /// these.
     public ServerConnections beside(int sessions) {
-        return new ServerConnections(configuration, sessions, endpoint.beside());
+        return new ServerConnections(configuration, sessions, endpoint.newSibling());
     }
 
     /// Returns connections with new session names, on the same thread and closed with these.
     ServerConnections successor() {
-        var next = new ServerConnections(configuration, hello.names(), endpoint);
+        var next = new ServerConnections(configuration, greeting.names(), endpoint);
         next.problems.putAll(problems);
         return next;
     }
 
     /// For internal use; this member is not public API.
     public int sessions() {
-        return hello.names();
+        return greeting.names();
     }
 
     boolean isConnected(HostName server) {
@@ -115,21 +116,21 @@ public final class ServerConnections implements Executor, AutoCloseable {
                 new Dialer(
                         endpoint,
                         configuration.address(server),
-                        channel -> new Connection(channel, owner, QUEUE),
-                        hello,
-                        why -> problems.put(server, why));
+                        channel -> new Connection(channel, owner, SEND_QUEUE_BYTES),
+                        greeting,
+                        reason -> problems.put(server, reason));
         dialers.add(dialer);
         dialer.dial();
     }
 
-    /// The name of a session, counted from 0.
+    /// Returns the name of the session with the given zero-based number.
     public HostName session(int number) {
-        return new HostName(ConnectionRegistry.CLIENT, hello.host().index() + number);
+        return new HostName(ConnectionRegistry.CLIENT, greeting.host().index() + number);
     }
 
-    /// The number of the session that has this name.
+    /// Returns the zero-based number of the session with the given name.
     public int number(HostName session) {
-        return session.index() - hello.host().index();
+        return session.index() - greeting.host().index();
     }
 
     /// Queues a message, which is flushed after the I/O thread's current tasks.
@@ -140,15 +141,15 @@ public final class ServerConnections implements Executor, AutoCloseable {
         if (connection == null || !connection.send(session.index(), message)) {
             return false;
         }
-        if (!flushComes) {
-            flushComes = true;
+        if (!flushScheduled) {
+            flushScheduled = true;
             execute(this::flush);
         }
         return true;
     }
 
     private void flush() {
-        flushComes = false;
+        flushScheduled = false;
         for (var connection : servers.values()) {
             if (connection.isUnflushed()) {
                 connection.flush();
@@ -209,29 +210,29 @@ public final class ServerConnections implements Executor, AutoCloseable {
             if (retired) {
                 throw new RefusedException(CloseReason.HERE, "the sessions have ended");
             }
-            hello.checkSameCluster(other);
-            other.checkIs(server);
+            greeting.checkSameCluster(other);
+            other.checkSender(server);
             Tls.checkName(connection.channel(), server);
             servers.put(server, connection);
             problems.remove(server);
             listener.connected(server);
-            return ANSWER;
+            return MAX_RESPONSE_BYTES;
         }
 
         @Override
         public void received(Connection connection, int client, byte[] frame)
                 throws RefusedException {
-            if (!ConnectionRegistry.owns(hello, client)) {
+            if (!ConnectionRegistry.owns(greeting, client)) {
                 throw new RefusedException(
                         CloseReason.WRONG_NAME,
                         "%s sent a reply addressed to another client".formatted(server));
             }
             var session = new HostName(ConnectionRegistry.CLIENT, client);
-            connection.heard(listener.received(server, session, frame));
+            connection.recordReply(listener.received(server, session, frame));
         }
 
         @Override
-        public void closed(Connection connection, CloseReason why, String detail) {
+        public void closed(Connection connection, CloseReason reason, String detail) {
             problems.put(server, detail);
             if (servers.remove(server, connection)) {
                 listener.disconnected(server);

@@ -33,7 +33,7 @@ record ServerImage(
         var in = new ByteReader(ByteBuffer.wrap(bytes));
         long incarnation = in.readLong();
         var properties = new TreeMap<String, String>();
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int remaining = in.readInt(); remaining > 0; remaining--) {
             properties.put(new String(in.readBytes(), UTF_8), new String(in.readBytes(), UTF_8));
         }
         return new ServerImage(incarnation, properties, in.readBytes());
@@ -50,7 +50,7 @@ record ServerImage(
     }
 
     /// Returns this image with new incarnations, given in the order of the servers.
-    ServerImage reincarnated(int self, List<Long> incarnations) throws IOException {
+    ServerImage withIncarnations(int self, List<Long> incarnations) throws IOException {
         var state = HostState.parse(snapshot, incarnations.size());
         var links = new ArrayList<HostState.Link>();
         for (var link : state.links()) {

@@ -26,7 +26,7 @@ public final class ServerProcesses implements AutoCloseable {
     private static final int FIRST_PORT = 20_000;
     private static final int LAST_PORT = 32_000;
     private static final int TIMEOUT_MILLIS = 2_000;
-    private static final Duration TIME_TO_END = Duration.ofSeconds(5);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
     private final List<String> command;
     private final Path folder;
@@ -78,14 +78,14 @@ public final class ServerProcesses implements AutoCloseable {
     public static ServerProcesses start(
             HostCode code, List<String> command, Path folder, Setting setting)
             throws BadConfigurationException, IOException {
-        return start(code, command, folder, lines(code, folder, setting, false));
+        return start(code, command, folder, configurationText(code, folder, setting, false));
     }
 
     /// Starts all servers of a key-value service, each with a Redis listener on a free port.
     public static ServerProcesses startWithRedis(
             HostCode code, List<String> command, Path folder, Setting setting)
             throws BadConfigurationException, IOException {
-        return start(code, command, folder, lines(code, folder, setting, true));
+        return start(code, command, folder, configurationText(code, folder, setting, true));
     }
 
     private static ServerProcesses start(
@@ -94,20 +94,20 @@ public final class ServerProcesses implements AutoCloseable {
         Files.createDirectories(folder);
         var file = folder.resolve("cluster.conf");
         Files.writeString(file, lines);
-        var all = new ServerProcesses(command, folder, ClusterConfiguration.read(file, code));
+        var cluster = new ServerProcesses(command, folder, ClusterConfiguration.read(file, code));
         try {
-            for (var server : all.configuration.servers()) {
-                all.start(server);
+            for (var server : cluster.configuration.servers()) {
+                cluster.start(server);
             }
         } catch (IOException e) {
-            all.close();
+            cluster.close();
             throw e;
         }
-        return all;
+        return cluster;
     }
 
-    private static String lines(HostCode code, Path folder, Setting setting, boolean redis)
-            throws IOException {
+    private static String configurationText(
+            HostCode code, Path folder, Setting setting, boolean redis) throws IOException {
         int hosts = setting.servers().values().stream().mapToInt(Integer::intValue).sum();
         int port = freePorts((redis ? 3 : 2) * hosts);
         var lines = new ArrayList<String>();
@@ -169,8 +169,8 @@ public final class ServerProcesses implements AutoCloseable {
         if (isRunning(server)) {
             return;
         }
-        var words = new ArrayList<>(command);
-        words.addAll(
+        var arguments = new ArrayList<>(command);
+        arguments.addAll(
                 List.of(
                         "--host",
                         server.toString(),
@@ -180,7 +180,7 @@ public final class ServerProcesses implements AutoCloseable {
                         "true"));
         processes.put(
                 server,
-                new ProcessBuilder(words)
+                new ProcessBuilder(arguments)
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(output(server).toFile()))
                         .start());
@@ -218,7 +218,7 @@ public final class ServerProcesses implements AutoCloseable {
         }
     }
 
-    /// The last lines that a server has printed, such as why it ended.
+    /// Returns the last lines of a server's output, which may explain why it exited.
     public List<String> lastLines(HostName server, int count) throws IOException {
         var file = output(server);
         if (!Files.exists(file)) {
@@ -238,7 +238,7 @@ public final class ServerProcesses implements AutoCloseable {
     @Override
     public synchronized void close() {
         processes.values().forEach(Process::destroy);
-        long end = System.nanoTime() + TIME_TO_END.toNanos();
+        long end = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
         for (var process : processes.values()) {
             try {
                 if (!process.waitFor(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {

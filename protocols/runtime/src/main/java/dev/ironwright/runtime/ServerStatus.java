@@ -30,8 +30,8 @@ final class ServerStatus {
         this.counters = counters;
     }
 
-    /// On the thread of the host only.
-    Map<String, Object> now() {
+    /// Returns the current status. Must be called on the host's thread.
+    Map<String, Object> current() {
         var address = transport.address();
         var status = new LinkedHashMap<String, Object>();
         status.put("host", setup.self().toString());
@@ -75,13 +75,13 @@ final class ServerStatus {
     private Map<String, Long> counts() {
         var counts = new LinkedHashMap<String, Long>();
         for (var count : Count.values()) {
-            counts.put(name(count), counters.get(count));
+            counts.put(camelCaseName(count), counters.get(count));
         }
         return counts;
     }
 
-    /// Makes `PEER_PACKETS` `peerPackets`.
-    private static String name(Count count) {
+    /// Returns a counter's name in camel case, such as `peerPackets` for `PEER_PACKETS`.
+    private static String camelCaseName(Count count) {
         var name = new StringBuilder();
         for (var word : count.name().toLowerCase(Locale.ROOT).split("_", -1)) {
             name.append(
@@ -92,7 +92,7 @@ final class ServerStatus {
         return name.toString();
     }
 
-    /// How long writes took, with their sync.
+    /// Returns latency statistics of journal writes, including fsync, in microseconds.
     private Map<String, Long> journalMicros() {
         var micros = counters.syncMicros();
         var latencies = new LinkedHashMap<String, Long>();

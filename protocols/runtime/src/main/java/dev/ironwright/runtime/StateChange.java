@@ -29,24 +29,24 @@ public final class StateChange {
 
     /// Returns true if the states are not equal.
     public static boolean isBetween(Record before, Record after) {
-        return before != after && (differAtSight(before, after) || !before.equals(after));
+        return before != after && (differByQuickCheck(before, after) || !before.equals(after));
     }
 
-    private static boolean differAtSight(@Nullable Object one, @Nullable Object other) {
+    private static boolean differByQuickCheck(@Nullable Object one, @Nullable Object other) {
         if (one == other) {
             return false;
         }
         if (one == null || other == null) {
             return true;
         }
-        if (one instanceof Collection<?> some && other instanceof Collection<?> others) {
-            return some.size() != others.size();
+        if (one instanceof Collection<?> first && other instanceof Collection<?> second) {
+            return first.size() != second.size();
         }
-        if (one instanceof Map<?, ?> some && other instanceof Map<?, ?> others) {
-            return some.size() != others.size();
+        if (one instanceof Map<?, ?> first && other instanceof Map<?, ?> second) {
+            return first.size() != second.size();
         }
-        if (one instanceof Optional<?> some && other instanceof Optional<?> others) {
-            return differAtSight(some.orElse(null), others.orElse(null));
+        if (one instanceof Optional<?> first && other instanceof Optional<?> second) {
+            return differByQuickCheck(first.orElse(null), second.orElse(null));
         }
         if (one instanceof Record && one.getClass() == other.getClass()) {
             return componentsDiffer(one, other);
@@ -60,7 +60,7 @@ public final class StateChange {
             return !one.equals(other);
         }
         for (var component : components) {
-            if (differAtSight(get(component, one), get(component, other))) {
+            if (differByQuickCheck(get(component, one), get(component, other))) {
                 return true;
             }
         }
@@ -77,7 +77,8 @@ public final class StateChange {
         }
     }
 
-    /// Returns no accessors for a record with a custom `equals`. The implicit one is final.
+    /// Returns the accessors of a record's components, or none if it has a custom `equals`.
+    /// The implicit `equals` is recognized by being final.
     private static MethodHandle[] accessors(Class<?> type) {
         try {
             var equals = type.getMethod("equals", Object.class);

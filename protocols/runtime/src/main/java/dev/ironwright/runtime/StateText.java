@@ -11,8 +11,8 @@ import java.util.Optional;
 /// Formats a host's state like `toString`, but truncates long collections and strings.
 public final class StateText {
 
-    private static final int ELEMENTS = 20;
-    private static final int CHARACTERS = 200;
+    private static final int MAX_ELEMENTS = 20;
+    private static final int MAX_CHARACTERS = 200;
 
     private final StringBuilder text = new StringBuilder();
 
@@ -35,28 +35,28 @@ public final class StateText {
 
     private void add(Object value) {
         switch (value) {
-            case Map<?, ?> map -> all("{", map.entrySet(), "}");
+            case Map<?, ?> map -> addElements("{", map.entrySet(), "}");
             case Map.Entry<?, ?> entry -> {
                 add(entry.getKey());
                 text.append('=');
                 add(entry.getValue());
             }
-            case Collection<?> collection -> all("[", collection, "]");
+            case Collection<?> collection -> addElements("[", collection, "]");
             case Optional<?> optional when optional.isPresent() -> {
                 text.append("Optional[");
                 add(optional.get());
                 text.append(']');
             }
-            case Record record when !hasOwnText(record) -> addRecord(record);
-            default -> cut(String.valueOf(value));
+            case Record record when !hasCustomToString(record) -> addRecord(record);
+            default -> addTruncated(String.valueOf(value));
         }
     }
 
-    private void all(String begin, Collection<?> elements, String end) {
+    private void addElements(String begin, Collection<?> elements, String end) {
         text.append(begin);
         int shown = 0;
         for (var element : elements) {
-            if (shown == ELEMENTS) {
+            if (shown == MAX_ELEMENTS) {
                 text.append(", … ").append(elements.size() - shown).append(" more");
                 break;
             }
@@ -77,15 +77,16 @@ public final class StateText {
         text.append(']');
     }
 
-    private void cut(String whole) {
-        text.append(whole, 0, Math.min(CHARACTERS, whole.length()));
-        if (whole.length() > CHARACTERS) {
-            text.append("… ").append(whole.length() - CHARACTERS).append(" more");
+    private void addTruncated(String value) {
+        text.append(value, 0, Math.min(MAX_CHARACTERS, value.length()));
+        if (value.length() > MAX_CHARACTERS) {
+            text.append("… ").append(value.length() - MAX_CHARACTERS).append(" more");
         }
     }
 
-    /// A record's implicit `toString` is final, while a custom one rarely is.
-    private static boolean hasOwnText(Record value) {
+    /// Returns whether the record overrides `toString`. The implicit method is final, while a
+    /// custom one rarely is.
+    private static boolean hasCustomToString(Record value) {
         try {
             return !Modifier.isFinal(value.getClass().getMethod("toString").getModifiers());
         } catch (NoSuchMethodException e) {

@@ -64,7 +64,7 @@ public final class StatusPage implements AutoCloseable {
         try {
             var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
             var page = new StatusPage(HttpServer.create(address, 0), title, status);
-            page.server.createContext("/", page::answer);
+            page.server.createContext("/", page::handle);
             page.server.start();
             return page;
         } catch (IOException e) {
@@ -80,7 +80,7 @@ public final class StatusPage implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             var host = String.valueOf(exchange.getRequestHeaders().getFirst("Host"));
             if (!LOCAL_NAMES.contains(host.replaceFirst(":\\d+$", ""))) {
@@ -92,20 +92,20 @@ public final class StatusPage implements AutoCloseable {
             } else if (!Set.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
                 send(exchange, BAD_METHOD, "text/plain", "method not allowed. Use GET or HEAD\n");
             } else {
-                page(exchange);
+                servePage(exchange);
             }
         }
     }
 
-    private void page(HttpExchange exchange) throws IOException {
+    private void servePage(HttpExchange exchange) throws IOException {
         var path = exchange.getRequestURI().getPath();
         if (!Set.of("/", "/status.json", "/metrics").contains(path)) {
             send(exchange, NOT_FOUND, "text/plain", "not found. Use /, /status.json or /metrics\n");
             return;
         }
-        Map<String, Object> now;
+        Map<String, Object> current;
         try {
-            now = status.call();
+            current = status.call();
         } catch (Exception e) {
             send(
                     exchange,
@@ -115,11 +115,11 @@ public final class StatusPage implements AutoCloseable {
             return;
         }
         if (path.equals("/")) {
-            send(exchange, OK, "text/html", HEAD.replace("TITLE", escape(title)) + tables(now));
+            send(exchange, OK, "text/html", HEAD.replace("TITLE", escape(title)) + tables(current));
         } else if (path.equals("/metrics")) {
-            send(exchange, OK, "text/plain; version=0.0.4", Metrics.of(now));
+            send(exchange, OK, "text/plain; version=0.0.4", Metrics.of(current));
         } else {
-            send(exchange, OK, "application/json", new Gson().toJson(now) + "\n");
+            send(exchange, OK, "application/json", new Gson().toJson(current) + "\n");
         }
     }
 
@@ -136,9 +136,9 @@ public final class StatusPage implements AutoCloseable {
         exchange.getResponseBody().write(bytes);
     }
 
-    /// First the plain values, then a table for each map.
+    /// Renders the scalar values as one HTML table, followed by a table for each nested map.
     private static String tables(Map<?, ?> status) {
-        var plain =
+        var scalars =
                 status.entrySet().stream()
                         .filter(entry -> !(entry.getValue() instanceof Map))
                         .map(StatusPage::row)
@@ -148,18 +148,18 @@ public final class StatusPage implements AutoCloseable {
                 .map(entry ->
                         "<h2>%s</h2>\n%s"
                                 .formatted(
-                                        words(entry.getKey()),
+                                        label(entry.getKey()),
                                         tables((Map<?, ?>) entry.getValue())))
-                .collect(Collectors.joining("", plain, ""));
+                .collect(Collectors.joining("", scalars, ""));
     }
 
     private static String row(Map.Entry<?, ?> entry) {
         return "<tr><th>%s<td>%s\n"
-                .formatted(words(entry.getKey()), escape(String.valueOf(entry.getValue())));
+                .formatted(label(entry.getKey()), escape(String.valueOf(entry.getValue())));
     }
 
-    /// Makes `lostFrames` two words.
-    private static String words(Object key) {
+    /// Converts a key such as `lostFrames` to the HTML-escaped label `lost frames`.
+    private static String label(Object key) {
         return escape(
                 key.toString().replaceAll("(?<=[a-z])([A-Z])", " $1").toLowerCase(Locale.ROOT));
     }

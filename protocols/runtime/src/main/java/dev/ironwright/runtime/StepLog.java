@@ -46,7 +46,7 @@ public final class StepLog implements StepListener, AutoCloseable {
         return new StepLog(protocol, self, folder.resolve(self + ENDING));
     }
 
-    private OutputStream opened() throws IOException {
+    private OutputStream output() throws IOException {
         if (out == null) {
             boolean torn = isTorn(file);
             out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
@@ -57,7 +57,8 @@ public final class StepLog implements StepListener, AutoCloseable {
         return out;
     }
 
-    /// True when the host was killed while it wrote its last line.
+    /// Returns whether the file's last line is incomplete, because the host was killed while
+    /// writing it.
     private static boolean isTorn(Path file) throws IOException {
         if (!Files.exists(file) || Files.size(file) == 0) {
             return false;
@@ -71,7 +72,7 @@ public final class StepLog implements StepListener, AutoCloseable {
 
     @Override
     public void begins(Object bounds, Object state) {
-        var line = line();
+        var line = newLine();
         line.addProperty("protocol", protocol);
         line.add("bounds", StepValues.of(bounds));
         line.add("state", StepValues.of(state));
@@ -80,7 +81,7 @@ public final class StepLog implements StepListener, AutoCloseable {
 
     @Override
     public void took(TakenStep step) {
-        var line = line();
+        var line = newLine();
         line.addProperty("step", ++steps);
         line.addProperty("time", step.time());
         line.addProperty("action", step.action());
@@ -103,7 +104,7 @@ public final class StepLog implements StepListener, AutoCloseable {
 
     @Override
     public void kept(long time, Letter packet) {
-        var line = line();
+        var line = newLine();
         line.addProperty("time", time);
         line.add("kept", StepValues.of(packet));
         write(line);
@@ -114,7 +115,7 @@ public final class StepLog implements StepListener, AutoCloseable {
         delivery = number;
     }
 
-    private JsonObject line() {
+    private JsonObject newLine() {
         var line = new JsonObject();
         line.addProperty("host", self.toString());
         if (delivery != 0) {
@@ -126,13 +127,13 @@ public final class StepLog implements StepListener, AutoCloseable {
     private void write(JsonObject line) {
         var bytes = (StepValues.text(line) + "\n").getBytes(StandardCharsets.UTF_8);
         try {
-            opened().write(bytes);
+            output().write(bytes);
         } catch (IOException e) {
-            throw failed(e);
+            throw writeError(e);
         }
     }
 
-    private UncheckedIOException failed(IOException e) {
+    private UncheckedIOException writeError(IOException e) {
         return new UncheckedIOException("cannot write the step log of " + self, e);
     }
 
@@ -143,7 +144,7 @@ public final class StepLog implements StepListener, AutoCloseable {
                 out.close();
             }
         } catch (IOException e) {
-            throw failed(e);
+            throw writeError(e);
         }
     }
 }

@@ -39,8 +39,8 @@ public final class TcpTransport implements Transport, AutoCloseable {
     public static final int SERVER_FRAME = 1 << 28;
 
     static final int CLIENT_FRAME = 1 << 24;
-    private static final int QUEUE = 1 << 26;
-    private static final int MOST_CONNECTIONS = 10_000;
+    private static final int SEND_QUEUE_BYTES = 1 << 26;
+    private static final int MAX_CONNECTIONS = 10_000;
     private static final int IDLE_MILLIS = 10;
 
     /// Further client connections use the I/O thread. For a few, the handoff only adds latency.
@@ -48,8 +48,8 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
     private final HostName self;
     private final List<HostName> servers;
-    private final Greeting hello;
-    private final ConnectionRegistry neighbours;
+    private final Greeting greeting;
+    private final ConnectionRegistry registry;
     private final Endpoint endpoint;
     private final InetSocketAddress address;
     private final Optional<Datagrams> datagrams;
@@ -57,10 +57,10 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private final Map<HostName, String> problems = new TreeMap<>();
     private @Nullable Runner runner;
     private @Nullable AdminService admin;
-    private boolean turnComes;
-    private boolean turned;
+    private boolean turnScheduled;
+    private boolean turnedSinceTick;
     private boolean timerSet;
-    private long lost;
+    private long lostFrames;
 
     /// The callbacks through which the transport's thread drives a host.
     ///
@@ -75,13 +75,13 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private TcpTransport(HostName self, ClusterConfiguration configuration) throws IOException {
         this.self = self;
         servers = configuration.servers();
-        hello =
+        greeting =
                 new Greeting(
                         Greeting.Cluster.of(configuration),
                         self,
                         1,
                         ThreadLocalRandom.current().nextLong());
-        neighbours = new ConnectionRegistry(self, servers);
+        registry = new ConnectionRegistry(self, servers);
         endpoint = new Endpoint(self.toString(), Tls.of(configuration));
         try {
             address = endpoint.listen(configuration.address(self), this::accept);
@@ -132,50 +132,51 @@ public final class TcpTransport implements Transport, AutoCloseable {
         endpoint.loop().execute(() -> admin = service);
     }
 
-    private void dial(HostName server, InetSocketAddress where) {
+    private void dial(HostName server, InetSocketAddress serverAddress) {
         new Dialer(
                         endpoint,
-                        where,
-                        channel -> new Connection(channel, new Owner(server), QUEUE),
-                        hello,
-                        why -> problems.put(server, why))
+                        serverAddress,
+                        channel -> new Connection(channel, new Owner(server), SEND_QUEUE_BYTES),
+                        greeting,
+                        reason -> problems.put(server, reason))
                 .dial();
     }
 
     private Connection accept(Channel channel) {
-        var connection = new Connection(channel, new Owner(null), QUEUE);
-        if (endpoint.connections() >= MOST_CONNECTIONS) {
+        var connection = new Connection(channel, new Owner(null), SEND_QUEUE_BYTES);
+        if (endpoint.connections() >= MAX_CONNECTIONS) {
             connection.close(CloseReason.TOO_MANY, "there are too many connections");
         }
         return connection;
     }
 
     /// Schedules a turn after the current batch of input.
-    private void soon() {
-        if (!turnComes) {
-            turnComes = true;
+    private void scheduleTurn() {
+        if (!turnScheduled) {
+            turnScheduled = true;
             endpoint.loop().execute(this::turn);
         }
     }
 
     private void turnWhenIdle() {
-        if (!turned) {
+        if (!turnedSinceTick) {
             turn();
         }
-        turned = false;
+        turnedSinceTick = false;
     }
 
     private void turn() {
-        turnComes = false;
-        turned = true;
-        run(this::turnOf);
+        turnScheduled = false;
+        turnedSinceTick = true;
+        withRunner(this::runTurn);
     }
 
-    private void turnOf(Runner host) {
+    private void runTurn(Runner host) {
         long delay = host.turn.applyAsLong(System.currentTimeMillis());
-        if (delay == 0 && !turnComes) {
-            turnComes = true;
-            // Unlike a task that is executed, one that is scheduled lets the network go first.
+        if (delay == 0 && !turnScheduled) {
+            turnScheduled = true;
+            // Scheduling the task, instead of executing it, lets pending network I/O run
+            // first.
             var _ = endpoint.loop().schedule(this::turn, 0, TimeUnit.NANOSECONDS);
         } else if (delay > 0 && delay < IDLE_MILLIS && !timerSet) {
             timerSet = true;
@@ -188,7 +189,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
         turn();
     }
 
-    private void run(Consumer<Runner> call) {
+    private void withRunner(Consumer<Runner> call) {
         var host = runner;
         if (host != null) {
             try {
@@ -202,9 +203,9 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
     @Override
     public void send(HostName to, byte[] frame) {
-        var connection = neighbours.find(to);
+        var connection = registry.find(to);
         if (connection == null) {
-            lost++;
+            lostFrames++;
             return;
         }
         if (datagrams.isPresent() && datagrams.get().send(connection, frame)) {
@@ -214,7 +215,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
             unflushed.add(connection);
         }
         if (!connection.send(to.index(), frame)) {
-            lost++;
+            lostFrames++;
             if (to.role().equals(ConnectionRegistry.CLIENT)) {
                 connection.close(
                         CloseReason.TOO_SLOW, "the client is reading its responses too slowly");
@@ -236,13 +237,13 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
     @Override
     public boolean isAwaitedBy(HostName client) {
-        var connection = neighbours.find(client);
-        return connection != null && !connection.wantsNothing();
+        var connection = registry.find(client);
+        return connection != null && !connection.repliesDisabled();
     }
 
     @Override
     public boolean isConnected(HostName client) {
-        return neighbours.find(client) != null;
+        return registry.find(client) != null;
     }
 
     @Override
@@ -253,7 +254,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
     /// Authenticates one of the server's connections and dispatches its frames.
     private final class Owner implements Connection.Owner {
 
-        /// The server at the other side, when this one began.
+        /// The server that this one dialed, or null for an inbound connection.
         private final @Nullable HostName dialed;
 
         Owner(@Nullable HostName dialed) {
@@ -265,25 +266,25 @@ public final class TcpTransport implements Transport, AutoCloseable {
             if (runner == null) {
                 throw new RefusedException(CloseReason.HERE, self + " has not started yet");
             }
-            hello.checkSameCluster(other);
+            greeting.checkSameCluster(other);
             if (dialed != null) {
-                other.checkIs(dialed);
+                other.checkSender(dialed);
             }
-            neighbours.enter(connection, other);
+            registry.register(connection, other);
             if (dialed == null) {
-                connection.send(0, hello.bytes());
+                connection.send(0, greeting.bytes());
                 connection.flush();
             }
             if (other.host().role().equals(ConnectionRegistry.CLIENT)) {
-                if (neighbours.clients() > INLINE_CLIENTS) {
+                if (registry.clients() > INLINE_CLIENTS) {
                     endpoint.offload(connection);
                 }
                 return CLIENT_FRAME;
             }
             problems.remove(other.host());
             datagrams.ifPresent(udp -> udp.add(connection, other.host()));
-            run(host -> host.listener.connected(other.host()));
-            soon();
+            withRunner(host -> host.listener.connected(other.host()));
+            scheduleTurn();
             return SERVER_FRAME;
         }
 
@@ -292,13 +293,13 @@ public final class TcpTransport implements Transport, AutoCloseable {
                 throws RefusedException {
             var service = admin;
             if (client == AdminService.CHANNEL && service != null) {
-                run(_ -> service.received(connection, frame));
+                withRunner(_ -> service.received(connection, frame));
                 return;
             }
             var source = source(connection, client);
             if (client == Datagrams.CONTROL) {
                 if (datagrams.isPresent()) {
-                    datagrams.get().told(connection, frame);
+                    datagrams.get().receiveControl(connection, frame);
                 }
                 return;
             }
@@ -319,12 +320,12 @@ public final class TcpTransport implements Transport, AutoCloseable {
         }
 
         @Override
-        public void closed(Connection connection, CloseReason why, String detail) {
-            neighbours.leave(connection);
+        public void closed(Connection connection, CloseReason reason, String detail) {
+            registry.unregister(connection);
             datagrams.ifPresent(udp -> udp.remove(connection));
-            endpoint.count(why);
+            endpoint.count(reason);
             if (admin != null && runner != null) {
-                admin.closed(connection, why, detail);
+                admin.closed(connection, reason, detail);
             }
             if (dialed != null) {
                 problems.put(dialed, detail);
@@ -333,8 +334,8 @@ public final class TcpTransport implements Transport, AutoCloseable {
     }
 
     private void receive(HostName source, byte[] frame) {
-        run(host -> host.listener.received(source, frame));
-        soon();
+        withRunner(host -> host.listener.received(source, frame));
+        scheduleTurn();
     }
 
     /// Runs a task on the host's thread.
@@ -348,13 +349,12 @@ public final class TcpTransport implements Transport, AutoCloseable {
         for (var server : servers) {
             if (!server.equals(self)) {
                 var problem = problems.getOrDefault(server, "not connected");
-                status.put(
-                        server.toString(), neighbours.isConnected(server) ? "connected" : problem);
+                status.put(server.toString(), registry.isConnected(server) ? "connected" : problem);
             }
         }
-        status.put("clients", neighbours.clients());
-        status.put("lostFrames", lost);
-        status.put("closed", endpoint.closings());
+        status.put("clients", registry.clients());
+        status.put("lostFrames", lostFrames);
+        status.put("closed", endpoint.closeCounts());
         datagrams.ifPresent(udp -> status.put("datagrams", udp.status()));
         return status;
     }

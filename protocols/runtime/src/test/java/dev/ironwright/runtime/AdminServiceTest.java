@@ -1,7 +1,6 @@
 package dev.ironwright.runtime;
 
-import static dev.ironwright.runtime.LocalCluster.PATIENCE;
-
+import static dev.ironwright.runtime.LocalCluster.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -25,7 +24,7 @@ class AdminServiceTest {
         LocalCluster.await(
                 "a healthy cluster",
                 () -> {
-                    try (var admin = AdminClient.connect(configuration, PATIENCE)) {
+                    try (var admin = AdminClient.connect(configuration, TIMEOUT)) {
                         return new ClusterStatus(configuration, admin).isHealthy();
                     } catch (IOException | InterruptedException e) {
                         throw new AssertionError(e);
@@ -34,15 +33,15 @@ class AdminServiceTest {
     }
 
     @Test
-    void aPauseExpiresAndCannotBeCapturedAfterwards() throws Exception {
+    void captureFailsAfterPauseHasExpired() throws Exception {
         try (var cluster = new LocalCluster(ECHO, 2);
                 var client = Client.connect(ECHO, cluster.configuration())) {
             awaitHealthy(cluster.configuration());
             try (var admin =
-                    new AdminConnection(cluster.configuration(), cluster.server(0), PATIENCE)) {
+                    new AdminConnection(cluster.configuration(), cluster.server(0), TIMEOUT)) {
                 admin.send(new byte[] {AdminService.PAUSE});
                 assertEquals(0, admin.receive().length);
-                assertEquals(3, client.ask(new byte[3], PATIENCE).length);
+                assertEquals(3, client.ask(new byte[3], TIMEOUT).length);
                 admin.send(new byte[] {AdminService.CAPTURE});
                 assertEquals(
                         "replica0: the pause has expired. Try again.",

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 final class Beacons implements HostCode {
 
     static final int LAST = 200;
-    private static final long PAUSE = 10;
+    private static final long INTERVAL_MILLIS = 10;
     private static final int PADDING = 100;
 
     @Override
@@ -52,7 +52,7 @@ final class Beacons implements HostCode {
         var in = new ByteReader(ByteBuffer.wrap(state));
         beacon.next = in.readNumber();
         for (int i = 0; i < hosts.size(); i++) {
-            beacon.heard[i] = in.readNumber();
+            beacon.latest[i] = in.readNumber();
         }
         return beacon;
     }
@@ -63,49 +63,49 @@ final class Beacons implements HostCode {
         throw new UnsupportedOperationException("beacons have no clients");
     }
 
-    /// One host.
+    /// A host that broadcasts its counter periodically.
     static final class Beacon implements Host {
         private final HostName self;
         private final List<HostName> hosts;
-        private final long[] heard;
+        private final long[] latest;
         private List<Sent> sent = new ArrayList<>();
         private long next;
 
         private Beacon(HostName self, List<HostName> hosts) {
             this.self = self;
             this.hosts = hosts;
-            heard = new long[hosts.size()];
+            latest = new long[hosts.size()];
         }
 
-        /// How far each host is, as far as this one has heard.
-        long[] heard() {
-            return heard;
+        /// Returns the latest counter value known for each host.
+        long[] latest() {
+            return latest;
         }
 
         @Override
         public Reception receive(HostName source, byte[] message, long now) {
             long number = ByteBuffer.wrap(message).getLong();
             int from = hosts.indexOf(source);
-            if (number <= heard[from]) {
+            if (number <= latest[from]) {
                 throw new IllegalStateException(
                         "a number came twice or late: host=%s source=%s number=%d heard=%d"
-                                .formatted(self, source, number, heard[from]));
+                                .formatted(self, source, number, latest[from]));
             }
-            heard[from] = number;
+            latest[from] = number;
             return Reception.TAKEN;
         }
 
         @Override
         public boolean act(long now) {
             int own = hosts.indexOf(self);
-            if (now < next || heard[own] == LAST) {
+            if (now < next || latest[own] == LAST) {
                 return false;
             }
-            next = now + PAUSE;
-            heard[own]++;
+            next = now + INTERVAL_MILLIS;
+            latest[own]++;
             for (var host : hosts) {
                 if (!host.equals(self)) {
-                    var message = ByteBuffer.allocate(PADDING).putLong(heard[own]).array();
+                    var message = ByteBuffer.allocate(PADDING).putLong(latest[own]).array();
                     sent.add(new Sent(host, message));
                 }
             }
@@ -121,10 +121,10 @@ final class Beacons implements HostCode {
 
         @Override
         public Supplier<byte[]> state() {
-            long then = next;
-            var known = heard.clone();
+            long nextBroadcast = next;
+            var known = latest.clone();
             return () -> {
-                var out = new ByteWriter(32).putNumber(then);
+                var out = new ByteWriter(32).putNumber(nextBroadcast);
                 Arrays.stream(known).forEach(out::putNumber);
                 return out.finish();
             };
@@ -132,7 +132,7 @@ final class Beacons implements HostCode {
 
         @Override
         public Map<String, String> fields() {
-            return Map.of("heard", Arrays.toString(heard));
+            return Map.of("heard", Arrays.toString(latest));
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.ironwright.runtime;
 
-import static dev.ironwright.runtime.LocalCluster.PATIENCE;
-
+import static dev.ironwright.runtime.LocalCluster.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -33,7 +32,7 @@ final class ClientTest {
     @TempDir Path folder;
 
     @Test
-    void answersManyRequestsAtOnce() throws Exception {
+    void concurrentRequestsEachGetTheirOwnResponse() throws Exception {
         try (var cluster = new LocalCluster(ECHO, 3);
                 var client = Client.connect(ECHO, cluster.configuration(), 16)) {
             var answers =
@@ -41,56 +40,58 @@ final class ClientTest {
                             .mapToObj(i -> client.ask(Integer.toString(i).getBytes(UTF_8)))
                             .toList();
             for (int i = 0; i < answers.size(); i++) {
-                var answer = answers.get(i).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                var answer = answers.get(i).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
                 assertArrayEquals(Integer.toString(i).getBytes(UTF_8), answer);
             }
         }
     }
 
     @Test
-    void goesOnWhenServersStopAndComeBack() throws Exception {
+    void requestsSucceedWhileEachServerIsRestartedInTurn() throws Exception {
         try (var cluster = new LocalCluster(ECHO, 3, Optional.of(folder), _ -> Optional.empty());
                 var client = Client.connect(ECHO, cluster.configuration())) {
             for (int server = 0; server < 3; server++) {
-                assertArrayEquals(new byte[] {1}, client.ask(new byte[] {1}, PATIENCE));
+                assertArrayEquals(new byte[] {1}, client.ask(new byte[] {1}, TIMEOUT));
                 cluster.stop(server);
-                assertArrayEquals(new byte[] {2}, client.ask(new byte[] {2}, PATIENCE));
+                assertArrayEquals(new byte[] {2}, client.ask(new byte[] {2}, TIMEOUT));
                 cluster.start(server);
-                int back = server;
+                int restarted = server;
                 LocalCluster.await(
                         "the others connect to the server that is back",
                         () ->
                                 IntStream.range(0, 3)
-                                        .filter(other -> other != back)
-                                        .mapToObj(other -> cluster.network(back, "replica" + other))
+                                        .filter(other -> other != restarted)
+                                        .mapToObj(other ->
+                                                cluster.networkStatus(restarted, "replica" + other))
                                         .allMatch("connected"::equals));
             }
         }
     }
 
     @Test
-    void carriesLargeRequests() throws Exception {
+    void tenMegabyteRequestIsEchoedIntact() throws Exception {
         var large = new byte[10_000_000];
         large[large.length - 1] = 7;
         try (var cluster = new LocalCluster(ECHO, 3);
                 var client = Client.connect(ECHO, cluster.configuration())) {
-            assertArrayEquals(large, client.ask(large, PATIENCE));
+            assertArrayEquals(large, client.ask(large, TIMEOUT));
         }
     }
 
     @Test
-    void saysWhyNobodyAnswers() throws Exception {
-        ClusterConfiguration gone;
+    void timeoutErrorNamesUnreachableServer() throws Exception {
+        ClusterConfiguration stoppedCluster;
         try (var cluster = new LocalCluster(new EchoCode(0), 1)) {
-            gone = cluster.configuration();
+            stoppedCluster = cluster.configuration();
         }
-        try (var client = Client.connect(ECHO, gone)) {
+        try (var client = Client.connect(ECHO, stoppedCluster)) {
             LocalCluster.await("an attempt to connect", () -> !client.problems().isEmpty());
-            var late =
+            var timeout =
                     assertThrows(
                             TimeoutException.class,
                             () -> client.ask(new byte[1], Duration.ofMillis(1)));
-            assertTrue(late.getMessage().contains("cannot reach replica0: "), late.getMessage());
+            assertTrue(
+                    timeout.getMessage().contains("cannot reach replica0: "), timeout.getMessage());
         }
     }
 
@@ -111,7 +112,7 @@ final class ClientTest {
     void cancelledRequestsFreeTheirSessions() throws Exception {
         try (var cluster = new LocalCluster(ECHO, 2, Optional.of(folder), _ -> Optional.empty());
                 var client = Client.connect(ECHO, cluster.configuration(), 1)) {
-            assertArrayEquals(new byte[1], client.ask(new byte[1], PATIENCE));
+            assertArrayEquals(new byte[1], client.ask(new byte[1], TIMEOUT));
             cluster.stop(1);
             long before = requests(cluster);
             // More than the client has session names for.
@@ -122,7 +123,7 @@ final class ClientTest {
                 answer.cancel(false);
             }
             cluster.start(1);
-            assertArrayEquals(new byte[2], client.ask(new byte[2], PATIENCE));
+            assertArrayEquals(new byte[2], client.ask(new byte[2], TIMEOUT));
         }
     }
 
@@ -146,7 +147,8 @@ final class ClientTest {
         var sent = new ArrayList<Host.Sent>();
         var tracker =
                 new RequestTracker(ECHO.session(server, List.of(server), Map.of()), sent::add);
-        tracker.ask(new RequestTracker.Question(new byte[bytes], new CompletableFuture<>()), 0);
+        tracker.start(
+                new RequestTracker.PendingRequest(new byte[bytes], new CompletableFuture<>()), 0);
         for (int millis = 0; millis < 60_000; millis += 25) {
             tracker.tick(millis * 1_000_000L);
         }
@@ -157,16 +159,16 @@ final class ClientTest {
     void aCancelledRequestIsNotResent() {
         var server = new HostName("replica", 0);
         var sent = new ArrayList<Host.Sent>();
-        var conversation =
+        var tracker =
                 new RequestTracker(ECHO.session(server, List.of(server), Map.of()), sent::add);
         var answer = new CompletableFuture<byte[]>();
-        conversation.ask(new RequestTracker.Question(new byte[1], answer), 0);
-        conversation.tick(PATIENCE.toNanos());
+        tracker.start(new RequestTracker.PendingRequest(new byte[1], answer), 0);
+        tracker.tick(TIMEOUT.toNanos());
         assertEquals(2, sent.size());
         answer.cancel(false);
-        conversation.tick(2 * PATIENCE.toNanos());
-        conversation.disconnected(server, 2 * PATIENCE.toNanos());
-        conversation.connected(server);
+        tracker.tick(2 * TIMEOUT.toNanos());
+        tracker.disconnected(server, 2 * TIMEOUT.toNanos());
+        tracker.connected(server);
         assertEquals(2, sent.size());
     }
 }

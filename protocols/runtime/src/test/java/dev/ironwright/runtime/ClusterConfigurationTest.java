@@ -31,11 +31,11 @@ final class ClusterConfigurationTest {
     }
 
     @Test
-    void namesTheLineOfAParameterThatTheProtocolRefuses() {
+    void invalidParameterIsReportedWithItsLineNumber() {
         var text = "host.replica0 = 127.0.0.1:7400\nset.others = 7\n";
-        var wrong = assertThrows(BadConfigurationException.class, () -> read(text));
+        var error = assertThrows(BadConfigurationException.class, () -> read(text));
         assertEquals(
-                folder.resolve("cluster.conf") + ":2: out of range: others=7", wrong.getMessage());
+                folder.resolve("cluster.conf") + ":2: out of range: others=7", error.getMessage());
     }
 
     private Path data(String value) throws Exception {
@@ -56,7 +56,7 @@ final class ClusterConfigurationTest {
     }
 
     @Test
-    void aDirectoryWithTheLiteralNameIsStillFound() throws Exception {
+    void existingDirectoryWithHashInNameIsUsedUnlessAmbiguous() throws Exception {
         var literal = Files.createDirectory(folder.resolve("data # note"));
         assertEquals(literal, data("data # note"));
         Files.createDirectory(folder.resolve("data"));
@@ -64,7 +64,7 @@ final class ClusterConfigurationTest {
     }
 
     @Test
-    void readsWhatAnyEditorWrites() throws Exception {
+    void acceptsByteOrderMarkCrlfAndExtraWhitespace() throws Exception {
         var configuration =
                 read(
                         """
@@ -106,13 +106,13 @@ final class ClusterConfigurationTest {
                     replica0                       | ':1: expected KEY = VALUE, found: replica0'
                     data =                         | ':1: missing value; add one or remove the key data'
                     """)
-    void saysWhatIsWrong(String line, String expected) {
-        var wrong = assertThrows(BadConfigurationException.class, () -> read(line));
-        assertEquals(folder.resolve("cluster.conf") + expected, wrong.getMessage());
+    void invalidLineIsRejectedWithSpecificMessage(String line, String expected) {
+        var error = assertThrows(BadConfigurationException.class, () -> read(line));
+        assertEquals(folder.resolve("cluster.conf") + expected, error.getMessage());
     }
 
     @Test
-    void namesTheSecondOfTwoLines() {
+    void duplicateKeyIsReportedWithBothLineNumbers() {
         var twice =
                 assertThrows(
                         BadConfigurationException.class,
@@ -124,19 +124,19 @@ final class ClusterConfigurationTest {
     }
 
     @Test
-    void othersConnectOnlyWhenSomebodyDecidedSo() throws Exception {
+    void nonLoopbackAddressWithoutTlsRequiresOpenSetting() throws Exception {
         var exposed = "host.replica0 = 0.0.0.0:7400\nset.others = 0\n";
-        var wrong = assertThrows(BadConfigurationException.class, () -> read(exposed));
+        var error = assertThrows(BadConfigurationException.class, () -> read(exposed));
         assertEquals(
                 folder.resolve("cluster.conf")
                         + ":1: other machines can connect to replica0 without authentication;"
                         + " configure TLS, or allow this with open = true",
-                wrong.getMessage());
+                error.getMessage());
         assertEquals(List.of(FIRST), read(exposed + "open = true").servers());
     }
 
     @Test
-    void datagramsAreNotEncrypted() throws Exception {
+    void udpRejectsTlsAndRequiresOpenSettingBeyondLoopback() throws Exception {
         var file = folder.resolve("cluster.conf");
         var udp = "transport = udp\nhost.replica0 = 0.0.0.0:7400\nset.others = 0\n";
         var exposed = assertThrows(BadConfigurationException.class, () -> read(udp));
@@ -156,14 +156,14 @@ final class ClusterConfigurationTest {
     }
 
     @Test
-    void refusesWhatIsNoText() throws Exception {
+    void fileWithInvalidUtf8IsRejected() throws Exception {
         var file = Files.write(folder.resolve("picture"), new byte[] {(byte) 0xff, (byte) 0xd8});
-        var wrong =
+        var error =
                 assertThrows(
                         BadConfigurationException.class,
                         () -> ClusterConfiguration.read(file, new EchoCode()));
         assertEquals(
                 "the configuration is not valid UTF-8; convert the file " + file,
-                wrong.getMessage());
+                error.getMessage());
     }
 }

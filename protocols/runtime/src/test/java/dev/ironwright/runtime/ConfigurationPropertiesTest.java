@@ -24,7 +24,7 @@ class ConfigurationPropertiesTest {
 
     private static final int SEEDS = 500;
 
-    /// Without a colon, no damaged value is an address whose name would be resolved.
+    /// Text to insert as damage. It has no colon, so that no host name is ever resolved.
     private static final List<String> TOKENS =
             List.of(
                     "",
@@ -86,7 +86,7 @@ class ConfigurationPropertiesTest {
     }
 
     @Test
-    void layoutDoesNotChangeTheConfiguration() throws Exception {
+    void whitespaceAndLineOrderDoNotChangeConfiguration() throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = new Random(seed);
             var entries = entries(random);
@@ -115,7 +115,7 @@ class ConfigurationPropertiesTest {
     }
 
     @Test
-    void aDamagedFileIsValidOrRejectedByName() throws IOException {
+    void corruptedFileIsValidOrRejectedWithItsPathInError() throws IOException {
         int rejected = 0;
         for (int seed = 0; seed < 4 * SEEDS; seed++) {
             var random = new Random(seed);
@@ -144,7 +144,7 @@ class ConfigurationPropertiesTest {
     }
 
     @Test
-    void sizeIsLimited() {
+    void fileLargerThanOneMebibyteIsRejected() {
         var entries = Map.of("cluster", "a".repeat(1 << 20));
         var error =
                 assertThrows(BadConfigurationException.class, () -> read(entries, new Random(0)));

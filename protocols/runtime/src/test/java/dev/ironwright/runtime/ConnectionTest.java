@@ -18,7 +18,7 @@ import java.util.Map;
 /// Tests that a client turns a server's redundant replies off and on.
 final class ConnectionTest {
 
-    private static final int MANY = 1000;
+    private static final int REPLIES = 1000;
     private static final byte[] MESSAGE = {1};
 
     private final Side client = new Side();
@@ -38,10 +38,10 @@ final class ConnectionTest {
         void send(byte[] frame, Side to) {
             connection.send(0, frame);
             connection.flush();
-            passOn(to);
+            deliverTo(to);
         }
 
-        void passOn(Side to) {
+        void deliverTo(Side to) {
             for (var sent = channel.readOutbound(); sent != null; sent = channel.readOutbound()) {
                 to.channel.writeInbound(sent);
             }
@@ -69,43 +69,43 @@ final class ConnectionTest {
         server.send(hello, client);
     }
 
-    private void hear(int times, boolean useful) {
+    private void recordReplies(int times, boolean useful) {
         for (int i = 0; i < times; i++) {
-            client.connection.heard(useful);
+            client.connection.recordReply(useful);
         }
-        client.passOn(server);
+        client.deliverTo(server);
     }
 
     @Test
-    void whoseAnswersAreOfNoUseIsTold() {
-        assertFalse(server.connection.wantsNothing());
-        hear(MANY, false);
-        assertTrue(server.connection.wantsNothing());
+    void manyRedundantRepliesTurnServerRepliesOff() {
+        assertFalse(server.connection.repliesDisabled());
+        recordReplies(REPLIES, false);
+        assertTrue(server.connection.repliesDisabled());
         assertEquals(0, server.received);
     }
 
     @Test
-    void whoseAnswersAreOfUseAgainIsTold() {
-        hear(MANY, false);
-        hear(1, true);
-        assertFalse(server.connection.wantsNothing());
+    void usefulReplyTurnsServerRepliesBackOn() {
+        recordReplies(REPLIES, false);
+        recordReplies(1, true);
+        assertFalse(server.connection.repliesDisabled());
     }
 
     @Test
-    void whoIsAskedAnswers() {
-        hear(MANY, false);
+    void newRequestTurnsServerRepliesBackOn() {
+        recordReplies(REPLIES, false);
         client.send(MESSAGE, server);
         assertEquals(1, server.received);
-        assertFalse(server.connection.wantsNothing());
-        hear(MANY, false);
-        assertTrue(server.connection.wantsNothing());
+        assertFalse(server.connection.repliesDisabled());
+        recordReplies(REPLIES, false);
+        assertTrue(server.connection.repliesDisabled());
     }
 
     @Test
-    void oneUselessAnswerNowAndThenSaysNothing() {
-        for (int i = 0; i < MANY; i++) {
-            hear(1, i % 2 == 0);
+    void occasionalRedundantRepliesLeaveServerRepliesOn() {
+        for (int i = 0; i < REPLIES; i++) {
+            recordReplies(1, i % 2 == 0);
         }
-        assertFalse(server.connection.wantsNothing());
+        assertFalse(server.connection.repliesDisabled());
     }
 }

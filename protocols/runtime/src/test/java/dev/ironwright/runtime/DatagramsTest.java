@@ -1,7 +1,6 @@
 package dev.ironwright.runtime;
 
-import static dev.ironwright.runtime.LocalCluster.PATIENCE;
-
+import static dev.ironwright.runtime.LocalCluster.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -33,7 +32,7 @@ final class DatagramsTest {
     @TempDir Path folder;
 
     private static long count(LocalCluster cluster, int server, String name) {
-        return (long) ((Map<?, ?>) cluster.network(server, "datagrams")).get(name);
+        return (long) ((Map<?, ?>) cluster.networkStatus(server, "datagrams")).get(name);
     }
 
     private static void awaitUdp(LocalCluster cluster) {
@@ -44,27 +43,27 @@ final class DatagramsTest {
     }
 
     @Test
-    void carryWhatIsShort() throws Exception {
+    void smallFramesUseUdpAndLargeRequestsStillSucceed() throws Exception {
         try (var cluster = LocalCluster.withUdp(ECHO, 3, folder);
                 var client = Client.connect(ECHO, cluster.configuration())) {
             awaitUdp(cluster);
             long before = count(cluster, 0, "sent");
             for (byte number = 0; number < 20; number++) {
-                assertArrayEquals(new byte[] {number}, client.ask(new byte[] {number}, PATIENCE));
+                assertArrayEquals(new byte[] {number}, client.ask(new byte[] {number}, TIMEOUT));
             }
             assertTrue(count(cluster, 0, "sent") >= before + 20);
             var large = new byte[1 << 20];
             new Random(1).nextBytes(large);
-            assertArrayEquals(large, client.ask(large, PATIENCE));
+            assertArrayEquals(large, client.ask(large, TIMEOUT));
             cluster.stop(1);
             cluster.start(1);
-            assertArrayEquals(new byte[] {1}, client.ask(new byte[] {1}, PATIENCE));
+            assertArrayEquals(new byte[] {1}, client.ask(new byte[] {1}, TIMEOUT));
             awaitUdp(cluster);
         }
     }
 
     @Test
-    void areDroppedWhenTheyAreForgedOrCut() throws Exception {
+    void forgedOrTruncatedDatagramsAreDropped() throws Exception {
         try (var cluster = LocalCluster.withUdp(ECHO, 3, folder);
                 var client = Client.connect(ECHO, cluster.configuration());
                 var socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
@@ -77,14 +76,14 @@ final class DatagramsTest {
                 socket.send(new DatagramPacket(bytes, length, cluster.running(0).address()));
                 LocalCluster.await("dropped", () -> count(cluster, 0, "dropped") > before);
             }
-            assertArrayEquals(new byte[] {1}, client.ask(new byte[] {1}, PATIENCE));
+            assertArrayEquals(new byte[] {1}, client.ask(new byte[] {1}, TIMEOUT));
         }
     }
 
-    /// Servers on a network that loses, repeats and reorders what the first sends to the second.
+    /// Datagrams from the first server to the second pass through a faulty relay.
     @Test
-    void areLostRepeatedAndOutOfOrder() throws Exception {
-        var ask = new EchoCode(1);
+    void requestsSucceedDespiteLostDuplicatedAndReorderedDatagrams() throws Exception {
+        var code = new EchoCode(1);
         var loopback = InetAddress.getLoopbackAddress();
         var first = new HostName("replica", 0);
         var second = new HostName("replica", 1);
@@ -94,28 +93,28 @@ final class DatagramsTest {
             var one = TcpTransport.listen(first, unbound);
             var other = TcpTransport.listen(second, unbound);
             var cluster = configuration(Map.of(first, one.address(), second, other.address()));
-            var bad =
+            var viaRelay =
                     configuration(
                             Map.of(
                                     first,
                                     one.address(),
                                     second,
                                     (InetSocketAddress) network.getLocalSocketAddress()));
-            Thread.ofVirtual().start(() -> troubled(network, other.address()));
-            try (var _ = RunningServer.start(ask, first, bad, one, REPORTS);
-                    var _ = RunningServer.start(ask, second, cluster, other, REPORTS);
-                    var client = Client.connect(ask, cluster)) {
+            Thread.ofVirtual().start(() -> relayWithFaults(network, other.address()));
+            try (var _ = RunningServer.start(code, first, viaRelay, one, REPORTS);
+                    var _ = RunningServer.start(code, second, cluster, other, REPORTS);
+                    var client = Client.connect(code, cluster)) {
                 for (int number = 0; number < 50; number++) {
                     var request = ByteBuffer.allocate(4).putInt(number).array();
-                    assertArrayEquals(request, client.ask(request, PATIENCE));
+                    assertArrayEquals(request, client.ask(request, TIMEOUT));
                 }
             }
         }
     }
 
-    private static void troubled(DatagramSocket network, InetSocketAddress to) {
+    private static void relayWithFaults(DatagramSocket network, InetSocketAddress to) {
         var random = new Random(1);
-        var late = new ArrayDeque<DatagramPacket>();
+        var delayed = new ArrayDeque<DatagramPacket>();
         try {
             while (true) {
                 var packet = new DatagramPacket(new byte[2000], 2000);
@@ -123,12 +122,12 @@ final class DatagramsTest {
                 packet.setSocketAddress(to);
                 int chance = random.nextInt(10);
                 if (chance == 1) {
-                    late.add(packet);
+                    delayed.add(packet);
                 } else if (chance > 1) {
                     network.send(packet);
                 }
                 if (chance > 7) {
-                    network.send(late.isEmpty() ? packet : late.remove());
+                    network.send(delayed.isEmpty() ? packet : delayed.remove());
                 }
             }
         } catch (IOException _) {
@@ -151,10 +150,10 @@ final class DatagramsTest {
     }
 
     @Test
-    void needThePortOfTheServer() throws IOException {
+    void listenFailsWhenUdpPortIsInUse() throws IOException {
         var server = new HostName("replica", 0);
-        try (var taken = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            var address = (InetSocketAddress) taken.getLocalSocketAddress();
+        try (var occupied = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            var address = (InetSocketAddress) occupied.getLocalSocketAddress();
             var refusal =
                     assertThrows(
                             IOException.class,

@@ -16,12 +16,12 @@ public final class EchoCode implements HostCode {
 
     private final int others;
 
-    /// Servers that ask one other.
+    /// Creates servers that reply once one peer has received the request.
     public EchoCode() {
         this(1);
     }
 
-    /// @param others how many others must have seen a request, unless the configuration says
+    /// @param others the default number of peers that must receive a request before the reply
     EchoCode(int others) {
         this.others = others;
     }
@@ -48,11 +48,11 @@ public final class EchoCode implements HostCode {
 
     @Override
     public Host start(HostName self, List<HostName> hosts, Map<String, String> parameters) {
-        int wanted = Integer.parseInt(parameters.get("others"));
-        if (wanted < 0 || wanted >= hosts.size()) {
-            throw new IllegalArgumentException("out of range: others=" + wanted);
+        int requiredPeers = Integer.parseInt(parameters.get("others"));
+        if (requiredPeers < 0 || requiredPeers >= hosts.size()) {
+            throw new IllegalArgumentException("out of range: others=" + requiredPeers);
         }
-        return new Echo(hosts.stream().filter(host -> !host.equals(self)).toList(), wanted);
+        return new Echo(hosts.stream().filter(host -> !host.equals(self)).toList(), requiredPeers);
     }
 
     @Override
@@ -70,15 +70,15 @@ public final class EchoCode implements HostCode {
     private static final class Echo implements Host {
 
         private final List<HostName> others;
-        private final int wanted;
+        private final int requiredPeers;
         private final Map<HostName, Long> answered = new HashMap<>();
         private final Map<HostName, Integer> seen = new HashMap<>();
         private List<Sent> sent = new ArrayList<>();
         private long requests;
 
-        Echo(List<HostName> others, int wanted) {
+        Echo(List<HostName> others, int requiredPeers) {
             this.others = others;
-            this.wanted = wanted;
+            this.requiredPeers = requiredPeers;
         }
 
         @Override
@@ -87,11 +87,11 @@ public final class EchoCode implements HostCode {
                 return Reception.MALFORMED;
             }
             if (!source.role().equals("client")) {
-                hearPeer(source, ByteBuffer.wrap(message));
+                receiveFromPeer(source, ByteBuffer.wrap(message));
                 return Reception.TAKEN;
             }
             requests++;
-            if (wanted == 0) {
+            if (requiredPeers == 0) {
                 sent.add(new Sent(source, message));
                 return Reception.TAKEN;
             }
@@ -101,7 +101,7 @@ public final class EchoCode implements HostCode {
             return Reception.TAKEN;
         }
 
-        private void hearPeer(HostName source, ByteBuffer in) {
+        private void receiveFromPeer(HostName source, ByteBuffer in) {
             byte kind = in.get();
             var client = new HostName("client", in.getInt());
             var message = new byte[in.remaining()];
@@ -112,7 +112,7 @@ public final class EchoCode implements HostCode {
             }
             long number = ByteBuffer.wrap(message).getLong();
             if (answered.getOrDefault(client, 0L) < number
-                    && seen.merge(client, 1, Integer::sum) >= wanted) {
+                    && seen.merge(client, 1, Integer::sum) >= requiredPeers) {
                 answered.put(client, number);
                 sent.add(new Sent(client, message));
             }
@@ -178,8 +178,8 @@ public final class EchoCode implements HostCode {
         }
 
         @Override
-        public Heard hear(HostName source, byte[] heard) {
-            var in = ByteBuffer.wrap(heard);
+        public Heard hear(HostName source, byte[] reply) {
+            var in = ByteBuffer.wrap(reply);
             if (in.getLong() != number) {
                 return new Heard(Optional.empty(), List.of());
             }

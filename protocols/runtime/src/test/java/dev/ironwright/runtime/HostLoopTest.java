@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /// Tests three host loops connected by an in-memory transport without delay.
 class HostLoopTest {
 
-    private static final long ANOTHER = 77;
+    private static final long ADMITTED_INCARNATION = 77;
 
     private final ReplicatedLog code = new ReplicatedLog();
     private final List<HostName> names =
@@ -34,10 +34,10 @@ class HostLoopTest {
     private final List<String> reports = new ArrayList<>();
     private long now = 1000;
 
-    private final class Direct implements Transport {
+    private final class DirectTransport implements Transport {
         private final HostName self;
 
-        private Direct(HostName self) {
+        private DirectTransport(HostName self) {
             this.self = self;
         }
 
@@ -68,7 +68,7 @@ class HostLoopTest {
                         setup,
                         options,
                         new NoJournal(incarnation),
-                        new Direct(name),
+                        new DirectTransport(name),
                         new Counters()));
     }
 
@@ -76,14 +76,14 @@ class HostLoopTest {
         loops.values().forEach(loop -> names.forEach(loop::connected));
     }
 
-    private void turns(int many) {
-        for (int i = 0; i < many; i++) {
+    private void runTurns(int count) {
+        for (int i = 0; i < count; i++) {
             now++;
             names.forEach(name -> loops.get(name).turn(now));
         }
     }
 
-    private void ask(String text) {
+    private void sendRequest(String text) {
         for (var message : session.ask(text.getBytes(UTF_8))) {
             loops.get(message.to()).received(client, message.message());
         }
@@ -92,30 +92,30 @@ class HostLoopTest {
     @BeforeEach
     void start() throws IOException {
         for (var name : names) {
-            start(name, 1 + name.index(), Set.of(ANOTHER));
+            start(name, 1 + name.index(), Set.of(ADMITTED_INCARNATION));
         }
         connect();
-        turns(10);
+        runTurns(10);
     }
 
     @Test
-    void answersOnceAllHaveTheEntry() {
-        ask("one");
-        turns(10);
+    void requestIsAnsweredAfterReplicationToAllServers() {
+        sendRequest("one");
+        runTurns(10);
         assertEquals(List.of("0"), answers);
         for (var loop : loops.values()) {
             var replica = (ReplicatedLog.Replica) loop.host();
             assertEquals(List.of(new ReplicatedLog.Entry(client, 1, "one")), replica.log());
-            assertEquals(1, replica.agreed());
+            assertEquals(1, replica.replicatedLength());
         }
         assertEquals(List.of(), reports);
     }
 
     @Test
-    void refusesAServerThatHasForgotten() throws IOException {
+    void serverThatLostItsDataIsRejectedAndStops() throws IOException {
         start(names.get(2), 9, Set.of());
         connect();
-        var stop = assertThrows(HostStoppedException.class, () -> turns(10));
+        var stop = assertThrows(HostStoppedException.class, () -> runTurns(10));
         assertTrue(stop.getMessage().startsWith("this server has lost data"), stop.getMessage());
         assertTrue(
                 reports.getFirst().startsWith("replica2 has lost data and is rejected"),
@@ -126,21 +126,21 @@ class HostLoopTest {
     }
 
     @Test
-    void speaksWithAServerThatIsAdmitted() throws IOException {
-        start(names.get(2), ANOTHER, Set.of());
+    void replacementServerWithAdmittedIncarnationIsAccepted() throws IOException {
+        start(names.get(2), ADMITTED_INCARNATION, Set.of());
         connect();
-        ask("one");
-        turns(20);
+        sendRequest("one");
+        runTurns(20);
         assertEquals(List.of("0"), answers);
         assertEquals(List.of(), reports);
     }
 
     @Test
-    void dropsWhatClientsSendTooMuch() {
+    void clientPacketsBeyondQueueCapacityAreDropped() {
         for (int i = 0; i < 30; i++) {
-            ask("text " + i);
+            sendRequest("text " + i);
         }
-        turns(20);
+        runTurns(20);
         assertEquals(10, ((ReplicatedLog.Replica) loops.get(names.getFirst()).host()).log().size());
     }
 }

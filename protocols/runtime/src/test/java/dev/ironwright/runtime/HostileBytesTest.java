@@ -1,7 +1,6 @@
 package dev.ironwright.runtime;
 
-import static dev.ironwright.runtime.LocalCluster.PATIENCE;
-
+import static dev.ironwright.runtime.LocalCluster.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -24,41 +23,43 @@ final class HostileBytesTest {
         return new Socket(address.getAddress(), address.getPort());
     }
 
-    private interface Sending {
+    private interface Payload {
         void send(DataOutputStream out) throws IOException;
     }
 
-    private static void isClosedFor(String reason, Sending sending) throws Exception {
+    private static void assertClosedFor(String reason, Payload payload) throws Exception {
         try (var cluster = new LocalCluster(ECHO, 2);
                 var client = Client.connect(ECHO, cluster.configuration())) {
-            assertArrayEquals(new byte[] {1}, client.ask(new byte[] {1}, PATIENCE));
-            long before = cluster.closed(0, reason);
+            assertArrayEquals(new byte[] {1}, client.ask(new byte[] {1}, TIMEOUT));
+            long before = cluster.closedCount(0, reason);
             try (var socket = connect(cluster)) {
-                // In one piece: the server may close as soon as it has seen the first bytes.
+                // Write everything at once, because the server may close after the first
+                // bytes.
                 var bytes = new ByteArrayOutputStream();
-                sending.send(new DataOutputStream(bytes));
+                payload.send(new DataOutputStream(bytes));
                 socket.getOutputStream().write(bytes.toByteArray());
                 LocalCluster.await(
-                        "closed for " + reason, () -> cluster.closed(0, reason) == before + 1);
+                        "closed for " + reason, () -> cluster.closedCount(0, reason) == before + 1);
             }
-            assertEquals("connected", cluster.network(0, "replica1"));
-            assertArrayEquals(new byte[] {2}, client.ask(new byte[] {2}, PATIENCE));
+            assertEquals("connected", cluster.networkStatus(0, "replica1"));
+            assertArrayEquals(new byte[] {2}, client.ask(new byte[] {2}, TIMEOUT));
         }
     }
 
     @Test
-    void aLengthBeyondTheLimit() throws Exception {
-        isClosedFor("badFrame", out -> out.writeLong(Long.MAX_VALUE));
+    void oversizedFrameLengthClosesConnection() throws Exception {
+        assertClosedFor("badFrame", out -> out.writeLong(Long.MAX_VALUE));
     }
 
     @Test
-    void anotherProtocol() throws Exception {
-        isClosedFor("badFrame", out -> out.writeBytes("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n"));
+    void httpRequestClosesConnection() throws Exception {
+        assertClosedFor(
+                "badFrame", out -> out.writeBytes("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n"));
     }
 
     @Test
-    void aFrameThatIsNoHello() throws Exception {
-        isClosedFor(
+    void invalidGreetingClosesConnection() throws Exception {
+        assertClosedFor(
                 "noHello",
                 out -> {
                     out.writeInt(4);
@@ -68,8 +69,8 @@ final class HostileBytesTest {
     }
 
     @Test
-    void aHelloThatEndsEarly() throws Exception {
-        isClosedFor(
+    void incompleteGreetingClosesConnection() throws Exception {
+        assertClosedFor(
                 "noHello",
                 out -> {
                     var text = "ironwright 1\ncluster=test\nprotocol=echo\n";
@@ -80,7 +81,7 @@ final class HostileBytesTest {
     }
 
     @Test
-    void randomBytes() throws Exception {
+    void serverKeepsServingAfterConnectionsSendRandomBytes() throws Exception {
         try (var cluster = new LocalCluster(ECHO, 2);
                 var client = Client.connect(ECHO, cluster.configuration())) {
             var random = new Random(1);
@@ -94,12 +95,12 @@ final class HostileBytesTest {
             LocalCluster.await(
                     "all are closed",
                     () ->
-                            cluster.closed(0, "badFrame")
-                                            + cluster.closed(0, "noHello")
-                                            + cluster.closed(0, "byPeer")
-                                            + cluster.closed(0, "broken")
+                            cluster.closedCount(0, "badFrame")
+                                            + cluster.closedCount(0, "noHello")
+                                            + cluster.closedCount(0, "byPeer")
+                                            + cluster.closedCount(0, "broken")
                                     >= 200);
-            assertArrayEquals(new byte[] {2}, client.ask(new byte[] {2}, PATIENCE));
+            assertArrayEquals(new byte[] {2}, client.ask(new byte[] {2}, TIMEOUT));
         }
     }
 }

@@ -21,7 +21,7 @@ import java.util.function.Function;
 /// Runs a test cluster in this process, on ephemeral ports.
 public final class LocalCluster implements AutoCloseable {
 
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final HostCode code;
     private final boolean udp;
@@ -34,13 +34,13 @@ public final class LocalCluster implements AutoCloseable {
         this(code, servers, Optional.empty(), _ -> Optional.empty());
     }
 
-    /// Servers that send each other short packets by UDP.
+    /// Starts servers that exchange small frames over UDP.
     static LocalCluster withUdp(HostCode code, int servers, Path data) throws IOException {
         return new LocalCluster(code, servers, Optional.of(data), _ -> Optional.empty(), true);
     }
 
-    /// @param data where servers remember what they need to come back
-    /// @param certificates of each server
+    /// @param data the parent of the servers' data directories, which a restart requires
+    /// @param certificates returns each server's certificates
     LocalCluster(
             HostCode code,
             int servers,
@@ -80,7 +80,7 @@ public final class LocalCluster implements AutoCloseable {
         return new HostName(code.serverRoles().getFirst(), index);
     }
 
-    /// What a client needs that has no certificate.
+    /// Returns the configuration for a client without a certificate.
     public ClusterConfiguration configuration() {
         return configuration(Optional.empty());
     }
@@ -111,7 +111,7 @@ public final class LocalCluster implements AutoCloseable {
         running.remove(server(index)).close();
     }
 
-    /// Starts a stopped server again, where it was.
+    /// Restarts a stopped server on its previous address.
     void start(int index) throws IOException {
         var server = server(index);
         running.put(server, start(server, TcpTransport.listen(server, configuration(server))));
@@ -122,9 +122,9 @@ public final class LocalCluster implements AutoCloseable {
                 code, server, configuration(server), transport, System.err::println);
     }
 
-    /// What a server says of its network under this name, as soon as it has the time.
-    Object network(int index, String name) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+    /// Returns an entry of a server's network status, retrying while the server is busy.
+    Object networkStatus(int index, String name) {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
                 return ((Map<?, ?>) running(index).status().get("network")).get(name);
@@ -138,17 +138,17 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /// How many connections a server has closed for this reason.
-    long closed(int index, String reason) {
-        var count = ((Map<?, ?>) network(index, "closed")).get(reason);
+    /// Returns the number of connections that a server has closed for this reason.
+    long closedCount(int index, String reason) {
+        var count = ((Map<?, ?>) networkStatus(index, "closed")).get(reason);
         return count == null ? 0 : (long) count;
     }
 
-    static void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+    static void await(String description, BooleanSupplier condition) {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end) {
-                fail("this never came: " + what);
+                fail("this never came: " + description);
             }
             LockSupport.parkNanos(1_000_000);
         }

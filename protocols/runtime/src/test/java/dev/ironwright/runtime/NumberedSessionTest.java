@@ -18,10 +18,11 @@ class NumberedSessionTest {
     private static final HostName B = new HostName("replica", 1);
     private static final HostName C = new HostName("replica", 2);
 
-    private final NumberedSession session = new NumberedSession(List.of(A, B, C), new Numbers());
+    private final NumberedSession session =
+            new NumberedSession(List.of(A, B, C), new NumberCodec());
 
-    /// Messages that are the number alone.
-    private static final class Numbers implements NumberedSession.Wording {
+    /// A codec whose messages consist of the request number only.
+    private static final class NumberCodec implements NumberedSession.Wording {
 
         @Override
         public byte[] request(long number, byte[] content) {
@@ -35,65 +36,65 @@ class NumberedSessionTest {
         }
     }
 
-    private List<HostName> ask() {
-        return to(session.ask(new byte[0]));
+    private List<HostName> sendRequest() {
+        return destinations(session.ask(new byte[0]));
     }
 
-    private static List<HostName> to(List<Host.Sent> sent) {
+    private static List<HostName> destinations(List<Host.Sent> sent) {
         return sent.stream().map(Host.Sent::to).toList();
     }
 
-    private boolean hear(HostName source, long number) {
-        return session.hear(source, new Numbers().request(number, new byte[0]))
+    private boolean receiveReply(HostName source, long number) {
+        return session.hear(source, new NumberCodec().request(number, new byte[0]))
                 .answer()
                 .isPresent();
     }
 
     @Test
-    void asksAllWhenItAsksAgainAndHearsOneAnswerOnly() {
-        assertEquals(List.of(A), ask());
-        assertThrows(IllegalStateException.class, this::ask);
-        assertEquals(List.of(A, B, C), to(session.askAgain()));
-        assertTrue(hear(B, 1));
-        assertTrue(!hear(C, 1));
+    void retryGoesToAllServersAndOnlyFirstReplyCounts() {
+        assertEquals(List.of(A), sendRequest());
+        assertThrows(IllegalStateException.class, this::sendRequest);
+        assertEquals(List.of(A, B, C), destinations(session.askAgain()));
+        assertTrue(receiveReply(B, 1));
+        assertTrue(!receiveReply(C, 1));
         assertEquals(List.of(), session.askAgain());
     }
 
     /// The new leader is C, but B is always the first to answer.
     @Test
-    void findsTheServerThatServes() {
-        int inVain = 0;
+    void findsNewLeaderEvenIfFollowerRepliesFirst() {
+        int timeouts = 0;
         for (long number = 1; number <= 20; number++) {
-            if (!ask().equals(List.of(C))) {
-                inVain++;
+            if (!sendRequest().equals(List.of(C))) {
+                timeouts++;
                 session.askAgain();
             }
-            assertTrue(hear(B, number));
-            hear(C, number);
+            assertTrue(receiveReply(B, number));
+            receiveReply(C, number);
         }
-        assertTrue(inVain <= 2, "asked in vain: " + inVain);
+        assertTrue(timeouts <= 2, "asked in vain: " + timeouts);
         assertEquals(Optional.of(C), session.leader());
     }
 
     @Test
-    void staysWithTheOnlyServerThatAnswers() {
-        assertEquals(List.of(A), ask());
+    void keepsPreferringOnlyServerThatReplies() {
+        assertEquals(List.of(A), sendRequest());
         session.askAgain();
-        assertTrue(hear(A, 1));
-        assertEquals(List.of(A), ask());
+        assertTrue(receiveReply(A, 1));
+        assertEquals(List.of(A), sendRequest());
     }
 
     @Test
-    void takesNoAnswerToAnEarlierClientOfItsName() {
+    void ignoresReplyToEarlierClientWithSameName() {
         session.startAfter(1L << 50);
-        assertEquals(List.of(A), ask());
-        assertTrue(!hear(A, 1));
-        assertTrue(hear(A, (1L << 50) + 1));
+        assertEquals(List.of(A), sendRequest());
+        assertTrue(!receiveReply(A, 1));
+        assertTrue(receiveReply(A, (1L << 50) + 1));
     }
 
     @Test
-    void countsFromOneWhereNumbersAreShort() {
-        var numbers = new Numbers();
+    void requestNumbersStartAtOneIfProtocolUsesInt() {
+        var numbers = new NumberCodec();
         var small =
                 new NumberedSession(
                         List.of(A),
@@ -116,14 +117,14 @@ class NumberedSessionTest {
     }
 
     @Test
-    void anotherServerIsRedundantOnlyIfTheOneAskedRepliesToo() {
+    void followerRepliesAreRedundantOnlyIfPreferredServerAlsoReplies() {
         for (long number = 1; number <= 9; number++) {
-            ask();
-            hear(B, number);
+            sendRequest();
+            receiveReply(B, number);
             assertEquals(number > 3 && number <= 7, session.isRedundant(B));
             assertTrue(!session.isRedundant(A));
             if (number >= 3 && number < 7) {
-                hear(A, number);
+                receiveReply(A, number);
             }
         }
     }

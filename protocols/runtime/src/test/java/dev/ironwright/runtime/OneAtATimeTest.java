@@ -105,7 +105,7 @@ class OneAtATimeTest {
     }
 
     @Test
-    void answersAllThatHaveComeInOneTurn() throws IOException {
+    void allQueuedRequestsAreAnsweredInOneLoopIteration() throws IOException {
         var answered = new ArrayList<HostName>();
         var transport =
                 new Transport() {

@@ -30,7 +30,7 @@ class RecoverySimulationTest {
     }
 
     @Test
-    void damageAndEditedCodeNeverChangeHistory() {
+    void recoveryWithDamagedFilesOrEditedCodeFailsOrLosesNothing() {
         int rejected = 0;
         for (long seed = 0; seed < 50; seed++) {
             rejected += simulation(seed).runWithRecoveryFaults(Simulation::isQuiet);
@@ -39,7 +39,7 @@ class RecoverySimulationTest {
     }
 
     @Test
-    void onlyTheServerWithAForeignDirectoryStops() {
+    void onlyServerWithAnotherClustersDataDirectoryStops() {
         var staging = simulation(1000);
         staging.run(Simulation::isQuiet);
         for (int seed = 0; seed < 20; seed++) {

@@ -22,7 +22,7 @@ final class ReplicatedLog implements HostCode {
     private static final int APPEND = 1;
     private static final int APPENDED = 2;
 
-    /// One line of the log.
+    /// A log entry.
     record Entry(HostName client, long number, String text) {}
 
     @Override
@@ -79,7 +79,7 @@ final class ReplicatedLog implements HostCode {
         return new Entry(in.readName(), in.readNumber(), new String(in.readBytes(), UTF_8));
     }
 
-    /// Asks the leader.
+    /// A client session that sends every request to the leader.
     private static final class Session implements ClientSession {
         private final HostName leader;
         private long number;
@@ -106,7 +106,7 @@ final class ReplicatedLog implements HostCode {
             return List.of(new Host.Sent(leader, request));
         }
 
-        /// The answer is the place in the log.
+        /// The response is the entry's index in the log.
         @Override
         public Heard hear(HostName source, byte[] message) {
             try {
@@ -128,7 +128,7 @@ final class ReplicatedLog implements HostCode {
         private final Map<HostName, Integer> last = new TreeMap<>();
         private List<Sent> sent = new ArrayList<>();
 
-        /// What is known of the others' logs.
+        /// The known length of each host's log.
         private final int[] lengths;
 
         private Replica(HostName self, List<HostName> hosts) {
@@ -141,13 +141,13 @@ final class ReplicatedLog implements HostCode {
             return log;
         }
 
-        /// How much of the log all other followers are known to have.
-        int agreed() {
-            int agreed = Integer.MAX_VALUE;
+        /// Returns the length of the log prefix that all other followers are known to have.
+        int replicatedLength() {
+            int length = Integer.MAX_VALUE;
             for (int i = 1; i < lengths.length; i++) {
-                agreed = i == hosts.indexOf(self) ? agreed : Math.min(agreed, lengths[i]);
+                length = i == hosts.indexOf(self) ? length : Math.min(length, lengths[i]);
             }
-            return agreed;
+            return length;
         }
 
         private void append(Entry entry) {
@@ -165,8 +165,8 @@ final class ReplicatedLog implements HostCode {
                     return request(entry);
                 }
                 return switch (in.read()) {
-                    case APPEND -> copy(in.readInt(), readEntry(in));
-                    case APPENDED -> hear(hosts.indexOf(source), in.readInt());
+                    case APPEND -> appendFromLeader(in.readInt(), readEntry(in));
+                    case APPENDED -> receiveProgress(hosts.indexOf(source), in.readInt());
                     default -> Reception.MALFORMED;
                 };
             } catch (IOException _) {
@@ -175,9 +175,9 @@ final class ReplicatedLog implements HostCode {
         }
 
         private Reception request(Entry entry) {
-            var place = last.get(entry.client);
-            if (place != null && log.get(place).number >= entry.number) {
-                return answer(place) ? Reception.TAKEN : Reception.SKIPPED;
+            var index = last.get(entry.client);
+            if (index != null && log.get(index).number >= entry.number) {
+                return answer(index) ? Reception.TAKEN : Reception.SKIPPED;
             }
             var message = new ByteWriter(32).put(APPEND).putNumber(log.size());
             writeEntry(message, entry);
@@ -190,46 +190,46 @@ final class ReplicatedLog implements HostCode {
             return Reception.TAKEN;
         }
 
-        private boolean answer(int place) {
-            if (place >= agreed()) {
+        private boolean answer(int index) {
+            if (index >= replicatedLength()) {
                 return false;
             }
-            var entry = log.get(place);
+            var entry = log.get(index);
             sent.add(
                     new Sent(
                             entry.client,
                             new ByteWriter(16)
                                     .putNumber(entry.number)
-                                    .putBytes(Integer.toString(place).getBytes(UTF_8))
+                                    .putBytes(Integer.toString(index).getBytes(UTF_8))
                                     .finish()));
             return true;
         }
 
-        private Reception copy(int place, Entry entry) {
-            if (place != log.size()) {
+        private Reception appendFromLeader(int index, Entry entry) {
+            if (index != log.size()) {
                 throw new IllegalStateException(
                         "an entry came twice or too early: host=%s place=%d length=%d"
-                                .formatted(self, place, log.size()));
+                                .formatted(self, index, log.size()));
             }
             append(entry);
             for (var host : hosts) {
-                sent.add(new Sent(host, new ByteWriter(8).put(APPENDED).putNumber(place).finish()));
+                sent.add(new Sent(host, new ByteWriter(8).put(APPENDED).putNumber(index).finish()));
             }
             return Reception.TAKEN;
         }
 
-        private Reception hear(int other, int place) {
-            if (place >= log.size() || place > lengths[other]) {
+        private Reception receiveProgress(int other, int index) {
+            if (index >= log.size() || index > lengths[other]) {
                 return Reception.SKIPPED;
             }
-            if (place < lengths[other]) {
+            if (index < lengths[other]) {
                 throw new IllegalStateException(
                         "a packet came twice: host=%s source=%s place=%d"
-                                .formatted(self, hosts.get(other), place));
+                                .formatted(self, hosts.get(other), index));
             }
-            int before = agreed();
+            int before = replicatedLength();
             lengths[other]++;
-            if (self.index() == 0 && agreed() > before) {
+            if (self.index() == 0 && replicatedLength() > before) {
                 answer(before);
             }
             return Reception.TAKEN;

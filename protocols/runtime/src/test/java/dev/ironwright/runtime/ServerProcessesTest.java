@@ -22,22 +22,22 @@ import java.util.Map;
 /// Tests starting, querying, killing and restarting server processes.
 class ServerProcessesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final HostCode CODE = new EchoCode();
     private static final HostName FIRST = new HostName(CODE.serverRoles().getFirst(), 0);
 
     @TempDir Path folder;
 
     @Test
-    void aKilledServerIsStartedAgainAndAnswers() throws Exception {
+    void killedServerRespondsAfterRestart() throws Exception {
         try (var servers = start(Map.of());
                 var client = Client.connect(CODE, servers.configuration())) {
-            assertArrayEquals(bytes("one"), client.ask(bytes("one"), PATIENCE));
+            assertArrayEquals(bytes("one"), client.ask(bytes("one"), TIMEOUT));
             servers.kill(FIRST);
             assertFalse(servers.isRunning(FIRST));
             assertTrue(servers.status(FIRST).isEmpty());
             servers.start(FIRST);
-            assertArrayEquals(bytes("two"), client.ask(bytes("two"), PATIENCE));
+            assertArrayEquals(bytes("two"), client.ask(bytes("two"), TIMEOUT));
             var status = awaitStatus(servers);
             assertEquals(FIRST.toString(), status.get("host").getAsString());
             var output = servers.lastLines(FIRST, 100);
@@ -45,16 +45,16 @@ class ServerProcessesTest {
         }
     }
 
-    /// As it does when the process that started it was killed.
+    /// A server's input closes when its parent process is killed.
     @Test
-    void aServerEndsWithItsInput() throws Exception {
+    void childServerExitsWhenItsStandardInputCloses() throws Exception {
         try (var servers = start(Map.of())) {
             servers.kill(FIRST);
-            var words = new ArrayList<>(command());
-            words.addAll(List.of("--host", FIRST.toString()));
-            words.addAll(List.of("--config", folder.resolve("cluster.conf").toString()));
-            words.addAll(List.of(Server.ENDS_WITH_INPUT, "true"));
-            var server = new ProcessBuilder(words).start();
+            var arguments = new ArrayList<>(command());
+            arguments.addAll(List.of("--host", FIRST.toString()));
+            arguments.addAll(List.of("--config", folder.resolve("cluster.conf").toString()));
+            arguments.addAll(List.of(Server.ENDS_WITH_INPUT, "true"));
+            var server = new ProcessBuilder(arguments).start();
             try (var out = server.inputReader()) {
                 assertTrue(out.readLine().contains("listens on"));
                 server.getOutputStream().close();
@@ -66,7 +66,7 @@ class ServerProcessesTest {
     }
 
     @Test
-    void anUnknownParameterIsRefusedBeforeAnythingStarts() {
+    void startRejectsUnknownParameter() {
         var refused =
                 assertThrows(BadConfigurationException.class, () -> start(Map.of("nonsense", "1")));
         assertTrue(refused.getMessage().contains("nonsense"), refused::getMessage);
@@ -90,7 +90,7 @@ class ServerProcessesTest {
     }
 
     private static JsonObject awaitStatus(ServerProcesses servers) throws Exception {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (servers.status(FIRST).isEmpty() && System.nanoTime() < end) {
             Thread.sleep(20);
         }

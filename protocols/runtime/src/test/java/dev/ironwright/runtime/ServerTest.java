@@ -38,7 +38,7 @@ final class ServerTest {
         return Files.writeString(folder.resolve("cluster.conf"), text).toString();
     }
 
-    private static void endsWith(String line, Process process) throws Exception {
+    private static void assertFailsWith(String line, Process process) throws Exception {
         try (var out = process.inputReader(StandardCharsets.UTF_8)) {
             assertLinesMatch(List.of(line), out.readAllLines());
         }
@@ -46,7 +46,7 @@ final class ServerTest {
     }
 
     @Test
-    void endsCleanlyWhenToldTo() throws Exception {
+    void terminationSignalShutsServerDownWithStatusZero() throws Exception {
         int port;
         try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
@@ -63,10 +63,10 @@ final class ServerTest {
     }
 
     @Test
-    void saysThatTheAddressIsInUse() throws Exception {
-        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            int port = taken.getLocalPort();
-            endsWith(
+    void startFailsWhenAddressIsInUse() throws Exception {
+        try (var occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            int port = occupied.getLocalPort();
+            assertFailsWith(
                     "\\S+Z ERROR replica0 cannot start: cannot listen on 127.0.0.1:%d: Address already in use"
                             .formatted(port),
                     start("--host", "replica0", "--config", configuration(port)));
@@ -74,8 +74,8 @@ final class ServerTest {
     }
 
     @Test
-    void saysWhichHostsThereAre() throws Exception {
-        endsWith(
+    void unknownHostErrorListsConfiguredHosts() throws Exception {
+        assertFailsWith(
                 "unknown host replica3; use one of [replica0]",
                 start("--host", "replica3", "--config", configuration(1)));
     }

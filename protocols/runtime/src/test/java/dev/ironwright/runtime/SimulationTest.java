@@ -51,13 +51,14 @@ class SimulationTest {
         var first = replica(simulation, 0);
         for (int i = 1; i < SERVERS.size(); i++) {
             assertEquals(first.log(), replica(simulation, i).log(), "seed=" + seed);
-            assertEquals(first.log().size(), replica(simulation, i).agreed(), "seed=" + seed);
+            assertEquals(
+                    first.log().size(), replica(simulation, i).replicatedLength(), "seed=" + seed);
         }
         var answered = new HashSet<String>();
         for (var operation : simulation.history()) {
-            int place = Integer.parseInt(new String(operation.answer(), UTF_8));
-            assertEquals(operation.client(), first.log().get(place).client(), "seed=" + seed);
-            answered.add("" + place);
+            int index = Integer.parseInt(new String(operation.answer(), UTF_8));
+            assertEquals(operation.client(), first.log().get(index).client(), "seed=" + seed);
+            answered.add("" + index);
         }
         assertEquals(first.log().size(), answered.size(), "seed=" + seed);
     }
@@ -66,10 +67,10 @@ class SimulationTest {
         return (ReplicatedLog.Replica) simulation.servers().get(index);
     }
 
-    /// Sends more than may wait for a server that is away.
+    /// Simulates beacons that overflow the queue for an unreachable server.
     ///
-    /// @return how many messages were lost
-    static long countUp(long seed) {
+    /// @return the number of dropped messages
+    static long simulateBeacons(long seed) {
         var beacons = IntStream.range(0, 3).mapToObj(i -> new HostName("beacon", i)).toList();
         var plan =
                 new Simulation.Plan(
@@ -80,26 +81,27 @@ class SimulationTest {
                         2000,
                         Optional.empty());
         var simulation = new Simulation(seed, plan, Faults.random(new SplittableRandom(~seed)));
-        simulation.run(all -> all.isQuiet() && heard(all).allMatch(last -> last == Beacons.LAST));
+        simulation.run(
+                all -> all.isQuiet() && latestCounters(all).allMatch(last -> last == Beacons.LAST));
         return simulation.count(Counters.Count.LOST);
     }
 
-    private static LongStream heard(Simulation simulation) {
+    private static LongStream latestCounters(Simulation simulation) {
         return simulation.servers().stream()
-                .flatMapToLong(host -> Arrays.stream(((Beacons.Beacon) host).heard()));
+                .flatMapToLong(host -> Arrays.stream(((Beacons.Beacon) host).latest()));
     }
 
     @Test
-    void deliversTheNewestMessageWhereLossIsTolerated() {
+    void newestMessageIsDeliveredWhenQueueOverflowDropsOthers() {
         long lost = 0;
         for (long seed = 0; seed < 100; seed++) {
-            lost += countUp(seed);
+            lost += simulateBeacons(seed);
         }
         assertTrue(lost > 0, "nothing was lost");
     }
 
     @Test
-    void logsStayTheSame() {
+    void replicatedLogsAgreeUnderRandomFaults() {
         for (long seed = 0; seed < 200; seed++) {
             replicateLog(seed);
         }
@@ -107,7 +109,7 @@ class SimulationTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void noticesWhatIsWrongWithTheRuntime(Flaw flaw) {
+    void simulationDetectsInjectedDurabilityBug(Flaw flaw) {
         var failure =
                 assertThrows(
                         AssertionError.class,
@@ -122,10 +124,10 @@ class SimulationTest {
 
     @Test
     @Tag("long")
-    void logsStayTheSameForLong() {
+    void replicatedLogsAgreeUnderRandomFaultsForManySeeds() {
         for (long seed = 1000; seed < 11_000; seed++) {
             replicateLog(seed);
-            var _ = countUp(seed);
+            var _ = simulateBeacons(seed);
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.ironwright.runtime;
 
-import static dev.ironwright.runtime.LocalCluster.PATIENCE;
-
+import static dev.ironwright.runtime.LocalCluster.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -19,23 +18,23 @@ final class SlowClientTest {
     private static final int REQUEST = 1 << 20;
 
     @Test
-    void isClosed() throws Exception {
+    void clientThatNeverReadsIsDisconnectedWithoutAffectingOthers() throws Exception {
         try (var cluster = new LocalCluster(ECHO, 2);
                 var other = Client.connect(ECHO, cluster.configuration())) {
             var address = cluster.running(0).address();
             try (var socket = new Socket(address.getAddress(), address.getPort())) {
                 var out = new DataOutputStream(socket.getOutputStream());
-                send(out, 0, hello());
-                assertArrayEquals(new byte[] {1}, other.ask(new byte[] {1}, PATIENCE));
-                askUntilClosed(out);
+                send(out, 0, greeting());
+                assertArrayEquals(new byte[] {1}, other.ask(new byte[] {1}, TIMEOUT));
+                sendUntilClosed(out);
             }
-            LocalCluster.await("a reason", () -> cluster.closed(0, "tooSlow") == 1);
-            assertArrayEquals(new byte[] {2}, other.ask(new byte[] {2}, PATIENCE));
-            assertEquals("connected", cluster.network(0, "replica1"));
+            LocalCluster.await("a reason", () -> cluster.closedCount(0, "tooSlow") == 1);
+            assertArrayEquals(new byte[] {2}, other.ask(new byte[] {2}, TIMEOUT));
+            assertEquals("connected", cluster.networkStatus(0, "replica1"));
         }
     }
 
-    private static byte[] hello() {
+    private static byte[] greeting() {
         return """
         ironwright 1
         cluster=test
@@ -56,7 +55,7 @@ final class SlowClientTest {
         out.write(frame);
     }
 
-    private static void askUntilClosed(DataOutputStream out) {
+    private static void sendUntilClosed(DataOutputStream out) {
         var request = new byte[REQUEST];
         try {
             for (int i = 0; i < 1000; i++) {

@@ -26,7 +26,7 @@ class SlowDiskTest {
     private final List<HostName> answered = new ArrayList<>();
     private final Counters counters = new Counters();
     private HostLoop loop;
-    private int woken;
+    private int wakeCount;
     private long now;
 
     private final class Disk implements Journal {
@@ -67,7 +67,7 @@ class SlowDiskTest {
 
         @Override
         public void wake() {
-            woken++;
+            wakeCount++;
         }
     }
 
@@ -78,7 +78,7 @@ class SlowDiskTest {
         loop = HostLoop.open(setup, options, new Disk(), new Clients(), counters);
     }
 
-    private HostName ask(int index) {
+    private HostName sendRequest(int index) {
         var client = new HostName("client", index);
         loop.received(client, new byte[Long.BYTES]);
         loop.turn(++now);
@@ -86,16 +86,16 @@ class SlowDiskTest {
     }
 
     @Test
-    void answersWhatIsOnDiskAndGoesOnMeanwhile() {
-        var first = ask(0);
-        var second = ask(1);
-        var third = ask(2);
+    void repliesWaitForJournalWriteWhileNewRequestsAreProcessed() {
+        var first = sendRequest(0);
+        var second = sendRequest(1);
+        var third = sendRequest(2);
         assertEquals(3, counters.get(Counters.Count.CLIENT_PACKETS));
         assertEquals(List.of(), answered);
         assertEquals(1, writes.size());
 
         writes.getFirst().complete(null);
-        assertEquals(1, woken);
+        assertEquals(1, wakeCount);
         loop.turn(++now);
         assertEquals(List.of(first), answered);
         assertEquals(2, writes.size());
@@ -107,8 +107,8 @@ class SlowDiskTest {
     }
 
     @Test
-    void answersNothingWhenTheDiskFails() {
-        var _ = ask(0);
+    void failedJournalWriteStopsHostWithoutReplying() {
+        var _ = sendRequest(0);
         writes.getFirst().completeExceptionally(new IOException("it is full"));
         var stop = assertThrows(HostStoppedException.class, () -> loop.turn(++now));
         assertTrue(stop.getMessage().endsWith("it is full"), stop.getMessage());

@@ -15,7 +15,7 @@ final class StateChangeTest {
 
     record Vote(long slot, Optional<String> value) {}
 
-    /// Two of the same parity are equal.
+    /// A record with a custom `equals` that compares only parity.
     record Parity(int number) {
         @Override
         public boolean equals(Object other) {
@@ -55,7 +55,7 @@ final class StateChangeTest {
                     new Parity(1));
 
     @Test
-    void anEqualCopyIsNoChange() {
+    void equalCopyOfStateIsNotReportedAsChange() {
         var vote = new Vote(1, Optional.of("a"));
         var values = new TreeMap<>(STATE.values());
         var copy = new State(1, vote, values, new ArrayList<>(STATE.log()), new Parity(3));
@@ -64,7 +64,7 @@ final class StateChangeTest {
     }
 
     @Test
-    void everyDifferenceIsAChange() {
+    void differenceInAnyComponentIsReportedAsChange() {
         assertTrue(StateChange.isBetween(STATE, STATE.with(2)));
         assertTrue(StateChange.isBetween(STATE, STATE.with(new Vote(1, Optional.empty()))));
         assertTrue(StateChange.isBetween(STATE, STATE.with(new Vote(1, Optional.of("b")))));

@@ -25,15 +25,15 @@ final class StateTextTest {
     record State(int slot, Map<Integer, Vote> votes, List<String> texts) {}
 
     @Test
-    void saysWhatToStringSays() {
+    void smallStateIsFormattedLikeToString() {
         var votes = Map.of(3, new Vote(new Ballot(1), Optional.of("a")));
         var state = new State(7, votes, List.of("x", "y"));
-        var wanted = Map.of("slot", "7", "votes", votes.toString(), "texts", "[x, y]");
-        assertEquals(wanted, StateText.fields(state));
+        var expected = Map.of("slot", "7", "votes", votes.toString(), "texts", "[x, y]");
+        assertEquals(expected, StateText.fields(state));
     }
 
     @Test
-    void staysShortHoweverMuchThereIs() {
+    void largeCollectionsAndStringsAreTruncated() {
         var votes = new TreeMap<Integer, Vote>();
         for (int slot = 0; slot < 10_000; slot++) {
             votes.put(slot, new Vote(new Ballot(slot), Optional.empty()));

@@ -24,11 +24,11 @@ final class StatusPageTest {
     }
 
     @Test
-    void tellsPeopleAndPrograms() throws Exception {
+    void statusIsServedAsJsonAndHtml() throws Exception {
         try (var cluster = new LocalCluster(ECHO, 2)) {
             int port = cluster.running(0).statusPort().orElseThrow();
             LocalCluster.await(
-                    "a connection", () -> cluster.network(0, "replica1").equals("connected"));
+                    "a connection", () -> cluster.networkStatus(0, "replica1").equals("connected"));
             var json = JsonParser.parseString(get(port, "/status.json")).getAsJsonObject();
             assertEquals("replica0", json.get("host").getAsString());
             assertEquals("0", json.getAsJsonObject("state").get("requests").getAsString());
@@ -39,7 +39,7 @@ final class StatusPageTest {
     }
 
     @Test
-    void answersOnlyThisMachinesNames() throws Exception {
+    void requestWithNonLocalHostHeaderIsForbidden() throws Exception {
         try (var cluster = new LocalCluster(ECHO, 2);
                 var socket =
                         new Socket(

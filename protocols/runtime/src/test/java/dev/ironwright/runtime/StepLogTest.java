@@ -16,7 +16,7 @@ import java.util.Optional;
 class StepLogTest {
 
     private static final HostName HOST = new HostName("replica", 0);
-    private static final String BEGINS =
+    private static final String FIRST_LINE =
             "{\"host\":\"replica0\",\"protocol\":\"counter\",\"bounds\":0,\"state\":%d}\n";
 
     @TempDir Path folder;
@@ -30,11 +30,11 @@ class StepLogTest {
     }
 
     @Test
-    void thereIsNoFileWithoutALine() throws IOException {
+    void fileIsCreatedOnlyOnFirstWrite() throws IOException {
         try (var log = open()) {
             assertFalse(Files.exists(file()));
             log.begins(0, 1);
-            assertEquals(BEGINS.formatted(1), Files.readString(file()));
+            assertEquals(FIRST_LINE.formatted(1), Files.readString(file()));
         }
     }
 
@@ -44,15 +44,16 @@ class StepLogTest {
             log.begins(0, Map.of("a\n\"", Optional.of("é" + (char) 0xDCFF)));
         }
         assertEquals(
-                BEGINS.replace("%d", "[[\"a\\n\\\"\",[\"é\\udcff\"]]]"), Files.readString(file()));
+                FIRST_LINE.replace("%d", "[[\"a\\n\\\"\",[\"é\\udcff\"]]]"),
+                Files.readString(file()));
     }
 
     @Test
-    void goesOnBehindALineThatWasNotFinished() throws IOException {
+    void appendingAfterIncompleteLineStartsNewLine() throws IOException {
         Files.writeString(file(), "{\"host\":\"rep");
         try (var log = open()) {
             log.begins(0, 2);
         }
-        assertEquals("{\"host\":\"rep\n" + BEGINS.formatted(2), Files.readString(file()));
+        assertEquals("{\"host\":\"rep\n" + FIRST_LINE.formatted(2), Files.readString(file()));
     }
 }

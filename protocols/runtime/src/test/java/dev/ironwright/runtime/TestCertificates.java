@@ -27,14 +27,14 @@ final class TestCertificates {
         generate(AUTHORITY, "-ext", "bc:c");
     }
 
-    /// Makes a certificate with this common name.
+    /// Creates a certificate with this common name, signed by the test CA.
     Certificates sign(String name) throws Exception {
         generate(name, "-signer", AUTHORITY);
         return files(name);
     }
 
-    /// Makes a certificate that the authority has not signed.
-    Certificates forge(String name) throws Exception {
+    /// Creates a self-signed certificate.
+    Certificates selfSign(String name) throws Exception {
         generate(name);
         return files(name);
     }

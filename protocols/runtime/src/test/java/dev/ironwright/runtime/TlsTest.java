@@ -1,7 +1,6 @@
 package dev.ironwright.runtime;
 
-import static dev.ironwright.runtime.LocalCluster.PATIENCE;
-
+import static dev.ironwright.runtime.LocalCluster.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -44,7 +43,7 @@ final class TlsTest {
                         "replica1",
                         authority.sign("replica1"));
         client = Optional.of(authority.sign("somebody"));
-        stranger = Optional.of(authority.forge("stranger"));
+        stranger = Optional.of(authority.selfSign("stranger"));
     }
 
     private static LocalCluster cluster() throws IOException {
@@ -56,22 +55,22 @@ final class TlsTest {
     }
 
     @Test
-    void serversAndClientsOfOneAuthorityTalk() throws Exception {
+    void clientWithCertificateFromTrustedAuthorityIsServed() throws Exception {
         try (var cluster = cluster();
-                var asking = Client.connect(ECHO, cluster.configuration(client))) {
+                var tlsClient = Client.connect(ECHO, cluster.configuration(client))) {
             var large = new byte[1_000_000];
-            assertArrayEquals(large, asking.ask(large, PATIENCE));
+            assertArrayEquals(large, tlsClient.ask(large, TIMEOUT));
         }
     }
 
     @Test
     void clientsOfAnotherAuthorityAreRefused() throws Exception {
-        isRefused(stranger, "certificate");
+        assertRefused(stranger, "certificate");
     }
 
     @Test
     void clientsWithoutTlsAreRefused() throws Exception {
-        isRefused(Optional.empty(), "certificate");
+        assertRefused(Optional.empty(), "certificate");
     }
 
     @Test
@@ -85,7 +84,7 @@ final class TlsTest {
         try (var cluster = cluster()) {
             var address = cluster.running(0).address();
             var sockets = trusting.context().getSocketFactory();
-            // A server may also lose its patience with a client that has had no time for long.
+            // Retry, because on a busy machine the server may close for a timeout instead.
             LocalCluster.await(
                     "a refusal",
                     () -> {
@@ -98,34 +97,34 @@ final class TlsTest {
                         } catch (IOException _) {
                             // The connection was closed, as it should be.
                         }
-                        return cluster.closed(0, "certificate") > 0;
+                        return cluster.closedCount(0, "certificate") > 0;
                     });
         }
     }
 
-    private static void isRefused(Optional<Certificates> certificates, String reason)
+    private static void assertRefused(Optional<Certificates> certificates, String reason)
             throws Exception {
         try (var cluster = cluster();
-                var asking = Client.connect(ECHO, cluster.configuration(certificates))) {
-            var answer = asking.ask(new byte[1]);
-            LocalCluster.await("a refusal", () -> cluster.closed(0, reason) > 0);
-            assertEquals(0, cluster.network(0, "clients"));
+                var tlsClient = Client.connect(ECHO, cluster.configuration(certificates))) {
+            var answer = tlsClient.ask(new byte[1]);
+            LocalCluster.await("a refusal", () -> cluster.closedCount(0, reason) > 0);
+            assertEquals(0, cluster.networkStatus(0, "clients"));
             assertEquals(false, answer.isDone());
         }
     }
 
     @Test
-    void aServerNeedsACertificateWithItsName() throws Exception {
+    void serverWhoseCertificateLacksItsNameIsRejected() throws Exception {
         try (var cluster = new LocalCluster(ECHO, 2, Optional.empty(), _ -> client)) {
-            LocalCluster.await("a refusal", () -> cluster.closed(0, "wrongName") > 0);
-            assertEquals(0L, cluster.closed(0, "certificate"));
+            LocalCluster.await("a refusal", () -> cluster.closedCount(0, "wrongName") > 0);
+            assertEquals(0L, cluster.closedCount(0, "certificate"));
         }
     }
 
     @Test
-    void aMissingFileIsNamed() {
+    void missingCertificateFileIsNamedInError() {
         var missing = new Certificates(folder.resolve("none.pem"), folder, folder);
-        var wrong =
+        var error =
                 assertThrows(
                         IOException.class,
                         () ->
@@ -135,7 +134,7 @@ final class TlsTest {
                 "cannot read the tls.certificate file "
                         + folder.resolve("none.pem")
                         + "; check the path and its permissions",
-                wrong.getMessage());
+                error.getMessage());
     }
 
     @Test
@@ -145,11 +144,11 @@ final class TlsTest {
                 for (int i = 0; i < 12; i++) {
                     var request = new byte[i < 10 ? 10 : 3_000_000];
                     new Random(i).nextBytes(request);
-                    assertArrayEquals(request, first.beside().ask(request, PATIENCE));
+                    assertArrayEquals(request, first.newSibling().ask(request, TIMEOUT));
                 }
             }
             LocalCluster.await(
-                    "all clients to leave", () -> cluster.network(0, "clients").equals(0));
+                    "all clients to leave", () -> cluster.networkStatus(0, "clients").equals(0));
         }
     }
 
@@ -157,12 +156,12 @@ final class TlsTest {
     void onlyAServerCertificatePermitsABackup() throws Exception {
         try (var cluster = cluster()) {
             AdminServiceTest.awaitHealthy(cluster.configuration(client));
-            try (var outsider = AdminClient.connect(cluster.configuration(client), PATIENCE);
+            try (var outsider = AdminClient.connect(cluster.configuration(client), TIMEOUT);
                     var operator =
                             AdminClient.connect(
                                     cluster.configuration(
                                             Optional.ofNullable(signed.get("replica1"))),
-                                    PATIENCE)) {
+                                    TIMEOUT)) {
                 assertEquals(
                         "replica0: a client certificate does not permit this. Use a server's"
                                 + " configuration file.",

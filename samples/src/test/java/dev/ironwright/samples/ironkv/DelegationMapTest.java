@@ -22,21 +22,23 @@ class DelegationMapTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void rangesSayWhatAPlainMapSays(long seed) {
-        var dice = new SplittableRandom(seed);
+    void rangeMapMatchesPerKeyMapAfterRandomDelegations(long seed) {
+        var random = new SplittableRandom(seed);
         var map = DelegationMap.allTo(host(0));
         var plain = new HashMap<Integer, HostId>();
         KEYS.forEach(key -> plain.put(key, host(0)));
         for (int round = 0; round < 60; round++) {
-            var range = new KeyRange(end(dice), end(dice));
-            var owner = host(dice.nextInt(3));
+            var range = new KeyRange(randomEndpoint(random), randomEndpoint(random));
+            var owner = host(random.nextInt(3));
             map = map.delegating(range, owner);
             KEYS.stream().filter(range::contains).forEach(key -> plain.put(key, owner));
-            assertSame(plain, map, new KeyRange(end(dice), end(dice)));
+            assertSameOwners(
+                    plain, map, new KeyRange(randomEndpoint(random), randomEndpoint(random)));
         }
     }
 
-    private static void assertSame(Map<Integer, HostId> plain, DelegationMap map, KeyRange range) {
+    private static void assertSameOwners(
+            Map<Integer, HostId> plain, DelegationMap map, KeyRange range) {
         KEYS.forEach(key -> assertEquals(plain.get(key), map.owner(key), map::toString));
         if (range.isEmpty() || range.klo() instanceof KeyZero || range.khi() instanceof KeyInf) {
             return;
@@ -46,12 +48,12 @@ class DelegationMapTest {
                 owned.equals(List.of(host(0))), map.delegatesAll(range, host(0)), map::toString);
     }
 
-    /// Zero, infinity, or a key: each end of a range is near a key.
-    private static KeyPlus end(SplittableRandom dice) {
-        int at = dice.nextInt(KEYS.size() + 2);
-        return at == 0
+    /// Returns a random range endpoint: zero, infinity or one of the keys.
+    private static KeyPlus randomEndpoint(SplittableRandom random) {
+        int index = random.nextInt(KEYS.size() + 2);
+        return index == 0
                 ? new KeyZero()
-                : at > KEYS.size() ? new KeyInf() : new KeyPlus.Key(KEYS.get(at - 1));
+                : index > KEYS.size() ? new KeyInf() : new KeyPlus.Key(KEYS.get(index - 1));
     }
 
     private static HostId host(int index) {

@@ -37,14 +37,14 @@ class IronKvTest {
 
     @Tag("long")
     @Test
-    void withinTheDefaultBoundsEverythingHolds() {
+    void allClaimsHoldWithinDefaultBounds() {
         var report = check(Model.of(IronKv.class), Map.of());
         assertInstanceOf(Verdict.Holds.class, report.verdict());
         assertEquals(76_861, report.census().distinct());
         assertEquals(List.of("Forge", "TimeoutReceive"), neverEnabled(report));
     }
 
-    /// Every feature is reached by some configuration, after so many steps.
+    /// Each goal is listed with the number of steps in its shortest trace.
     @ParameterizedTest
     @CsvSource(
             textBlock =
@@ -54,7 +54,7 @@ class IronKvTest {
                     no-numbers-left,     SeqnosAreExhausted=6
                     careless,            ForgedDelegateIsIgnored=3
                     """)
-    void itsGoalsAreReachedAfterSoManySteps(String configuration, String goals) {
+    void goalsAreReachedInExpectedNumberOfSteps(String configuration, String goals) {
         var loaded = Loader.load("iron-kv:" + configuration);
         var report = check(loaded.model(), loaded.variant().orElseThrow().settings());
         var expected = Splitter.on(' ').withKeyValueSeparator('=').split(goals);
@@ -65,12 +65,12 @@ class IronKvTest {
     @Tag("long")
     @Test
     void threeHostsShareKeysAndMoveRangesTwice() {
-        itsGoalsAreReachedAfterSoManySteps("three-hosts", "RangeMovesTwice=10 KeysAreShared=5");
+        goalsAreReachedInExpectedNumberOfSteps("three-hosts", "RangeMovesTwice=10 KeysAreShared=5");
     }
 
-    /// What the story of the bug promises: two owners, as soon as a range has come and gone.
+    /// The variant's description predicts two owners once a range has moved away and back.
     @Test
-    void aDelegateThatIsTakenTwiceMakesTwoOwners() {
+    void acceptingDelegateMessageTwiceGivesKeyTwoOwners() {
         var loaded = Loader.load("iron-kv:takes-a-delegate-twice");
         var model = loaded.model().claiming(List.of("EachKeyClaimedInExactlyOnePlace"));
         var verdict = check(model, loaded.variant().orElseThrow().settings()).verdict();
@@ -78,7 +78,7 @@ class IronKvTest {
     }
 
     @Test
-    void hostsThatTakeTurnsUseEveryActionOfTheirs() {
+    void roundRobinConfigurationHoldsAndEnablesEveryHostAction() {
         var loaded = Loader.load("iron-kv:round-robin");
         var report = check(loaded.model(), loaded.variant().orElseThrow().settings());
         assertInstanceOf(Verdict.Holds.class, report.verdict());
@@ -97,7 +97,7 @@ class IronKvTest {
                     sets=2,                                1051621
                     shards=2,                              2155579
                     """)
-    void withinLargerBoundsItDoesToo(String settings, long distinct) {
+    void allClaimsHoldWithinLargerBounds(String settings, long distinct) {
         var report =
                 check(
                         Model.of(IronKv.class),

@@ -67,7 +67,7 @@ class SessionEndTest {
     }
 
     @Test
-    void theClaimsHoldOnlyIfNothingIsDeliveredAfterTheEnd() {
+    void claimsHoldOnlyIfNothingIsDeliveredAfterSessionEnds() {
         var fenced = check(false);
         assertInstanceOf(Verdict.Holds.class, fenced, fenced::toString);
         assertTrue(check(true).counterexample().isPresent());

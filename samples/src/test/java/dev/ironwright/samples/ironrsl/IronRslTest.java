@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /// Checks IronRSL's state counts under several bounds, and that every feature is exercised.
 class IronRslTest {
-    /// That each of them holds and meets its goals is asked with the seeded bugs.
+    /// Checks the state counts. The variant tests check each configuration's goals.
     @Tag("long")
     @ParameterizedTest
     @CsvSource(
@@ -47,7 +47,7 @@ class IronRslTest {
                     no-op,         679324
                     state-transfer, 1803102
                     """)
-    void theConfigurationsAreExploredWhole(String configuration, long distinct) {
+    void configurationHoldsWithExpectedStateCount(String configuration, long distinct) {
         var report = check(configuration);
         assertInstanceOf(Verdict.Holds.class, report.verdict());
         assertEquals(distinct, report.census().distinct());
@@ -55,22 +55,22 @@ class IronRslTest {
 
     @Tag("long")
     @Test
-    void theyHoldWithinTheDefaultBounds() {
+    void allClaimsHoldWithinDefaultBounds() {
         var report = check(Model.of(IronRsl.class), Map.of());
         assertInstanceOf(Verdict.Holds.class, report.verdict());
         assertEquals(86_350, report.census().distinct());
     }
 
-    /// The seeded bug that takes longest to find, so that its text expects nothing.
+    /// This bug takes the longest to find, so its variant file has no expected verdict.
     @Tag("long")
     @Test
-    void anOverstatedStateIsNoticedWhenItIsSupplied() {
+    void overstatedProgressViolatesStateTransferInvariant() {
         var violated = assertInstanceOf(Verdict.Violated.class, check("overstates").verdict());
         assertEquals("TransferredStateAlwaysValid", violated.property());
         assertEquals(39, violated.trace().length());
     }
 
-    /// A lemma breaks before, or at the same step; without the lemmas the machine is at a loss.
+    /// A lemma fails no later than the refinement, so only the refinement is checked here.
     @ParameterizedTest
     @CsvSource(
             textBlock =
@@ -78,7 +78,7 @@ class IronRslTest {
                     large-batch,    3, 15
                     same-number,    2, 10
                     """)
-    void theRefinementBreaksToo(String bug, String requests, int length) {
+    void seededBugViolatesRefinement(String bug, String requests, int length) {
         var loaded = Loader.load("iron-rsl:" + bug);
         var settings = new HashMap<>(loaded.variant().orElseThrow().settings());
         settings.putAll(Map.of("requests", requests, "laterContacts", "0,1"));
@@ -90,12 +90,12 @@ class IronRslTest {
 
     @Tag("long")
     @Test
-    void itBreaksManyStepsAfterABrokenPromise() {
-        theRefinementBreaksToo("breaks-promise", "2", 30);
+    void brokenPromiseViolatesRefinementAfterLongTrace() {
+        seededBugViolatesRefinement("breaks-promise", "2", 30);
     }
 
     @Test
-    void aSeededBugChangesALineOrTwo() {
+    void everySeededBugChangesAtMostFourLines() {
         var bugs = variants().filter(variant -> !variant.isConfiguration()).toList();
         assertTrue(bugs.size() >= 10, bugs::toString);
         for (var bug : bugs) {
@@ -106,7 +106,7 @@ class IronRslTest {
 
     /// IronFleet's CanonicalizeBallot, on which its inductions over ballots rest.
     @Test
-    void ballotsAreOrderedAsTheirNumbersAre() {
+    void ballotOrderMatchesCanonicalNumbering() {
         var ballots =
                 Stream.iterate(new Ballot(0, 0), ballot -> ballot.successor(3)).limit(9).toList();
         for (int i = 0; i < ballots.size(); i++) {
@@ -118,7 +118,7 @@ class IronRslTest {
     }
 
     @Test
-    void aCacheMayKeepAnyOldOrFreshReplyOrNone() {
+    void replyCacheMayKeepOldReplyNewReplyOrNeither() {
         var client = new HostId("client", 0);
         var old = new Reply(client, 1, "1");
         var fresh = new Reply(client, 2, "2");
@@ -128,21 +128,21 @@ class IronRslTest {
                 Set.copyOf(cache.anyWith(List.of(fresh))));
     }
 
-    /// A slot is truncated that a quorum has reached: of 3, 1 and 2, two of three have reached 2.
+    /// With checkpoints 3, 1 and 2, a quorum of two replicas has reached slot 2.
     @Test
-    void theCheckpointOfAQuorumIsTheNthHighest() {
+    void quorumCheckpointIsNthHighestReportedCheckpoint() {
         var acceptor = new Acceptor(new Ballot(0, 0), Map.of(), List.of(3L, 1L, 2L), 0);
         assertEquals(2, acceptor.nthHighestCheckpoint(2));
     }
 
     @Test
-    void everyGoalIsAskedInSomeConfiguration() {
-        var asked = variants().flatMap(it -> it.goals().stream()).collect(Collectors.toSet());
+    void everyGoalIsCheckedBySomeConfiguration() {
+        var checked = variants().flatMap(it -> it.goals().stream()).collect(Collectors.toSet());
         var goals =
                 Stream.of(Goals.class.getDeclaredClasses())
                         .map(Class::getSimpleName)
                         .collect(Collectors.toSet());
-        assertEquals(goals, asked);
+        assertEquals(goals, checked);
     }
 
     private static Stream<Variant> variants() {

@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
 
 class SessionEvictionTest {
     @Test
-    void aRetryIsNeverExecutedAgain() {
+    void retriedRequestIsNotExecutedTwiceDespiteSessionEviction() {
         var random = new SplittableRandom(1);
         var state = Application.COUNTER.initialize(4);
         var requests = new ArrayList<Request>();

@@ -27,8 +27,8 @@ import java.util.Optional;
 
 class MultiPaxosTest {
 
-    /// More states than this take the reference explorer too long.
-    private static final long FEW = 1_000;
+    /// The largest state space that the reference explorer searches quickly enough.
+    private static final long MAX_REFERENCE_STATES = 1_000;
 
     @ParameterizedTest
     @CsvSource(
@@ -40,14 +40,14 @@ class MultiPaxosTest {
                     lastSlot=1,                5880,   17435, 23
                     lastSlot=3 lastBallot=1,   7568,   35891, 23
                     """)
-    void theSpaceIsKnown(String bounds, long distinct, long generated, int depth) {
+    void holdsWithExpectedStateCounts(String bounds, long distinct, long generated, int depth) {
         var report = check(Model.of(MultiPaxos.class), settings(bounds));
         assertAll(
                 () -> assertEquals("holds", report.verdict().label()),
                 () -> assertEquals(distinct, report.census().distinct()),
                 () -> assertEquals(generated, report.census().generated()),
                 () -> assertEquals(depth, report.census().depth()));
-        if (distinct <= FEW) {
+        if (distinct <= MAX_REFERENCE_STATES) {
             assertEquals(
                     ReferenceExplorer.explore(report.instance(), report.plan()),
                     ReferenceExplorer.Findings.of(report));
@@ -62,11 +62,12 @@ class MultiPaxosTest {
                     '',                      299616, 1190507, 31
                     lastBallot=3 lastSlot=1, 263904,  858833, 33
                     """)
-    void theLargeSpaceIsKnown(String bounds, long distinct, long generated, int depth) {
-        theSpaceIsKnown(bounds, distinct, generated, depth);
+    void holdsWithExpectedStateCountsAtLargerBounds(
+            String bounds, long distinct, long generated, int depth) {
+        holdsWithExpectedStateCounts(bounds, distinct, generated, depth);
     }
 
-    /// Where a seeded bug ends, when nobody asks for the claim that breaks first.
+    /// Checks only the main claim, because a lemma would be violated first.
     @ParameterizedTest
     @CsvSource(
             textBlock =
@@ -76,7 +77,7 @@ class MultiPaxosTest {
                     small-quorum,   Agreement,      15
                     own-value,      Agreement,      19
                     """)
-    void theClaimThatMattersBreaksToo(String bug, String claim, int length) {
+    void seededBugViolatesMainSafetyClaim(String bug, String claim, int length) {
         var loaded = Loader.load("multi-paxos:" + bug);
         var settings = loaded.variant().orElseThrow().settings();
         var verdict = check(loaded.model().claiming(List.of(claim)), settings).verdict();
@@ -87,8 +88,8 @@ class MultiPaxosTest {
 
     @Tag("long")
     @Test
-    void anyVoteBreaksTheAgreementLate() {
-        theClaimThatMattersBreaksToo("any-vote", "Agreement", 26);
+    void anyVoteBugViolatesAgreementAfterLongTrace() {
+        seededBugViolatesMainSafetyClaim("any-vote", "Agreement", 26);
     }
 
     private static Map<String, String> settings(String bounds) {

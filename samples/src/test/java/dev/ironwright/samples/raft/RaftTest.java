@@ -27,8 +27,8 @@ import java.util.Optional;
 
 class RaftTest {
 
-    /// More states than this take the reference explorer too long.
-    private static final long FEW = 1_000;
+    /// The largest state space that the reference explorer searches quickly enough.
+    private static final long MAX_REFERENCE_STATES = 1_000;
 
     @ParameterizedTest
     @CsvSource(
@@ -41,14 +41,14 @@ class RaftTest {
                     terms=1 entries=1,           579,   2908, 11
                     terms=1,                    5199,  55297, 16
                     """)
-    void theSpaceIsKnown(String bounds, long distinct, long generated, int depth) {
+    void holdsWithExpectedStateCounts(String bounds, long distinct, long generated, int depth) {
         var report = check(Model.of(Raft.class), settings(bounds));
         assertAll(
                 () -> assertEquals("holds", report.verdict().label()),
                 () -> assertEquals(distinct, report.census().distinct()),
                 () -> assertEquals(generated, report.census().generated()),
                 () -> assertEquals(depth, report.census().depth()));
-        if (distinct <= FEW) {
+        if (distinct <= MAX_REFERENCE_STATES) {
             assertEquals(
                     ReferenceExplorer.explore(report.instance(), report.plan()),
                     ReferenceExplorer.Findings.of(report));
@@ -64,11 +64,12 @@ class RaftTest {
                     servers=5 terms=1 entries=1, 64883,   721266, 16
                     '',                      2180849, 16637992, 25
                     """)
-    void theLargeSpaceIsKnown(String bounds, long distinct, long generated, int depth) {
-        theSpaceIsKnown(bounds, distinct, generated, depth);
+    void holdsWithExpectedStateCountsAtLargerBounds(
+            String bounds, long distinct, long generated, int depth) {
+        holdsWithExpectedStateCounts(bounds, distinct, generated, depth);
     }
 
-    /// Where a seeded bug ends, when nobody asks for the claim that breaks first.
+    /// Checks only the main claim, because a lemma would be violated first.
     @ParameterizedTest
     @CsvSource(
             textBlock =
@@ -77,7 +78,7 @@ class RaftTest {
                     skips-the-check,    StateMachineSafety, 12
                     replaces-own-entry, LeaderCompleteness, 11
                     """)
-    void theClaimThatMattersBreaksToo(String bug, String claim, int length) {
+    void seededBugViolatesMainSafetyClaim(String bug, String claim, int length) {
         var loaded = Loader.load("raft:" + bug);
         var settings = loaded.variant().orElseThrow().settings();
         var verdict = check(loaded.model().claiming(List.of(claim)), settings).verdict();
@@ -88,8 +89,8 @@ class RaftTest {
 
     @Tag("long")
     @Test
-    void acceptedEntriesAreLostWhereLogsAreAlwaysTruncated() {
-        theClaimThatMattersBreaksToo("truncates-always", "LeaderCompleteness", 13);
+    void alwaysTruncatingLogViolatesLeaderCompleteness() {
+        seededBugViolatesMainSafetyClaim("truncates-always", "LeaderCompleteness", 13);
     }
 
     private static Map<String, String> settings(String bounds) {

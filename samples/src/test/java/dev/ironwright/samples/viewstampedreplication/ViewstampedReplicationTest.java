@@ -35,7 +35,7 @@ class ViewstampedReplicationTest {
                     crashes=0,                               7984
                     crashes=0 lastView=0 clients=2,          6273
                     """)
-    void theClaimsHoldAndTheGoalsAreMet(String settings, long distinct) {
+    void claimsHoldAndGoalsAreReached(String settings, long distinct) {
         var report = check(Model.of(ViewstampedReplication.class), settings);
         assertInstanceOf(Verdict.Holds.class, report.verdict());
         assertEquals(distinct, report.census().distinct());
@@ -50,21 +50,20 @@ class ViewstampedReplicationTest {
                     lastView=1,                           2192025
                     crashes=0 stateTransfer=true,          468904
                     """)
-    void theyDoWithinLargerBounds(String settings, long distinct) {
-        theClaimsHoldAndTheGoalsAreMet(settings, distinct);
+    void claimsHoldAndGoalsAreReachedWithinLargerBounds(String settings, long distinct) {
+        claimsHoldAndGoalsAreReached(settings, distinct);
     }
 
-    /// The default bounds leave out state transfer; with it, one request is all that fits.
+    /// The default bounds exclude state transfer. With it, only one request is feasible.
     @Tag("long")
     @Test
-    void everyActionButTheNextRequestTakesPart() {
+    void stateTransferConfigurationEnablesEveryActionExceptAskNext() {
         var report = check(Model.of(ViewstampedReplication.class), "requests=1 stateTransfer=true");
         assertInstanceOf(Verdict.Holds.class, report.verdict());
         var never = report.coverage().actions().stream().filter(it -> it.enabled() == 0);
         assertEquals(List.of("AskNext"), never.map(ActionCoverage::action).toList());
     }
 
-    /// An operation is lost.
     @ParameterizedTest
     @CsvSource(
             textBlock =
@@ -73,7 +72,7 @@ class ViewstampedReplicationTest {
                     too-few-answers, 12
                     any-log,          9
                     """)
-    void anOperationIsLost(String variant, int length) {
+    void seededBugLosesCommittedOperation(String variant, int length) {
         var loaded = Loader.load("viewstamped-replication:" + variant);
         var model = loaded.model().claiming(List.of("CommittedSurvives"));
         var verdict = check(model, loaded.variant().orElseThrow().settings()).verdict();
@@ -83,8 +82,8 @@ class ViewstampedReplicationTest {
 
     @Tag("long")
     @Test
-    void twoCrashesLoseOneEvenInTheProtocolAsItWasPublished() {
-        anOperationIsLost("two-crashes", 18);
+    void publishedProtocolLosesCommittedOperationAfterTwoCrashes() {
+        seededBugLosesCommittedOperation("two-crashes", 18);
     }
 
     private static Report check(Model model, String settings) {

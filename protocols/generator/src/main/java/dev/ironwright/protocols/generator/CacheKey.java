@@ -25,7 +25,7 @@ final class CacheKey {
                 sha.update(
                         (file.name() + "\0" + file.text() + "\0").getBytes(StandardCharsets.UTF_8));
             }
-            sha.update(generator().getBytes(StandardCharsets.UTF_8));
+            sha.update(generatorBuildId().getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(sha.digest()).substring(0, DIGITS);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("SHA-256 is not available in this JDK", e);
@@ -33,7 +33,7 @@ final class CacheKey {
     }
 
     /// Identifies the generator's build by its location and latest modification time.
-    private static String generator() throws IOException {
+    private static String generatorBuildId() throws IOException {
         var source = Generator.class.getProtectionDomain().getCodeSource();
         if (source == null) {
             return "";

@@ -37,17 +37,18 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
     /// Compiles a file.
     ///
     /// @param protocol the name of the protocol whose code is in these folders
-    static CustomClass of(String protocol, List<Path> places, Path source) throws IOException {
-        var service = service(protocol, places);
+    static CustomClass of(String protocol, List<Path> classFolders, Path source)
+            throws IOException {
+        var service = extensionInterface(protocol, classFolders);
         if (!Files.isRegularFile(source)) {
             throw new GenerationException("no such file: " + source);
         }
-        var collections = service.substring(0, service.lastIndexOf('.')) + ".runtime";
-        return of(service, places, source, TextFile.read(source), collections);
+        var collectionsPackage = service.substring(0, service.lastIndexOf('.')) + ".runtime";
+        return of(service, classFolders, source, TextFile.read(source), collectionsPackage);
     }
 
     /// Recompiles the class against the model's version of the interface.
-    CustomClass in(Class<?> model, Path source) throws IOException {
+    CustomClass recompileForModel(Class<?> model, Path source) throws IOException {
         if (!Protocol.class.getClassLoader().equals(model.getClassLoader())) {
             throw new GenerationException(
                     "checking a step log with a custom class requires a built-in"
@@ -55,9 +56,10 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
                             + model.getSimpleName());
         }
         int end = service.lastIndexOf('.');
-        var generated =
+        var generatedPackage =
                 Pattern.compile("(?<![\\w.])%s(?=\\s*[.;])".formatted(service.substring(0, end)));
-        var text = generated.matcher(TextFile.read(source)).replaceAll(model.getPackageName());
+        var text =
+                generatedPackage.matcher(TextFile.read(source)).replaceAll(model.getPackageName());
         var custom =
                 of(
                         model.getPackageName() + service.substring(end),
@@ -75,15 +77,20 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
     }
 
     private static CustomClass of(
-            String service, List<Path> places, Path source, String text, String collections)
+            String service,
+            List<Path> classFolders,
+            Path source,
+            String text,
+            String collectionsPackage)
             throws IOException {
         var sources = Map.of(source.getFileName().toString(), text);
-        var options = options(places);
+        var options = compilerOptions(classFolders);
         var compiled = InMemory.compile(sources, options);
         if (compiled.errors().isEmpty()) {
-            var stable = ExactText.withStableCollections(sources, options, collections);
-            if (!stable.equals(sources)) {
-                compiled = InMemory.compile(stable, options);
+            var stableSources =
+                    ExactText.withStableCollections(sources, options, collectionsPackage);
+            if (!stableSources.equals(sources)) {
+                compiled = InMemory.compile(stableSources, options);
             }
         }
         if (!compiled.errors().isEmpty()) {
@@ -94,26 +101,29 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
                                     Collectors.joining(
                                             "\n", "the custom class does not compile:\n", "")));
         }
-        var loader = new MemoryLoader(compiled.classes(), GeneratedServers.loader(places));
-        var found = new ArrayList<String>();
+        var loader =
+                new MemoryLoader(compiled.classes(), GeneratedServers.classLoader(classFolders));
+        var implementations = new ArrayList<String>();
         for (var name : compiled.classes().keySet()) {
             if (isImplementation(load(loader, name), load(loader, service))) {
-                found.add(name);
+                implementations.add(name);
             }
         }
-        if (found.size() != 1) {
+        if (implementations.size() != 1) {
             throw new GenerationException(
                     ("expected exactly one public implementation of %s with a public"
                                     + " no-argument constructor in %s, but found %s")
-                            .formatted(service, source, found));
+                            .formatted(service, source, implementations));
         }
-        var name = found.getFirst();
+        var name = implementations.getFirst();
         return new CustomClass(service, name, load(loader, name).isRecord(), compiled.classes());
     }
 
-    /// The interface that the protocol lets others implement.
-    private static String service(String protocol, List<Path> places) throws IOException {
-        var folder = places.getLast().resolve(SERVICES);
+    /// Returns the name of the protocol's extension interface, from its service provider
+    /// file.
+    private static String extensionInterface(String protocol, List<Path> classFolders)
+            throws IOException {
+        var folder = classFolders.getLast().resolve(SERVICES);
         if (Files.isDirectory(folder)) {
             try (var files = Files.list(folder)) {
                 return files.filter(file -> !file.toString().endsWith(".new"))
@@ -129,11 +139,13 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
                         + protocol);
     }
 
-    private static List<String> options(List<Path> places) {
+    private static List<String> compilerOptions(List<Path> classFolders) {
         var options = new ArrayList<>(Classpath.options());
         int path = options.indexOf("-classpath") + 1;
         var all =
-                places.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+                classFolders.stream()
+                        .map(Path::toString)
+                        .collect(Collectors.joining(File.pathSeparator));
         options.set(path, all + File.pathSeparator + options.get(path));
         return options;
     }
@@ -158,14 +170,14 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
     void writeTo(Path folder) throws IOException {
         for (var each : classes.entrySet()) {
             var file = folder.resolve(each.getKey().replace('.', '/') + ".class");
-            replace(file, each.getValue());
+            writeAtomically(file, each.getValue());
         }
         var file = folder.resolve(SERVICES).resolve(service);
-        replace(file, (name + "\n").getBytes(UTF_8));
+        writeAtomically(file, (name + "\n").getBytes(UTF_8));
     }
 
     /// Writes atomically, because another server may be loading or hashing the same file.
-    static void replace(Path file, byte[] bytes) throws IOException {
+    static void writeAtomically(Path file, byte[] bytes) throws IOException {
         Files.createDirectories(file.getParent());
         var temporary = Files.write(file.resolveSibling(UUID.randomUUID() + ".new"), bytes);
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);

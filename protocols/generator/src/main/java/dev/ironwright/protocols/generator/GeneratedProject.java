@@ -87,7 +87,7 @@ public record GeneratedProject(
                                 file.path().equals("README.md")
                                         ? new GeneratedFile(
                                                 file.path(),
-                                                ProjectText.checked(file.text(), evidence))
+                                                ProjectText.withEvidence(file.text(), evidence))
                                         : file)
                         .toList();
         return new GeneratedProject(name, rewritten, actions, hosts, types);

@@ -36,7 +36,9 @@ public record GeneratedServers(HostCode code, List<Path> places) {
     public List<String> command() {
         var path =
                 Stream.concat(
-                                places.stream().map(place -> place.toAbsolutePath().toString()),
+                                places.stream()
+                                        .map(classFolder ->
+                                                classFolder.toAbsolutePath().toString()),
                                 Stream.of(System.getProperty("java.class.path")))
                         .toList();
         return JavaCommand.of(
@@ -57,7 +59,7 @@ public record GeneratedServers(HostCode code, List<Path> places) {
         var classes = cache.resolve("custom-" + UUID.nameUUIDFromBytes(Files.readAllBytes(source)));
         custom.writeTo(classes);
         var all = Stream.concat(Stream.of(classes), places.stream()).toList();
-        return new GeneratedServers(instance(all, code.getClass().getName()), all);
+        return new GeneratedServers(instantiate(all, code.getClass().getName()), all);
     }
 
     /// Adds a custom class to the model, as [#with] does to the servers.
@@ -66,7 +68,7 @@ public record GeneratedServers(HostCode code, List<Path> places) {
     public Loaded extend(Loaded model, Path source, Path cache) throws IOException {
         var custom = CustomClass.of(code.protocol(), places, source);
         var classes = cache.resolve("model-" + UUID.nameUUIDFromBytes(Files.readAllBytes(source)));
-        custom.in(model.model().type(), source).writeTo(classes);
+        custom.recompileForModel(model.model().type(), source).writeTo(classes);
         return Loader.extended(model, classes);
     }
 
@@ -93,15 +95,15 @@ public record GeneratedServers(HostCode code, List<Path> places) {
         }
         for (var each : compiled.classes().entrySet()) {
             var file = classes.resolve(each.getKey().replace('.', '/') + ".class");
-            CustomClass.replace(file, each.getValue());
+            CustomClass.writeAtomically(file, each.getValue());
         }
         for (var each : project.files()) {
             if (each.path().startsWith(RESOURCES)) {
                 var file = classes.resolve(each.path().substring(RESOURCES.length()));
-                CustomClass.replace(file, each.text().getBytes(UTF_8));
+                CustomClass.writeAtomically(file, each.text().getBytes(UTF_8));
             }
         }
-        return new GeneratedServers(instance(List.of(classes), name), List.of(classes));
+        return new GeneratedServers(instantiate(List.of(classes), name), List.of(classes));
     }
 
     /// Generates and compiles a model's servers, or reuses a cached build.
@@ -112,15 +114,15 @@ public record GeneratedServers(HostCode code, List<Path> places) {
     public static GeneratedServers cached(Loaded loaded, Path cache) throws IOException {
         var name = loaded.name().replaceAll("[^\\w-]", "-") + "-" + CacheKey.of(loaded);
         var folder = cache.resolve(name);
-        var mark = folder.resolve("server");
-        if (Files.exists(mark)) {
-            var server = Files.readString(mark);
-            return new GeneratedServers(instance(List.of(folder), server), List.of(folder));
+        var marker = folder.resolve("server");
+        if (Files.exists(marker)) {
+            var server = Files.readString(marker);
+            return new GeneratedServers(instantiate(List.of(folder), server), List.of(folder));
         }
         var project = Generator.generate(loaded);
         var servers = compile(project, folder);
         // Write the marker last, so that other processes never use an incomplete build.
-        CustomClass.replace(mark, project.server().orElseThrow().getBytes(UTF_8));
+        CustomClass.writeAtomically(marker, project.server().orElseThrow().getBytes(UTF_8));
         return servers;
     }
 
@@ -131,9 +133,9 @@ public record GeneratedServers(HostCode code, List<Path> places) {
         return Path.of(caches.isEmpty() ? home : caches, "ironwright", "run");
     }
 
-    private static HostCode instance(List<Path> places, String name) throws IOException {
+    private static HostCode instantiate(List<Path> classFolders, String name) throws IOException {
         try {
-            return loader(places)
+            return classLoader(classFolders)
                     .loadClass(name)
                     .asSubclass(HostCode.class)
                     .getDeclaredConstructor()
@@ -145,10 +147,10 @@ public record GeneratedServers(HostCode code, List<Path> places) {
     }
 
     /// Loads classes from these folders for as long as this process runs.
-    static ClassLoader loader(List<Path> places) throws IOException {
+    static ClassLoader classLoader(List<Path> classFolders) throws IOException {
         var urls = new ArrayList<URL>();
-        for (var place : places) {
-            urls.add(place.toUri().toURL());
+        for (var classFolder : classFolders) {
+            urls.add(classFolder.toUri().toURL());
         }
         return new URLClassLoader(urls.toArray(URL[]::new), HostCode.class.getClassLoader());
     }

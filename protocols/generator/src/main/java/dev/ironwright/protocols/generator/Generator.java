@@ -32,10 +32,10 @@ import java.util.stream.Collectors;
 /// ```
 public final class Generator {
 
-    private record Subject(String name, List<SourceFile> files) {}
+    private record ModelKey(String name, List<SourceFile> files) {}
 
     /// Recent results. Several workbench views request the same project.
-    private static final Cache<Subject, GeneratedProject> LATEST =
+    private static final Cache<ModelKey, GeneratedProject> CACHE =
             CacheBuilder.newBuilder().maximumSize(8).softValues().build();
 
     private Generator() {}
@@ -47,45 +47,46 @@ public final class Generator {
     /// @throws GenerationException if the model has no source code or uses an unsupported
     ///   feature, such as shared variables
     public static GeneratedProject generate(Loaded loaded) {
-        var subject = new Subject(loaded.name(), List.copyOf(loaded.sources().files()));
-        var known = LATEST.getIfPresent(subject);
-        if (known != null) {
-            return known;
+        var key = new ModelKey(loaded.name(), List.copyOf(loaded.sources().files()));
+        var cached = CACHE.getIfPresent(key);
+        if (cached != null) {
+            return cached;
         }
-        var generated = generate(subject.name, loaded.model(), subject.files);
-        LATEST.put(subject, generated);
+        var generated = generate(key.name, loaded.model(), key.files);
+        CACHE.put(key, generated);
         return generated;
     }
 
     private static GeneratedProject generate(String name, Model model, List<SourceFile> files) {
         try {
             var instance = model.within(Map.of(), Optional.empty());
-            Roles.refuseShared(name, instance);
-            var source = ModelSource.read(model, files.stream().map(Generator::plain).toList());
+            Roles.rejectSharedState(name, instance);
+            var source =
+                    ModelSource.read(model, files.stream().map(Generator::withoutFolder).toList());
             var roles = Roles.of(source, instance);
-            return ProjectText.of(name, compiling(name, source, roles, instance));
+            return ProjectText.of(name, generateCompilableProject(name, source, roles, instance));
         } catch (Ungeneratable e) {
             throw new GenerationException(e.getMessage() + " (model " + name + ")", e);
         }
     }
 
     /// Strips the folder, so that local paths do not appear in generated code.
-    private static SourceFile plain(SourceFile file) {
+    private static SourceFile withoutFolder(SourceFile file) {
         return new SourceFile(file.simpleName(), file.text());
     }
 
     /// Generates the project, copying an action verbatim if its rewritten form does not
     /// compile.
-    private static Project compiling(
+    private static Project generateCompilableProject(
             String name, ModelSource source, List<Role> roles, Instance instance) {
         var verbatim = new HashSet<String>();
         while (true) {
             var project = Projects.of(source, roles, name, instance, verbatim);
-            var errors = errors(project);
+            var errors = compileErrors(project);
             if (errors.isEmpty()) {
                 return project;
             }
-            if (!verbatim.addAll(blamed(project, errors))) {
+            if (!verbatim.addAll(actionsWithErrors(project, errors))) {
                 if (!Loader.classPath(instance.model()).isEmpty()) {
                     throw new GenerationException(
                             ("the code generated for %s cannot use libraries from"
@@ -102,32 +103,34 @@ public final class Generator {
         }
     }
 
-    private static List<Compiled.Fault> errors(Project project) {
+    private static List<Compiled.Fault> compileErrors(Project project) {
         var sources = new LinkedHashMap<String, String>();
         project.sources().forEach(path -> sources.put(path, project.files().get(path)));
         return InMemory.compile(sources).errors();
     }
 
-    /// Returns the actions with compile errors. An error outside them counts for the whole
-    /// class.
-    private static Set<String> blamed(Project project, List<Compiled.Fault> errors) {
-        var blamed = new HashSet<String>();
+    /// Returns the actions whose generated methods have compile errors. An error outside
+    /// every action method is attributed to all actions of its class.
+    private static Set<String> actionsWithErrors(Project project, List<Compiled.Fault> errors) {
+        var faultyActions = new HashSet<String>();
         for (var error : errors) {
-            var near = actions(project, error, true);
-            blamed.addAll(near.isEmpty() ? actions(project, error, false) : near);
+            var enclosing = actionsAt(project, error, true);
+            faultyActions.addAll(
+                    enclosing.isEmpty() ? actionsAt(project, error, false) : enclosing);
         }
-        return blamed;
+        return faultyActions;
     }
 
-    private static Set<String> actions(Project project, Compiled.Fault error, boolean inside) {
+    private static Set<String> actionsAt(
+            Project project, Compiled.Fault error, boolean mustContainLine) {
         return project.methods().entrySet().stream()
                 .filter(entry -> error.path().equals(entry.getValue().path()))
-                .filter(entry -> !inside || isIn(entry.getValue(), error.line()))
+                .filter(entry -> !mustContainLine || containsLine(entry.getValue(), error.line()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
 
-    private static boolean isIn(Project.Method method, int line) {
+    private static boolean containsLine(Project.Method method, int line) {
         return method.firstLine() <= line && line <= method.lastLine();
     }
 }

@@ -41,7 +41,7 @@ public record HandWritten(Map<String, String> changed, Map<String, String> added
         var changed = new LinkedHashMap<String, String>();
         var added = new LinkedHashMap<String, String>();
         try {
-            for (var path : writer.changed(project.files())) {
+            for (var path : writer.editedPaths(project.files())) {
                 changed.put(path, TextFile.read(folder.resolve(path)));
             }
             for (var path : javaFiles(folder)) {

@@ -15,7 +15,7 @@ final class ProjectText {
     static GeneratedProject of(String name, Project project) {
         var files = new ArrayList<GeneratedFile>();
         project.files().forEach((path, text) -> files.add(new GeneratedFile(path, text)));
-        files.set(0, new GeneratedFile("README.md", project.readme().text(unchecked(name))));
+        files.set(0, new GeneratedFile("README.md", project.readme().text(uncheckedNotice(name))));
         var actions = new LinkedHashMap<String, ActionMethod>();
         project.methods()
                 .forEach((action, it) ->
@@ -30,7 +30,7 @@ final class ProjectText {
         return new GeneratedProject(name, files, actions, project.hosts(), project.types());
     }
 
-    private static String unchecked(String name) {
+    private static String uncheckedNotice(String name) {
         return ("This project was generated without checking its model. Run `ironwright generate"
                         + " %s` to check the model and test this code against every explored"
                         + " transition.")
@@ -38,13 +38,13 @@ final class ProjectText {
     }
 
     /// Replaces the README section that describes how the code was checked.
-    static String checked(String readme, Evidence evidence) {
+    static String withEvidence(String readme, Evidence evidence) {
         int begin = readme.indexOf(Readme.CHECKED) + Readme.CHECKED.length();
         int end = readme.indexOf(Readme.AFTER_CHECKED);
-        return readme.substring(0, begin) + account(evidence) + readme.substring(end);
+        return readme.substring(0, begin) + describeEvidence(evidence) + readme.substring(end);
     }
 
-    private static String account(Evidence evidence) {
+    private static String describeEvidence(Evidence evidence) {
         var bounds =
                 evidence.bounds().entrySet().stream()
                         .map(entry -> "`" + entry.getKey() + "=" + entry.getValue() + "`")

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// paths and SHA-256 digests distinguishes generated files from edited and added ones.
 record ProjectWriter(Path folder) {
 
-    private static final String LIST = ".ironwright-generated";
+    private static final String MANIFEST = ".ironwright-generated";
 
     /// A manifest entry: the path and digest of one generated version of a file.
     private record Entry(String path, String digest) {
@@ -27,23 +27,23 @@ record ProjectWriter(Path folder) {
         }
     }
 
-    /// Writes all files but those that are kept as they are.
+    /// Writes all files except the kept ones.
     ///
     /// @param kept paths of files that were changed by hand since they were generated
-    /// @throws GenerationException when something else is in the way
+    /// @throws GenerationException if a user's file or edit would be overwritten
     void write(List<GeneratedFile> files, Set<String> kept) {
         write(
                 files,
                 kept,
                 () -> {
-                    var old = listed();
+                    var old = readManifestOrReject();
                     var current = files.stream().map(Entry::of).toList();
                     for (var file : files) {
-                        refuseForeign(file, old);
+                        rejectOverwritingUserFile(file, old);
                     }
                     for (var entry : old) {
-                        if (!kept.contains(entry.path()) && isChanged(entry.path(), old, current)) {
-                            throw changedSince(folder.resolve(entry.path()));
+                        if (!kept.contains(entry.path()) && isEdited(entry.path(), old, current)) {
+                            throw editedFileError(folder.resolve(entry.path()));
                         }
                     }
                     return old;
@@ -55,40 +55,41 @@ record ProjectWriter(Path folder) {
         write(files, Set.of(), List::of);
     }
 
-    /// The files that were generated and changed by hand since, which are also to be generated now.
-    List<String> changed(List<GeneratedFile> files) throws IOException {
-        var old = entries();
+    /// Returns the paths of those given files that the user has edited since they were
+    /// generated.
+    List<String> editedPaths(List<GeneratedFile> files) throws IOException {
+        var old = readManifest();
         var current = files.stream().map(Entry::of).toList();
         var changed = new ArrayList<String>();
         for (var entry : current) {
-            if (wasGenerated(entry.path()) && isChanged(entry.path(), old, current)) {
+            if (wasGenerated(entry.path()) && isEdited(entry.path(), old, current)) {
                 changed.add(entry.path());
             }
         }
         return changed;
     }
 
-    /// True when a file of this path was generated into the folder, whatever became of it.
+    /// Returns whether the manifest lists the path, even if the file was edited or deleted.
     boolean wasGenerated(String path) throws IOException {
-        return entries().stream().anyMatch(entry -> entry.path().equals(path));
+        return readManifest().stream().anyMatch(entry -> entry.path().equals(path));
     }
 
     /// Reads the previous manifest and verifies that its files can be overwritten.
     @FunctionalInterface
-    private interface Before {
+    private interface ManifestLoader {
         List<Entry> read() throws IOException;
     }
 
-    private void write(List<GeneratedFile> files, Set<String> kept, Before before) {
+    private void write(List<GeneratedFile> files, Set<String> kept, ManifestLoader manifestLoader) {
         try {
-            var old = before.read();
+            var old = manifestLoader.read();
             var current = files.stream().map(Entry::of).toList();
             Files.createDirectories(folder);
             // List both versions of each file, so that an interrupted write can be repeated.
-            list(Stream.concat(old.stream(), current.stream()).distinct().toList());
+            writeManifest(Stream.concat(old.stream(), current.stream()).distinct().toList());
             for (var file : files) {
                 if (!kept.contains(file.path())) {
-                    replace(folder.resolve(file.path()), file.text());
+                    writeAtomically(folder.resolve(file.path()), file.text());
                 }
             }
             for (var entry : old) {
@@ -96,7 +97,7 @@ record ProjectWriter(Path folder) {
                     Files.deleteIfExists(folder.resolve(entry.path()));
                 }
             }
-            list(current);
+            writeManifest(current);
         } catch (IOException e) {
             throw new GenerationException(
                     ("cannot write the generated project to %s: %s; check the"
@@ -108,24 +109,24 @@ record ProjectWriter(Path folder) {
 
     /// Returns whether the folder is absent, empty or a generated project.
     boolean isAvailable() throws IOException {
-        return Files.exists(folder.resolve(LIST)) || !Files.exists(folder) || isEmptyFolder();
+        return Files.exists(folder.resolve(MANIFEST)) || !Files.exists(folder) || isEmptyFolder();
     }
 
-    private List<Entry> listed() throws IOException {
+    private List<Entry> readManifestOrReject() throws IOException {
         if (!isAvailable()) {
             throw new GenerationException(
                     "the output folder is neither empty nor a generated project:"
                             + " %s; choose another folder".formatted(folder));
         }
-        return entries();
+        return readManifest();
     }
 
-    private List<Entry> entries() throws IOException {
-        var list = folder.resolve(LIST);
-        if (!Files.exists(list)) {
+    private List<Entry> readManifest() throws IOException {
+        var manifest = folder.resolve(MANIFEST);
+        if (!Files.exists(manifest)) {
             return List.of();
         }
-        return Files.readAllLines(list).stream()
+        return Files.readAllLines(manifest).stream()
                 .map(line -> line.split(" {2}", 2))
                 .filter(parts -> parts.length == 2)
                 .map(parts -> new Entry(parts[1], parts[0]))
@@ -141,9 +142,9 @@ record ProjectWriter(Path folder) {
         }
     }
 
-    private void refuseForeign(GeneratedFile file, List<Entry> old) {
-        var isOurs = old.stream().anyMatch(entry -> entry.path().equals(file.path()));
-        if (!isOurs && Files.exists(folder.resolve(file.path()))) {
+    private void rejectOverwritingUserFile(GeneratedFile file, List<Entry> old) {
+        var isGenerated = old.stream().anyMatch(entry -> entry.path().equals(file.path()));
+        if (!isGenerated && Files.exists(folder.resolve(file.path()))) {
             throw new GenerationException(
                     "generating would overwrite your file %s; move it, or choose another"
                                     .formatted(folder.resolve(file.path()))
@@ -151,17 +152,16 @@ record ProjectWriter(Path folder) {
         }
     }
 
-    private boolean isChanged(String path, List<Entry> old, List<Entry> current)
-            throws IOException {
+    private boolean isEdited(String path, List<Entry> old, List<Entry> current) throws IOException {
         var file = folder.resolve(path);
         if (!Files.isRegularFile(file)) {
             return false;
         }
-        var there = new Entry(path, digest(Files.readAllBytes(file)));
-        return !old.contains(there) && !current.contains(there);
+        var onDisk = new Entry(path, digest(Files.readAllBytes(file)));
+        return !old.contains(onDisk) && !current.contains(onDisk);
     }
 
-    private static GenerationException changedSince(Path file) {
+    private static GenerationException editedFileError(Path file) {
         return new GenerationException(
                 ("the generated file %s has been edited; use --keep to keep it and"
                                         + " test it against the model,")
@@ -169,22 +169,22 @@ record ProjectWriter(Path folder) {
                         + " move it to have it regenerated, or choose another folder");
     }
 
-    private void list(List<Entry> entries) throws IOException {
+    private void writeManifest(List<Entry> entries) throws IOException {
         var lines = new StringBuilder();
         entries.forEach(
                 each -> lines.append(each.digest()).append("  ").append(each.path()).append('\n'));
-        replace(folder.resolve(LIST), lines.toString());
+        writeAtomically(folder.resolve(MANIFEST), lines.toString());
     }
 
     /// Writes through a temporary file, so that readers never see partial contents.
-    private static void replace(Path file, String text) throws IOException {
+    private static void writeAtomically(Path file, String text) throws IOException {
         Files.createDirectories(file.getParent());
-        var fresh = file.resolveSibling(file.getFileName() + ".new");
+        var temporary = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.writeString(fresh, text);
-            Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING);
+            Files.writeString(temporary, text);
+            Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING);
         } finally {
-            Files.deleteIfExists(fresh);
+            Files.deleteIfExists(temporary);
         }
     }
 

@@ -17,7 +17,7 @@ final class Roles {
     private Roles() {}
 
     /// Rejects shared variables and two-host actions, which have no distributed implementation.
-    static void refuseShared(String name, Instance instance) {
+    static void rejectSharedState(String name, Instance instance) {
         for (var action : instance.model().actions()) {
             if (PairAction.class.isAssignableFrom(action.record())) {
                 throw new GenerationException(

@@ -15,32 +15,32 @@ final class RuntimeSources {
 
     private RuntimeSources() {}
 
-    /// Returns them as files of a generated project. The simulator is a test source.
+    /// Returns the sources as files of a generated project. The simulator is a test source.
     static List<GeneratedFile> files() {
-        var place = Classpath.runtime();
+        var location = Classpath.runtime();
         try {
-            if (Files.isDirectory(place)) {
-                return below(place);
+            if (Files.isDirectory(location)) {
+                return sourcesUnder(location);
             }
-            try (var jar = FileSystems.newFileSystem(place)) {
-                return below(jar.getPath("/"));
+            try (var jar = FileSystems.newFileSystem(location)) {
+                return sourcesUnder(jar.getPath("/"));
             }
         } catch (IOException e) {
             throw new GenerationException(
-                    "cannot read the server runtime's sources from " + place, e);
+                    "cannot read the server runtime's sources from " + location, e);
         }
     }
 
-    private static List<GeneratedFile> below(Path root) throws IOException {
+    private static List<GeneratedFile> sourcesUnder(Path root) throws IOException {
         try (var files = Files.walk(root.resolve(PACKAGE))) {
             return files.filter(file -> file.toString().endsWith(".java"))
                     .sorted()
-                    .map(file -> file(root, file))
+                    .map(file -> readSource(root, file))
                     .toList();
         }
     }
 
-    private static GeneratedFile file(Path root, Path file) {
+    private static GeneratedFile readSource(Path root, Path file) {
         try {
             var name = root.relativize(file).toString().replace('\\', '/');
             var sources =

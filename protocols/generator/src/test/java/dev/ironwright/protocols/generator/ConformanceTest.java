@@ -33,7 +33,7 @@ class ConformanceTest {
     private final GeneratedProject project = GeneratedModels.of("LockService");
 
     @Test
-    void theLockIsHandedOnAsTheModelSays() {
+    void unmodifiedLockServiceConformsToItsModel() {
         assertInstanceOf(Conformance.Same.class, check(project));
     }
 
@@ -52,9 +52,12 @@ class ConformanceTest {
                     LockServiceCodec.java       | from.tag()              | from.tag() + 1          | Grant        | decoded as Locked
                     Host.java        | return Step.taken();    | throw new Error("no");  | Grant        | throws
                     """)
-    void aBrokenMethodIsCaught(String file, String right, String wrong, String where, String got) {
+    void bugInjectedIntoGeneratedCodeIsReportedAsMismatch(
+            String file, String original, String replacement, String where, String got) {
         var different =
-                assertInstanceOf(Conformance.Different.class, check(broken(file, right, wrong)));
+                assertInstanceOf(
+                        Conformance.Different.class,
+                        check(withInjectedBug(file, original, replacement)));
         assertTrue(different.differing() > 0);
         assertFalse(different.passed());
         var found =
@@ -66,9 +69,12 @@ class ConformanceTest {
     }
 
     @Test
-    void theReportNamesTheCell() {
+    void mismatchReportsActionStateAndBothOutcomes() {
         var broken =
-                broken("Host.java", "new Transfer(Math.addExact(epoch, 1))", "new Transfer(epoch)");
+                withInjectedBug(
+                        "Host.java",
+                        "new Transfer(Math.addExact(epoch, 1))",
+                        "new Transfer(epoch)");
         var different = assertInstanceOf(Conformance.Different.class, check(broken));
         assertEquals(1, different.differing());
         var mismatch = different.first().getFirst();
@@ -83,8 +89,8 @@ class ConformanceTest {
     }
 
     @Test
-    void codeThatDoesNotCompileIsNoPass() {
-        var broken = broken("Host.java", "held = false;", "held = 7;");
+    void projectWithCompileErrorIsReportedAsUncompilable() {
+        var broken = withInjectedBug("Host.java", "held = false;", "held = 7;");
         var errors = assertInstanceOf(Conformance.Uncompilable.class, check(broken)).errors();
         assertTrue(
                 errors.getFirst().startsWith("src/main/java/lockservice/Host.java:"),
@@ -95,36 +101,36 @@ class ConformanceTest {
         return Conformance.check(loaded, candidate, cells(), instance);
     }
 
-    /// What an exploration finds on the first steps, written down by hand.
+    /// Returns the cells that a search would record in its first steps.
     private List<Cell> cells() {
-        var holder = state("Host", true, 1L);
-        var waiting = state("Host", false, 0L);
-        var transfer = state("Transfer", 2L);
+        var holder = newRecord("Host", true, 1L);
+        var waiting = newRecord("Host", false, 0L);
+        var transfer = newRecord("Transfer", 2L);
         var bounds = instance.bounds();
         return List.of(
                 cell(
                         FIRST,
-                        state("Grant", bounds),
+                        newRecord("Grant", bounds),
                         holder,
                         Optional.empty(),
-                        Outcome.to(state("Host", false, 1L)).send(SECOND, message(transfer))),
+                        Outcome.to(newRecord("Host", false, 1L)).send(SECOND, message(transfer))),
                 cell(
                         SECOND,
-                        state("Grant", bounds),
+                        newRecord("Grant", bounds),
                         waiting,
                         Optional.empty(),
                         new Outcome.Skip<>("does not hold the lock")),
                 cell(
                         SECOND,
-                        state("Accept"),
+                        newRecord("Accept"),
                         waiting,
                         Optional.of(new Packet<>(FIRST, SECOND, message(transfer))),
-                        Outcome.to(state("Host", true, 2L))
-                                .send(FIRST, message(state("Locked", 2L)))),
+                        Outcome.to(newRecord("Host", true, 2L))
+                                .send(FIRST, message(newRecord("Locked", 2L)))),
                 cell(
                         SECOND,
-                        state("Accept"),
-                        state("Host", false, 2L),
+                        newRecord("Accept"),
+                        newRecord("Host", false, 2L),
                         Optional.of(new Packet<>(FIRST, SECOND, message(transfer))),
                         new Outcome.Skip<>("stale transfer")));
     }
@@ -138,8 +144,8 @@ class ConformanceTest {
         return (Message) record;
     }
 
-    /// A record of the model.
-    private Object state(String name, Object... components) {
+    /// Instantiates the model's record with the given simple name.
+    private Object newRecord(String name, Object... components) {
         for (var type : loaded.model().type().getDeclaredClasses()) {
             if (type.getSimpleName().equals(name)) {
                 return Records.construct(type, components);
@@ -148,21 +154,22 @@ class ConformanceTest {
         throw new IllegalArgumentException("no such type: name=" + name);
     }
 
-    private GeneratedProject broken(String file, String right, String wrong) {
+    private GeneratedProject withInjectedBug(String file, String original, String replacement) {
         var files =
                 project.files().stream()
                         .map(each ->
                                 each.path().endsWith("/" + file)
                                         ? new GeneratedFile(
-                                                each.path(), replaced(each.text(), right, wrong))
+                                                each.path(),
+                                                replaced(each.text(), original, replacement))
                                         : each)
                         .toList();
         return new GeneratedProject(
                 project.name(), files, project.actions(), project.hosts(), project.types());
     }
 
-    private static String replaced(String text, String right, String wrong) {
-        assertTrue(text.contains(right), text);
-        return text.replace(right, wrong);
+    private static String replaced(String text, String original, String replacement) {
+        assertTrue(text.contains(original), text);
+        return text.replace(original, replacement);
     }
 }

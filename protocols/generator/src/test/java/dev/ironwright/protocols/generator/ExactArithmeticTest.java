@@ -49,14 +49,14 @@ class ExactArithmeticTest {
             """;
 
     @Test
-    void aGeneratedStepThatOverflowsThrows() throws ReflectiveOperationException {
+    void overflowInGeneratedActionThrowsArithmeticException() throws ReflectiveOperationException {
         var project = Generator.generate(Models.of("Metering.java", METER));
         var compiled = InMemory.compile(project.sources());
         assertEquals(List.of(), compiled.errors());
         var loader = new MemoryLoader(compiled.classes(), getClass().getClassLoader());
         var type = loader.loadClass(project.hosts().values().iterator().next());
         for (var action : List.of("Grow", "Turn")) {
-            var host = started(type);
+            var host = initialHost(type);
             var step = type.getMethod(project.actions().get(action).method());
             step.invoke(host);
             var failed = assertThrows(InvocationTargetException.class, () -> step.invoke(host));
@@ -64,7 +64,7 @@ class ExactArithmeticTest {
         }
     }
 
-    private static Object started(Class<?> type) throws ReflectiveOperationException {
+    private static Object initialHost(Class<?> type) throws ReflectiveOperationException {
         var start =
                 Arrays.stream(type.getMethods())
                         .filter(method -> method.getReturnType() == type)
@@ -74,11 +74,11 @@ class ExactArithmeticTest {
     }
 
     @Test
-    void aStepSaysWhatItCalculatesExactly() {
+    void generatedActionUsesMathExactMethods() {
         var project = Generator.generate(Models.of("Metering.java", METER));
-        var place = project.actions().get("Grow");
-        var lines = project.file(place.path()).orElseThrow().text().lines().toList();
-        var text = String.join("\n", lines.subList(place.firstLine() - 1, place.lastLine()));
+        var location = project.actions().get("Grow");
+        var lines = project.file(location.path()).orElseThrow().text().lines().toList();
+        var text = String.join("\n", lines.subList(location.firstLine() - 1, location.lastLine()));
         assertTrue(
                 text.contains("total = Math.addExact(Math.multiplyExact(total, 65_536), 1);"),
                 text);
@@ -116,7 +116,7 @@ class ExactArithmeticTest {
                     n = switch (a + b) { default -> a; }; | n = switch (Math.addExact(a, b)) { default -> a; };
                     for (int i = 0; i <= a; i++) {} | for (int i = 0; i <= a; i = Math.incrementExact(i)) {}
                     """)
-    void whatMayOverflowIsACall(String before, String after) {
+    void arithmeticThatMayOverflowIsRewrittenToCheckedCalls(String before, String after) {
         assertEquals(after, rewritten(before));
     }
 
@@ -138,25 +138,26 @@ class ExactArithmeticTest {
                     for (int i = a; i >= 0; i--) {}
                     x[n++] = a;
                     """)
-    void whatCannotOverflowOrMayWrapStays(String statement) {
+    void safeArithmeticAndBitManipulationAreNotRewritten(String statement) {
         assertEquals(statement, rewritten(statement));
     }
 
     @Test
-    void hashCodeMayWrap() {
+    void arithmeticInHashCodeIsNotRewritten() {
         var text = "class A { int n; public int hashCode() { return 31 * n + 1; } }";
         assertEquals(text, ExactText.of(Map.of("A.java", text), "Exact").get("A.java"));
     }
 
     @Test
-    void aModelMayHaveAMathOfItsOwn() {
+    void mathIsFullyQualifiedWhenModelDeclaresItsOwnMathType() {
         var text = "class A { record Math() {} int next(int n) { return n + 1; } }";
         assertEquals(
                 text.replace("n + 1", "java.lang.Math.addExact(n, 1)"),
                 ExactText.of(Map.of("A.java", text), "Exact").get("A.java"));
     }
 
-    /// The statement in a method that has variables of all kinds, rewritten.
+    /// Rewrites the statement inside a method that declares variables of several numeric
+    /// types.
     private static String rewritten(String statement) {
         var head =
                 """

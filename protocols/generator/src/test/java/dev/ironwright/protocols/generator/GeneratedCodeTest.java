@@ -23,7 +23,7 @@ import java.util.Random;
 /// Tests that generated code compiles without warnings, and runs its codec and generated tests.
 class GeneratedCodeTest {
 
-    private static final int FORK = 3;
+    private static final int FORK_TAG = 3;
 
     private static ClassLoader loader;
 
@@ -37,7 +37,7 @@ class GeneratedCodeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"LockService", "Shapes", "States", "Letters", "Raft"})
-    void itsOwnTestPasses(String model) throws ReflectiveOperationException {
+    void generatedCodecTestPasses(String model) throws ReflectiveOperationException {
         var name = model.toLowerCase(Locale.ROOT) + "." + model + "CodecTest";
         var type = Class.forName(name, true, loader);
         var constructor = type.getDeclaredConstructor();
@@ -67,7 +67,7 @@ class GeneratedCodeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"LockService", "Shapes", "States", "Letters", "Raft"})
-    void aDamagedMessageIsRejectedOrIsTheEncodingOfAnother(String model)
+    void corruptedMessageIsRejectedOrReencodesToSameBytes(String model)
             throws ReflectiveOperationException {
         var prefix = model.toLowerCase(Locale.ROOT) + "." + model + "Codec";
         var codec = loader.loadClass(prefix);
@@ -96,20 +96,21 @@ class GeneratedCodeTest {
     }
 
     @Test
-    void aMessageThatIsNestedTooDeepIsRefused() throws ReflectiveOperationException {
+    void decodingRejectsMessageNestedBeyondLimit() throws ReflectiveOperationException {
         var bytes = new byte[100_000];
         Arrays.fill(bytes, (byte) 1);
-        bytes[0] = FORK;
-        assertTrue(refusal(bytes).contains("nested deeper than the limit"));
+        bytes[0] = FORK_TAG;
+        assertTrue(rejectionMessage(bytes).contains("nested deeper than the limit"));
     }
 
     @Test
-    void aMessageThatIsTooLongIsRefused() throws ReflectiveOperationException {
-        assertTrue(refusal(new byte[1 << 28]).contains("bytes, more than the limit"));
+    void decodingRejectsOversizedMessage() throws ReflectiveOperationException {
+        assertTrue(rejectionMessage(new byte[1 << 28]).contains("bytes, more than the limit"));
     }
 
     @Test
-    void anEncodingIsNeverAnotherOnes() throws ReflectiveOperationException {
+    void knownBytesDecodeToExpectedMessageAndReencodeIdentically()
+            throws ReflectiveOperationException {
         var codec = loader.loadClass("states.StatesCodec");
         byte[] leaf = {2, 0, 0, 0, 9};
         var message = codec.getMethod("decode", byte[].class).invoke(null, leaf);
@@ -118,7 +119,7 @@ class GeneratedCodeTest {
         assertArrayEquals(leaf, (byte[]) codec.getMethod("encode", root).invoke(null, message));
     }
 
-    private static String refusal(byte[] bytes) throws ReflectiveOperationException {
+    private static String rejectionMessage(byte[] bytes) throws ReflectiveOperationException {
         var codec = loader.loadClass("states.StatesCodec");
         var decode = codec.getMethod("decode", byte[].class);
         var thrown =

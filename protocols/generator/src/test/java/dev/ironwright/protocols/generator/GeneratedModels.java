@@ -29,8 +29,7 @@ final class GeneratedModels {
         return project.file("README.md").orElseThrow().text();
     }
 
-    /// All classes, with those of the projects' tests and of the examples in their READMEs, and what
-    /// the compiler warns of.
+    /// Compiles all projects, including their tests and the examples in their READMEs.
     static Compiled compiled() {
         var classes = new HashMap<String, byte[]>();
         var warnings = new ArrayList<Compiled.Fault>();
@@ -53,7 +52,7 @@ final class GeneratedModels {
         return new Compiled(classes, compiled.errors(), warnings);
     }
 
-    /// What the README says one may write, in a class.
+    /// Wraps the README's example code in a class.
     private static String example(String name, GeneratedProject project) {
         var example = readme(project).replaceAll("(?s)^.*```java\n(.*?)```.*$", "$1").indent(8);
         return "package %s;\n\nimport %s.runtime.*;\nimport java.util.*;\n\nclass Main {\n    void main() {\n%s    }\n}\n"

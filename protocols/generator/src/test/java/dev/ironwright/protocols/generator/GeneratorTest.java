@@ -18,17 +18,17 @@ import java.util.regex.Pattern;
 class GeneratorTest {
 
     @Test
-    void aHostReadsLikeItsModel() {
+    void generatedHostMatchesGoldenFile() {
         var project = GeneratedModels.of("LockService");
         assertEquals(Models.text("golden/Host.txt"), text(project, "lockservice/Host.java"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"LockService", "Shapes", "States", "Letters", "Raft", "Gossip"})
-    void everyCellAnswersAlike(String name) {
+    void generatedCodeMatchesModelOnReachableInputs(String name) {
         var loaded = Models.load(name);
         var instance = Models.instance(loaded);
-        var cells = Closure.cells(instance, 6_000);
+        var cells = ReachableCells.cells(instance, 6_000);
         var checked = Conformance.check(loaded, GeneratedModels.of(name), cells, instance);
         assertTrue(checked.passed(), checked::toString);
         var counts = ((Conformance.Same) checked).counts();
@@ -38,7 +38,7 @@ class GeneratorTest {
     }
 
     @Test
-    void commentsDoNotAddSupportMethods() {
+    void methodNamesInCommentsDoNotGenerateSupportMethods() {
         var comment = "/// The holder hands";
         var misleading = "/// become(x) snapshot() perform(y)";
         var model = Models.text("models/LockService.java").replace(comment, misleading);
@@ -49,9 +49,9 @@ class GeneratorTest {
     }
 
     @Test
-    void picturesAreLeftOut() {
+    void addingPictureToModelDoesNotChangeGeneratedCode() {
         var text = Models.text("models/LockService.java").strip();
-        var drawn =
+        var withPicture =
                 text.substring(0, text.length() - 1)
                         + """
                             public record HostPicture(At<Host> host) implements Picture {
@@ -63,28 +63,29 @@ class GeneratorTest {
                 GeneratedModels.of("LockService").files().stream()
                         .filter(file -> !file.path().endsWith(".md"))
                         .toList(),
-                Generator.generate(Models.of("LockService.java", drawn)).files().stream()
+                Generator.generate(Models.of("LockService.java", withPicture)).files().stream()
                         .filter(file -> !file.path().endsWith(".md"))
                         .toList());
     }
 
     @Test
-    void everyActionIsFoundInItsFile() {
+    void recordedLineRangeOfEachActionCoversItsMethod() {
         var loaded = Models.load("Shapes");
         var project = GeneratedModels.of("Shapes");
         for (var action : loaded.model().actions()) {
-            var place = project.actions().get(action.name());
-            var lines = project.file(place.path()).orElseThrow().text().lines().toList();
-            var first = lines.get(place.firstLine() - 1);
+            var location = project.actions().get(action.name());
+            var lines = project.file(location.path()).orElseThrow().text().lines().toList();
+            var first = lines.get(location.firstLine() - 1);
             assertTrue(first.strip().startsWith("///"), () -> action.name() + ": " + first);
-            assertEquals("    }", lines.get(place.lastLine() - 1));
-            var method = String.join("\n", lines.subList(place.firstLine(), place.lastLine()));
-            assertTrue(method.contains("public Step " + place.method() + "("), method);
+            assertEquals("    }", lines.get(location.lastLine() - 1));
+            var method =
+                    String.join("\n", lines.subList(location.firstLine(), location.lastLine()));
+            assertTrue(method.contains("public Step " + location.method() + "("), method);
         }
     }
 
     @Test
-    void sharedVariablesAreRefusedByName() {
+    void actionOnSharedVariablesIsRejectedAndNamedInError() {
         var model =
                 """
                 import dev.ironwright.protocols.*;
@@ -117,7 +118,7 @@ class GeneratorTest {
     }
 
     @Test
-    void twoHostsThatActAtOnceAreRefusedByTheNameOfTheAction() {
+    void pairActionIsRejectedAndNamedInError() {
         var model =
                 """
                 import dev.ironwright.protocols.*;
@@ -145,7 +146,7 @@ class GeneratorTest {
     }
 
     @Test
-    void anEnumInsideOfAMethodIsRefusedWithItsLine() {
+    void localEnumIsRejectedWithItsLineNumber() {
         var model =
                 Models.text("models/LockService.java")
                         .replace(
@@ -158,7 +159,7 @@ class GeneratorTest {
     }
 
     @Test
-    void nothingOfTheWorkbenchIsNeededButTheRuntimeThatComesAlong() {
+    void generatedProjectDependsOnlyOnItsBundledRuntime() {
         var project = GeneratedModels.of("States").withRuntime();
         var others = Pattern.compile("dev\\.ironwright\\.(?!runtime\\b)");
         for (var file : project.files()) {
@@ -168,7 +169,7 @@ class GeneratorTest {
     }
 
     @Test
-    void theReadmeSaysHowTheCodeWasChecked() {
+    void readmeOfCheckedProjectReportsBoundsStatesAndCommand() {
         var project = GeneratedModels.of("LockService");
         assertTrue(GeneratedModels.readme(project).contains("without checking its model"));
         var checked =
@@ -189,11 +190,12 @@ class GeneratorTest {
     }
 
     @Test
-    void aModelWithoutSourceIsRefused() {
+    void modelWithoutSourceIsRejected() {
         var lock = Models.load("LockService");
         var others = Models.load("Shapes").sources();
-        var bare = new Loaded("lock", lock.model(), others, lock.variant(), List.of());
-        var refused = assertThrows(GenerationException.class, () -> Generator.generate(bare));
+        var withoutSource = new Loaded("lock", lock.model(), others, lock.variant(), List.of());
+        var refused =
+                assertThrows(GenerationException.class, () -> Generator.generate(withoutSource));
         assertTrue(refused.getMessage().contains("cannot find the source"), refused::getMessage);
     }
 

@@ -122,7 +122,8 @@ class IterationOrderTest {
             """;
 
     @Test
-    void modelAndGeneratedCodeAgree() throws ReflectiveOperationException {
+    void modelAndGeneratedCodeAgreeOnIterationOrderAndOverflow()
+            throws ReflectiveOperationException {
         var expected = new LinkedHashMap<String, String>();
         var result = "";
         for (var line : CASES.lines().toList()) {
@@ -178,7 +179,7 @@ class IterationOrderTest {
     }
 
     @Test
-    void hashCollectionsBehaveLikeSortedOnes() {
+    void stableHashMapMatchesTreeMapUnderRandomOperations() {
         var random = new Random(1);
         var expected = new TreeMap<Integer, Integer>();
         var actual = new StableHashMap<Integer, Integer>();

@@ -22,7 +22,7 @@ final class Models {
         return of(name + ".java", text("models/" + name + ".java"));
     }
 
-    /// A model in several files.
+    /// Loads a model that consists of several files.
     static Loaded relay() {
         return Loader.compile(
                 Stream.of("Relay", "Running", "Watching", "RelayMessage", "Station", "Counter")

@@ -23,17 +23,17 @@ class MultiFileModelTest {
     }
 
     @Test
-    void everyCellAnswersAlike() {
+    void codeGeneratedFromSeveralFilesConformsToModel() {
         var loaded = Models.relay();
         var instance = Models.instance(loaded);
-        var cells = Closure.cells(instance, 6_000);
+        var cells = ReachableCells.cells(instance, 6_000);
         var checked = Conformance.check(loaded, relay, cells, instance);
         assertTrue(checked.passed(), checked::toString);
         assertEquals(3, ((Conformance.Same) checked).counts().starts());
     }
 
     @Test
-    void itHasNoWarnings() {
+    void codeGeneratedFromSeveralFilesCompilesWithoutWarnings() {
         assertEquals(List.of(), InMemory.compile(relay.sources()).warnings());
     }
 
@@ -50,18 +50,18 @@ class MultiFileModelTest {
                     Relay        | static final int FIRST_LAP = 1;
                     Relay        | static boolean mayRun(Counter counter, Bounds bounds) {
                     """)
-    void whatIsSpokenOfIsCarriedOver(String type, String text) {
+    void referencedDeclarationsAreCopiedIntoGeneratedCode(String type, String text) {
         var file = relay.file("src/main/java/relay/" + type + ".java").orElseThrow().text();
         assertTrue(file.contains(text), file);
     }
 
     @Test
-    void whatIsClaimedIsLeftOut() {
+    void invariantsAreOmittedFromGeneratedCode() {
         assertTrue(relay.files().stream().noneMatch(file -> file.text().contains("OneBaton")));
     }
 
     @Test
-    void methodsOnOneLineAreUnfoldedWhereTheyWouldNotFit() {
+    void longOneLineMethodsAreWrappedToHundredColumns() {
         var project = Generator.generate(Models.load("OneLiners"));
         var host = project.file("src/main/java/oneliners/Host.java").orElseThrow().text();
         assertTrue(

@@ -19,7 +19,7 @@ class ProjectWriterTest {
     @TempDir Path temporary;
 
     @Test
-    void everyFileIsWritten() throws IOException {
+    void writingToNewFolderCreatesEveryFile() throws IOException {
         var folder = temporary.resolve("a/b");
         project("one", "two").writeTo(folder);
         assertEquals("one", Files.readString(folder.resolve("README.md")));
@@ -27,7 +27,7 @@ class ProjectWriterTest {
     }
 
     @Test
-    void whatWasGeneratedIsBroughtUpToDate() throws IOException {
+    void regeneratingUpdatesFilesAndDeletesObsoleteOnes() throws IOException {
         project("one", "two").writeTo(temporary);
         Files.createDirectories(temporary.resolve("target"));
         new GeneratedProject(
@@ -43,30 +43,30 @@ class ProjectWriterTest {
     }
 
     @Test
-    void aFolderOfSomebodyElseIsRefused() throws IOException {
+    void nonEmptyFolderThatWasNotGeneratedIsRejected() throws IOException {
         Files.writeString(temporary.resolve("letter.txt"), "dear");
-        refuses("neither empty nor a generated project");
+        assertWriteRejected("neither empty nor a generated project");
         assertEquals(1, temporary.toFile().listFiles().length);
     }
 
     @Test
-    void aChangedFileIsNotOverwritten() throws IOException {
+    void editedFileIsNotOverwritten() throws IOException {
         project("one", "two").writeTo(temporary);
         Files.writeString(temporary.resolve("README.md"), "mine");
-        refuses("has been edited");
+        assertWriteRejected("has been edited");
         assertEquals("mine", Files.readString(temporary.resolve("README.md")));
     }
 
     @Test
-    void aForeignFileInTheWayIsNotOverwritten() throws IOException {
+    void userFileAtGeneratedPathIsNotOverwritten() throws IOException {
         new GeneratedProject("p", List.of(), Map.of(), Map.of(), Map.of()).writeTo(temporary);
         Files.writeString(temporary.resolve("README.md"), "mine");
-        refuses("would overwrite your file");
+        assertWriteRejected("would overwrite your file");
         assertEquals("mine", Files.readString(temporary.resolve("README.md")));
     }
 
     @Test
-    void aDeletedFileComesBack() throws IOException {
+    void regeneratingRestoresDeletedFile() throws IOException {
         project("one", "two").writeTo(temporary);
         Files.delete(temporary.resolve("README.md"));
         project("three", "four").writeTo(temporary);
@@ -74,7 +74,7 @@ class ProjectWriterTest {
     }
 
     @Test
-    void aWriteThatFailedHalfWayCanBeRepeated() throws IOException {
+    void partlyFailedWriteSucceedsWhenRepeated() throws IOException {
         project("one", "two").writeTo(temporary);
         // A folder in the place of a file stops the second write after its first file.
         Files.delete(temporary.resolve("src/A.java"));
@@ -93,7 +93,7 @@ class ProjectWriterTest {
     }
 
     @Test
-    void aFileIsNoFolder() throws IOException {
+    void regularFileAsOutputFolderIsRejected() throws IOException {
         var file = Files.writeString(temporary.resolve("file"), "");
         var failed =
                 assertThrows(GenerationException.class, () -> project("one", "two").writeTo(file));
@@ -101,12 +101,12 @@ class ProjectWriterTest {
                 failed.getMessage().contains(file + "; choose another folder"), failed::getMessage);
     }
 
-    private void refuses(String why) {
+    private void assertWriteRejected(String reason) {
         var refused =
                 assertThrows(
                         GenerationException.class,
                         () -> project("three", "four").writeTo(temporary));
-        assertTrue(refused.getMessage().contains(why), refused::getMessage);
+        assertTrue(refused.getMessage().contains(reason), refused::getMessage);
     }
 
     private static GeneratedProject project(String readme, String code) {

@@ -26,43 +26,43 @@ public final class DiskJournal implements Journal {
     /// snapshot's size, up to 64 MiB to bound recovery time.
     public static final long SNAPSHOT_BYTES = 16L << 20;
 
-    private static final long MOST_BYTES = 64L << 20;
+    private static final long MAX_SNAPSHOT_THRESHOLD = 64L << 20;
 
     /// The preallocation increment, in bytes.
-    private static final int ROOM = 1 << 20;
+    private static final int PREALLOCATION_BYTES = 1 << 20;
 
-    /// Larger buffers are not kept.
-    private static final int KEPT_BUFFER = 1 << 20;
+    /// The size of the largest write buffer that is reused.
+    private static final int MAX_REUSED_BUFFER = 1 << 20;
 
     /// The operator creates this file to disable the compatibility checks for one start.
-    private static final String FORCE = "force-recovery";
+    private static final String FORCE_RECOVERY_FILE = "force-recovery";
 
     private final Disk disk;
-    private final Map<String, String> wanted;
+    private final Map<String, String> expectedProperties;
     private final Identity identity;
     private final long snapshotBytes;
     private final Executor background;
     private ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 16);
     private Disk.@Nullable Output file;
-    private long next = 1;
+    private long nextFrame = 1;
     private long bytes;
 
     /// The unused preallocated bytes.
-    private int room;
+    private int preallocated;
 
     /// The size of the last snapshot. Written by the snapshot thread.
     private long stateBytes;
 
-    private CompletableFuture<?> written = CompletableFuture.completedFuture(null);
+    private CompletableFuture<?> lastWrite = CompletableFuture.completedFuture(null);
     private CompletableFuture<?> snapshot = CompletableFuture.completedFuture(null);
 
     private DiskJournal(
             Disk disk,
             Identity identity,
-            Map<String, String> wanted,
+            Map<String, String> expectedProperties,
             long snapshotBytes,
             Executor background) {
-        this.wanted = wanted;
+        this.expectedProperties = expectedProperties;
         this.disk = disk;
         this.identity = identity;
         this.snapshotBytes = snapshotBytes;
@@ -107,7 +107,7 @@ public final class DiskJournal implements Journal {
         var identity =
                 disk.names().contains(Identity.FILE)
                         ? Identity.read(disk, properties)
-                        : begin(disk, new Identity(random.nextLong() | 1, properties));
+                        : initialize(disk, new Identity(random.nextLong() | 1, properties));
         return new DiskJournal(disk, identity, properties, snapshotBytes, background);
     }
 
@@ -121,7 +121,7 @@ public final class DiskJournal implements Journal {
                     .anyMatch(name ->
                             name.equals(Identity.FILE)
                                     || name.equals(CommitMark.FILE)
-                                    || Recovery.isOurs(name));
+                                    || Recovery.isDataFile(name));
         }
     }
 
@@ -148,11 +148,11 @@ public final class DiskJournal implements Journal {
         }
     }
 
-    private static Identity begin(Disk disk, Identity identity) throws IOException {
+    private static Identity initialize(Disk disk, Identity identity) throws IOException {
         var first = Recovery.name(Recovery.JOURNAL, 1);
         for (var name : disk.names()) {
             boolean unfinished = name.equals(first) && disk.read(name).length <= FrameFile.HEADER;
-            if (!unfinished && Recovery.isOurs(name)) {
+            if (!unfinished && Recovery.isDataFile(name)) {
                 throw new IOException(
                         "the data file %s/%s is missing. Restore it, or replace the server."
                                 .formatted(disk.place(), Identity.FILE));
@@ -178,69 +178,69 @@ public final class DiskJournal implements Journal {
 
     @Override
     public void replay(Replay replay) throws IOException {
-        boolean forced = disk.names().contains(FORCE);
-        replay.begin(identity.properties(), wanted, forced);
+        boolean forced = disk.names().contains(FORCE_RECOVERY_FILE);
+        replay.begin(identity.properties(), expectedProperties, forced);
         var recovery = new Recovery(disk, incarnation(), replay);
         recovery.run();
-        next = recovery.next();
+        nextFrame = recovery.nextFrame();
         bytes = recovery.bytes();
         stateBytes = recovery.stateBytes();
-        file = create(disk, Recovery.name(Recovery.JOURNAL, next), incarnation());
+        file = create(disk, Recovery.name(Recovery.JOURNAL, nextFrame), incarnation());
         var migration = replay.finish();
         if (migration.isPresent()) {
             // No frame may outlive the properties under which it was written.
-            writeSnapshot(next, migration.get().state());
+            writeSnapshot(nextFrame, migration.get().state());
             disk.forceNames();
             new Identity(incarnation(), migration.get().properties()).write(disk);
             bytes = 0;
         }
         if (forced) {
-            disk.delete(FORCE);
+            disk.delete(FORCE_RECOVERY_FILE);
             disk.forceNames();
         }
     }
 
     @Override
     public CompletableFuture<?> write(ByteBuffer changes) {
-        if (!written.isDone()) {
+        if (!lastWrite.isDone()) {
             throw new IllegalStateException(
                     "a journal write is in progress; wait for it before starting another");
         }
         int length = FrameFile.frameBytes(changes.remaining());
-        long number = next;
-        next++;
+        long number = nextFrame;
+        nextFrame++;
         bytes += length;
-        var to = opened();
-        written = inBackground(() -> write(to, length, number, changes));
-        return written;
+        var to = currentFile();
+        lastWrite = inBackground(() -> write(to, length, number, changes));
+        return lastWrite;
     }
 
     private void write(Disk.Output to, int length, long number, ByteBuffer changes)
             throws IOException {
-        if (buffer.capacity() < length || buffer.capacity() > KEPT_BUFFER) {
+        if (buffer.capacity() < length || buffer.capacity() > MAX_REUSED_BUFFER) {
             buffer = ByteBuffer.allocateDirect(Math.max(length, 1 << 16));
         }
         FrameFile.put(buffer.clear(), number, changes);
-        if (room < length) {
-            room = Math.addExact(length, ROOM);
-            to.reserve(room);
+        if (preallocated < length) {
+            preallocated = Math.addExact(length, PREALLOCATION_BYTES);
+            to.reserve(preallocated);
         }
-        room -= length;
+        preallocated -= length;
         to.write(buffer.flip());
         to.force();
         CommitMark.write(disk, incarnation(), number);
     }
 
     /// A disk write that runs in the background.
-    private interface Writing {
+    private interface DiskWrite {
         void run() throws IOException;
     }
 
-    private CompletableFuture<?> inBackground(Writing writing) {
+    private CompletableFuture<?> inBackground(DiskWrite task) {
         return CompletableFuture.runAsync(
                 () -> {
                     try {
-                        writing.run();
+                        task.run();
                     } catch (IOException e) {
                         throw new CompletionException(e);
                     }
@@ -248,7 +248,7 @@ public final class DiskJournal implements Journal {
                 background);
     }
 
-    private Disk.Output opened() {
+    private Disk.Output currentFile() {
         if (file == null) {
             throw new IllegalStateException(
                     "the journal has not been recovered; call replay before writing");
@@ -262,17 +262,17 @@ public final class DiskJournal implements Journal {
             return false;
         }
         finishSnapshot();
-        return bytes >= Math.max(snapshotBytes, Math.min(2 * stateBytes, MOST_BYTES));
+        return bytes >= Math.max(snapshotBytes, Math.min(2 * stateBytes, MAX_SNAPSHOT_THRESHOLD));
     }
 
     @Override
     public void snapshot(Supplier<byte[]> state) throws IOException {
         finishSnapshot();
-        opened().close();
-        file = create(disk, Recovery.name(Recovery.JOURNAL, next), incarnation());
+        currentFile().close();
+        file = create(disk, Recovery.name(Recovery.JOURNAL, nextFrame), incarnation());
         bytes = 0;
-        room = 0;
-        long number = next;
+        preallocated = 0;
+        long number = nextFrame;
         snapshot =
                 inBackground(() -> {
                     try {
@@ -294,7 +294,7 @@ public final class DiskJournal implements Journal {
             to.force();
         }
         var stored = ByteBuffer.wrap(disk.read(name + Recovery.UNFINISHED));
-        if (!FrameFile.faultOfHeader(stored, incarnation()).isEmpty()
+        if (!FrameFile.headerDefect(stored, incarnation()).isEmpty()
                 || FrameFile.payload(stored, FrameFile.HEADER, number) == null) {
             throw new IOException(
                     "a snapshot was damaged while being written. Check the disk of "
@@ -303,7 +303,7 @@ public final class DiskJournal implements Journal {
         disk.rename(name + Recovery.UNFINISHED, name);
         disk.forceNames();
         for (var old : disk.names()) {
-            if (Recovery.isBefore(old, number)) {
+            if (Recovery.isObsolete(old, number)) {
                 disk.delete(old);
             }
         }
@@ -323,7 +323,7 @@ public final class DiskJournal implements Journal {
     public void close() throws IOException {
         try (disk;
                 var _ = file) {
-            var _ = written.handle((_, _) -> true).join();
+            var _ = lastWrite.handle((_, _) -> true).join();
             finishSnapshot();
         }
     }

@@ -118,7 +118,8 @@ public final class FolderDisk implements Disk {
         sync(folder);
     }
 
-    /// A new directory survives a power failure only if its parent is synced.
+    /// Creates a directory and its missing ancestors. Syncs each parent, so that the new
+    /// directories survive a power failure.
     private static void createDurably(Path folder) throws IOException {
         var parent = folder.getParent();
         if (parent != null && !Files.isDirectory(folder)) {
@@ -155,7 +156,7 @@ public final class FolderDisk implements Disk {
     private static final class FileOutput implements Output {
 
         private final FileChannel file;
-        private boolean reserves;
+        private boolean hasPreallocated;
 
         FileOutput(FileChannel file) {
             this.file = file;
@@ -170,7 +171,7 @@ public final class FolderDisk implements Disk {
 
         @Override
         public void reserve(int bytes) throws IOException {
-            reserves = true;
+            hasPreallocated = true;
             var zeros = ByteBuffer.allocate(bytes);
             while (zeros.hasRemaining()) {
                 file.write(zeros, file.position() + zeros.position());
@@ -185,7 +186,7 @@ public final class FolderDisk implements Disk {
         @Override
         public void close() throws IOException {
             try (file) {
-                if (reserves && file.isOpen()) {
+                if (hasPreallocated && file.isOpen()) {
                     file.truncate(file.position());
                     file.force(true);
                 }

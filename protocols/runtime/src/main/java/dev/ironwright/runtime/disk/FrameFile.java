@@ -35,7 +35,7 @@ final class FrameFile {
     }
 
     /// Returns a description of the header's defect, or "" if it is valid.
-    static String faultOfHeader(ByteBuffer file, long incarnation) {
+    static String headerDefect(ByteBuffer file, long incarnation) {
         if (file.limit() < HEADER || file.getLong(0) != MAGIC) {
             return "its header is invalid";
         }
@@ -54,29 +54,29 @@ final class FrameFile {
         to.putInt(FRAME_MAGIC)
                 .putInt(payload.remaining())
                 .putLong(number)
-                .putInt(sum(number, payload))
+                .putInt(checksum(number, payload))
                 .put(payload.duplicate());
     }
 
     /// Returns the payload of the frame at an offset, or null if it is incomplete or invalid.
-    static @Nullable ByteBuffer payload(ByteBuffer file, int at, long number) {
-        if (file.limit() - at < FRAME_HEADER
-                || file.getInt(at) != FRAME_MAGIC
-                || file.getLong(at + 8) != number) {
+    static @Nullable ByteBuffer payload(ByteBuffer file, int offset, long number) {
+        if (file.limit() - offset < FRAME_HEADER
+                || file.getInt(offset) != FRAME_MAGIC
+                || file.getLong(offset + 8) != number) {
             return null;
         }
-        int length = file.getInt(at + 4);
-        if (length < 0 || length > file.limit() - at - FRAME_HEADER) {
+        int length = file.getInt(offset + 4);
+        if (length < 0 || length > file.limit() - offset - FRAME_HEADER) {
             return null;
         }
-        var payload = file.slice(at + FRAME_HEADER, length);
-        return sum(number, payload) == file.getInt(at + 16) ? payload : null;
+        var payload = file.slice(offset + FRAME_HEADER, length);
+        return checksum(number, payload) == file.getInt(offset + 16) ? payload : null;
     }
 
     /// Returns true if a valid frame with this number or a higher one starts at or after an offset.
     /// One bad sector can destroy many consecutive frames.
-    static boolean isFollowed(ByteBuffer file, int at, long number) {
-        for (int next = at; next <= file.limit() - FRAME_HEADER; next++) {
+    static boolean hasValidFrameAfter(ByteBuffer file, int offset, long number) {
+        for (int next = offset; next <= file.limit() - FRAME_HEADER; next++) {
             long found = file.getLong(next + 8);
             if (found >= number && payload(file, next, found) != null) {
                 return true;
@@ -85,7 +85,7 @@ final class FrameFile {
         return false;
     }
 
-    private static int sum(long number, ByteBuffer payload) {
+    private static int checksum(long number, ByteBuffer payload) {
         var crc = new CRC32C();
         crc.update(ByteBuffer.allocate(12).putInt(payload.remaining()).putLong(number).flip());
         crc.update(payload.duplicate());

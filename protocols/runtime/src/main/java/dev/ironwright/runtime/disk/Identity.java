@@ -26,9 +26,9 @@ record Identity(long incarnation, Map<String, String> properties) {
 
     static final String FILE = "identity";
 
-    private static final String FIRST = "ironwright 1\n";
+    private static final String HEADER_LINE = "ironwright 1\n";
     private static final String INCARNATION = "incarnation ";
-    private static final String SUM = "crc32c ";
+    private static final String CHECKSUM_PREFIX = "crc32c ";
 
     /// Properties that [Journal.Replay#begin] checks, because some changes are allowed.
     private static final Pattern VERSIONED =
@@ -36,14 +36,17 @@ record Identity(long incarnation, Map<String, String> properties) {
 
     void write(Disk disk) throws IOException {
         var text =
-                FIRST
+                HEADER_LINE
                         + "%s%016x\n".formatted(INCARNATION, incarnation)
                         + properties.entrySet().stream()
                                 .map(entry -> entry.getKey() + " = " + entry.getValue() + "\n")
                                 .sorted()
                                 .collect(Collectors.joining());
         try (var file = disk.create(FILE + ".new")) {
-            file.write(ByteBuffer.wrap((text + SUM + sum(text)).getBytes(StandardCharsets.UTF_8)));
+            file.write(
+                    ByteBuffer.wrap(
+                            (text + CHECKSUM_PREFIX + checksum(text))
+                                    .getBytes(StandardCharsets.UTF_8)));
             file.force();
         }
         disk.rename(FILE + ".new", FILE);
@@ -53,47 +56,48 @@ record Identity(long incarnation, Map<String, String> properties) {
     /// Reads the identity and verifies that the directory belongs to this host.
     ///
     /// @throws IOException if the file is damaged or names another owner
-    static Identity read(Disk disk, Map<String, String> wanted) throws IOException {
+    static Identity read(Disk disk, Map<String, String> expected) throws IOException {
         var file = new String(disk.read(FILE), StandardCharsets.UTF_8);
-        int end = file.lastIndexOf(SUM);
-        if (!file.startsWith(FIRST)
+        int end = file.lastIndexOf(CHECKSUM_PREFIX);
+        if (!file.startsWith(HEADER_LINE)
                 || end < 0
-                || !file.substring(end + SUM.length())
+                || !file.substring(end + CHECKSUM_PREFIX.length())
                         .strip()
-                        .equals(sum(file.substring(0, end)))) {
+                        .equals(checksum(file.substring(0, end)))) {
             throw new IOException(
                     ("%s/%s is damaged or from another version of Ironwright. Restore"
                                     + " the file, or use the version that wrote it.")
                             .formatted(disk.place(), FILE));
         }
-        var lines = file.substring(FIRST.length(), end).lines().toList();
+        var lines = file.substring(HEADER_LINE.length(), end).lines().toList();
         long incarnation =
                 Long.parseUnsignedLong(lines.getFirst().substring(INCARNATION.length()), 16);
         var properties = new TreeMap<String, String>();
         for (var line : lines.subList(1, lines.size())) {
-            int sign = line.indexOf(" = ");
-            properties.put(line.substring(0, sign), line.substring(sign + 3));
+            int separator = line.indexOf(" = ");
+            properties.put(line.substring(0, separator), line.substring(separator + 3));
         }
-        compare(disk, properties, wanted);
+        compare(disk, properties, expected);
         return new Identity(incarnation, properties);
     }
 
-    private static void compare(Disk disk, Map<String, String> found, Map<String, String> wanted)
+    private static void compare(Disk disk, Map<String, String> stored, Map<String, String> expected)
             throws IOException {
-        var names = new TreeSet<>(found.keySet());
-        names.addAll(wanted.keySet());
+        var names = new TreeSet<>(stored.keySet());
+        names.addAll(expected.keySet());
         for (var name : names) {
             if (!VERSIONED.matcher(name).matches()
-                    && !Objects.equals(found.get(name), wanted.get(name))) {
+                    && !Objects.equals(stored.get(name), expected.get(name))) {
                 throw new IOException(
                         ("the data directory %s belongs to another host or protocol: its %s setting"
                              + " is %s, not %s. Start the server with its own directory.")
-                                .formatted(disk.place(), name, found.get(name), wanted.get(name)));
+                                .formatted(
+                                        disk.place(), name, stored.get(name), expected.get(name)));
             }
         }
     }
 
-    private static String sum(String text) {
+    private static String checksum(String text) {
         var crc = new CRC32C();
         crc.update(text.getBytes(StandardCharsets.UTF_8));
         return "%08x".formatted(crc.getValue());

@@ -14,7 +14,7 @@ final class Recovery {
     private final Disk disk;
     private final long incarnation;
     private final Journal.Replay replay;
-    private long next = 1;
+    private long nextFrame = 1;
     private long bytes;
     private long stateBytes;
     private long committed;
@@ -29,31 +29,31 @@ final class Recovery {
         return "%s%019d".formatted(kind, number);
     }
 
-    /// The number in a file's name, or -1 when it is no such file.
+    /// Returns the frame number in a file name of the given kind, or -1 for other names.
     static long number(String kind, String name) {
         return name.matches(kind + "\\d{19}") ? Long.parseLong(name.substring(kind.length())) : -1;
     }
 
-    static boolean isOurs(String name) {
+    static boolean isDataFile(String name) {
         return number(JOURNAL, name) > 0 || number(SNAPSHOT, name) > 0;
     }
 
     /// Returns true if a snapshot with this number makes the file obsolete.
-    static boolean isBefore(String name, long number) {
-        return isOurs(name) && Math.max(number(JOURNAL, name), number(SNAPSHOT, name)) < number;
+    static boolean isObsolete(String name, long number) {
+        return isDataFile(name) && Math.max(number(JOURNAL, name), number(SNAPSHOT, name)) < number;
     }
 
     /// Returns the next frame number, after [#run].
-    long next() {
-        return next;
+    long nextFrame() {
+        return nextFrame;
     }
 
-    /// How many bytes of journals were read.
+    /// Returns the number of journal bytes read.
     long bytes() {
         return bytes;
     }
 
-    /// How many bytes the snapshot had; 0 when there was none.
+    /// Returns the snapshot's size in bytes, or 0 if there was none.
     long stateBytes() {
         return stateBytes;
     }
@@ -70,42 +70,43 @@ final class Recovery {
         readSnapshot(names.stream().filter(name -> number(SNAPSHOT, name) > 0).toList().reversed());
         var journals = names.stream().filter(name -> number(JOURNAL, name) > 0).toList();
         int first = journals.size() - 1;
-        while (first > 0 && number(JOURNAL, journals.get(first)) > next) {
+        while (first > 0 && number(JOURNAL, journals.get(first)) > nextFrame) {
             first--;
         }
         if (first < 0) {
             throw new IOException(
                     "the journal file %s/%s is missing. Restore it, or replace the server."
-                            .formatted(disk.place(), name(JOURNAL, next)));
+                            .formatted(disk.place(), name(JOURNAL, nextFrame)));
         }
         for (int i = first; i < journals.size(); i++) {
             readJournal(journals.get(i), i == journals.size() - 1);
         }
-        if (next <= committed) {
-            throw damaged(
+        if (nextFrame <= committed) {
+            throw damagedFileError(
                     journals.getLast(),
                     disk.read(journals.getLast()).length,
-                    "synced frames %d to %d are missing".formatted(next, committed));
+                    "synced frames %d to %d are missing".formatted(nextFrame, committed));
         }
     }
 
-    /// Falls back to an older snapshot, which exists only if a crash interrupted its deletion.
+    /// Loads the newest valid snapshot. Older ones exist only if a crash interrupted their
+    /// deletion.
     private void readSnapshot(List<String> newestFirst) throws IOException {
         for (var name : newestFirst) {
             var file = ByteBuffer.wrap(disk.read(name));
             long number = number(SNAPSHOT, name);
-            var fault = FrameFile.faultOfHeader(file, incarnation);
+            var fault = FrameFile.headerDefect(file, incarnation);
             var payload = FrameFile.payload(file, FrameFile.HEADER, number);
             if (fault.isEmpty() && payload != null) {
                 var state = new byte[payload.remaining()];
                 payload.get(state);
                 replay.snapshot(state);
                 stateBytes = state.length;
-                next = number;
+                nextFrame = number;
                 return;
             }
             if (name.equals(newestFirst.getLast())) {
-                throw damaged(
+                throw damagedFileError(
                         name, FrameFile.HEADER, fault.isEmpty() ? "its checksum is wrong" : fault);
             }
         }
@@ -114,41 +115,43 @@ final class Recovery {
     private void readJournal(String name, boolean last) throws IOException {
         var file = ByteBuffer.wrap(disk.read(name));
         long number = number(JOURNAL, name);
-        if (number > next) {
+        if (number > nextFrame) {
             throw new IOException(
                     ("a snapshot or journal is missing or truncated in %s: frame %d should precede"
                                     + " %s. Restore the file, or replace the server.")
-                            .formatted(disk.place(), next, name));
+                            .formatted(disk.place(), nextFrame, name));
         }
         if (last && file.limit() <= FrameFile.HEADER) {
             return; // It had just been created, and is created again.
         }
-        var fault = FrameFile.faultOfHeader(file, incarnation);
+        var fault = FrameFile.headerDefect(file, incarnation);
         if (!fault.isEmpty()) {
-            throw damaged(name, 0, fault);
+            throw damagedFileError(name, 0, fault);
         }
-        int at = FrameFile.HEADER;
-        while (at < file.limit()) {
-            var payload = FrameFile.payload(file, at, number);
+        int offset = FrameFile.HEADER;
+        while (offset < file.limit()) {
+            var payload = FrameFile.payload(file, offset, number);
             if (payload == null) {
-                if (!last || number <= committed || FrameFile.isFollowed(file, at, number + 1)) {
-                    throw damaged(name, at, "a frame is corrupt");
+                if (!last
+                        || number <= committed
+                        || FrameFile.hasValidFrameAfter(file, offset, number + 1)) {
+                    throw damagedFileError(name, offset, "a frame is corrupt");
                 }
-                preserveTail(name, file.slice(at, file.limit() - at));
+                preserveTail(name, file.slice(offset, file.limit() - offset));
                 break;
             }
-            at += FrameFile.frameBytes(payload.limit());
-            if (number == next) {
+            offset += FrameFile.frameBytes(payload.limit());
+            if (number == nextFrame) {
                 replay.changes(payload);
-                next++;
+                nextFrame++;
             }
             number++;
         }
-        if (last && next > committed) {
+        if (last && nextFrame > committed) {
             // This also syncs a frame that a killed process left in the page cache.
-            disk.cut(name, at);
+            disk.cut(name, offset);
         }
-        bytes += at;
+        bytes += offset;
     }
 
     /// Saves the bytes that recovery discards, because damage to the last frames of a journal looks
@@ -166,11 +169,11 @@ final class Recovery {
         }
     }
 
-    private IOException damaged(String name, int at, String fault) {
+    private IOException damagedFileError(String name, int offset, String fault) {
         return new IOException(
                 ("a data file is damaged: %s (%s/%s, offset %d). Starting could lose"
                                 + " acknowledged writes. Restore an up-to-date copy of the whole"
                                 + " directory, or replace the server.")
-                        .formatted(fault, disk.place(), name, at));
+                        .formatted(fault, disk.place(), name, offset));
     }
 }

@@ -24,23 +24,23 @@ public record Faults(
     /// Returns a random subset of faults with random rates.
     public static Faults random(RandomGenerator random) {
         return new Faults(
-                some(random, 1, 10, 100),
-                some(random, 1, 10, 100),
+                zeroOrOneOf(random, 1, 10, 100),
+                zeroOrOneOf(random, 1, 10, 100),
                 random.nextInt(4) == 0,
-                some(random, 50, 300, 1000),
-                some(random, 500, 1000),
-                some(random, 100, 400, 1000),
-                some(random, 1000),
-                some(random, 100, 1000),
+                zeroOrOneOf(random, 50, 300, 1000),
+                zeroOrOneOf(random, 500, 1000),
+                zeroOrOneOf(random, 100, 400, 1000),
+                zeroOrOneOf(random, 1000),
+                zeroOrOneOf(random, 100, 1000),
                 Flaw.NONE);
     }
 
-    private static int some(RandomGenerator random, int... values) {
+    private static int zeroOrOneOf(RandomGenerator random, int... values) {
         return random.nextBoolean() ? 0 : values[random.nextInt(values.length)];
     }
 
     /// Returns a copy with the given durability bug injected.
-    public Faults with(Flaw another) {
+    public Faults with(Flaw newFlaw) {
         return new Faults(
                 loss,
                 repetition,
@@ -50,6 +50,6 @@ public record Faults(
                 crashes,
                 fullDisks,
                 clockJumps,
-                another);
+                newFlaw);
     }
 }

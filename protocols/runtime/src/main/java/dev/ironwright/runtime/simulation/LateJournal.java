@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 final class LateJournal implements Journal {
 
     private final Journal journal;
-    private ByteBuffer late = ByteBuffer.allocate(0);
+    private ByteBuffer delayed = ByteBuffer.allocate(0);
 
     LateJournal(Journal journal) {
         this.journal = journal;
@@ -30,13 +30,15 @@ final class LateJournal implements Journal {
 
     @Override
     public CompletableFuture<?> write(ByteBuffer changes) {
-        var written = catchUp();
-        late = ByteBuffer.allocate(changes.remaining()).put(changes).flip();
+        var written = writeDelayed();
+        delayed = ByteBuffer.allocate(changes.remaining()).put(changes).flip();
         return written;
     }
 
-    private CompletableFuture<?> catchUp() {
-        return late.hasRemaining() ? journal.write(late) : CompletableFuture.completedFuture(null);
+    private CompletableFuture<?> writeDelayed() {
+        return delayed.hasRemaining()
+                ? journal.write(delayed)
+                : CompletableFuture.completedFuture(null);
     }
 
     @Override
@@ -46,13 +48,13 @@ final class LateJournal implements Journal {
 
     @Override
     public void snapshot(Supplier<byte[]> state) throws IOException {
-        late = ByteBuffer.allocate(0);
+        delayed = ByteBuffer.allocate(0);
         journal.snapshot(state);
     }
 
     @Override
     public void close() throws IOException {
-        var _ = catchUp();
+        var _ = writeDelayed();
         journal.close();
     }
 }

@@ -68,11 +68,11 @@ final class RecoveryFaults {
             disk.delete(name);
             return;
         }
-        int at = random.nextInt(bytes.length);
+        int offset = random.nextInt(bytes.length);
         switch (random.nextInt(3)) {
-            case 0 -> bytes[at] = (byte) ~bytes[at];
-            case 1 -> Arrays.fill(bytes, at, Math.min(at + 512, bytes.length), (byte) 0);
-            default -> bytes = Arrays.copyOf(bytes, at);
+            case 0 -> bytes[offset] = (byte) ~bytes[offset];
+            case 1 -> Arrays.fill(bytes, offset, Math.min(offset + 512, bytes.length), (byte) 0);
+            default -> bytes = Arrays.copyOf(bytes, offset);
         }
         try (var file = disk.create(name)) {
             file.write(ByteBuffer.wrap(bytes));

@@ -30,14 +30,14 @@ final class Schedule {
     }
 
     /// Schedules an action after a uniformly random delay with the given mean.
-    void around(long delay, Runnable action) {
+    void afterRandomDelay(long delay, Runnable action) {
         after(random.nextLong(2 * delay + 1), action);
     }
 
     /// Repeats an action at the given mean interval, unless that is 0.
     void every(long delay, Runnable action) {
         if (delay > 0) {
-            around(
+            afterRandomDelay(
                     delay,
                     () -> {
                         action.run();
@@ -46,8 +46,8 @@ final class Schedule {
         }
     }
 
-    boolean chance(int ofThousand) {
-        return random.nextInt(1000) < ofThousand;
+    boolean chance(int perThousand) {
+        return random.nextInt(1000) < perThousand;
     }
 
     /// Returns the number of events executed.

@@ -12,11 +12,11 @@ import java.util.function.Supplier;
 /// A simulated client that sends requests sequentially and records their history.
 final class SimulatedClient implements SimulatedNetwork.Port {
 
-    private static final long PATIENCE = 200;
-    private static final long PAUSE = 10;
+    private static final long RETRY_MILLIS = 200;
+    private static final long THINK_MILLIS = 10;
 
     /// The chance per thousand requests that a new session reuses this client's name.
-    private static final int ANOTHER = 50;
+    private static final int NAME_REUSE_PER_THOUSAND = 50;
 
     private final HostName name;
     private final Supplier<ClientSession> sessions;
@@ -26,8 +26,8 @@ final class SimulatedClient implements SimulatedNetwork.Port {
     private final List<Operation> history = new ArrayList<>();
     private ClientSession session;
     private byte[] request = {};
-    private long asked;
-    private boolean waits;
+    private long invokedAt;
+    private boolean awaitingResponse;
     private boolean expired;
     private final boolean reusesName;
 
@@ -57,7 +57,7 @@ final class SimulatedClient implements SimulatedNetwork.Port {
         return true;
     }
 
-    /// Everything that was answered, in that order.
+    /// Returns the completed requests, in order of completion.
     List<Operation> history() {
         return history;
     }
@@ -70,28 +70,28 @@ final class SimulatedClient implements SimulatedNetwork.Port {
         return expired;
     }
 
-    void ask() {
+    void startRequest() {
         if (isDone()) {
             return;
         }
-        if (schedule.chance(ANOTHER) && reusesName) {
+        if (schedule.chance(NAME_REUSE_PER_THOUSAND) && reusesName) {
             session = sessions.get();
             session.startAfter(schedule.steps());
         }
         request = plan.request().of(name.index(), history.size());
-        asked = schedule.steps();
-        waits = true;
+        invokedAt = schedule.steps();
+        awaitingResponse = true;
         send(session.ask(request));
-        askAgain(history.size());
+        scheduleRetry(history.size());
     }
 
-    private void askAgain(int number) {
-        schedule.around(
-                PATIENCE,
+    private void scheduleRetry(int number) {
+        schedule.afterRandomDelay(
+                RETRY_MILLIS,
                 () -> {
-                    if (waits && history.size() == number) {
+                    if (awaitingResponse && history.size() == number) {
                         send(session.askAgain());
-                        askAgain(number);
+                        scheduleRetry(number);
                     }
                 });
     }
@@ -111,17 +111,18 @@ final class SimulatedClient implements SimulatedNetwork.Port {
             }
         } catch (SessionExpiredException _) {
             expired = true;
-            waits = false;
+            awaitingResponse = false;
         }
     }
 
-    private void handle(ClientSession.Heard heard) {
-        send(heard.next());
-        if (waits && heard.answer().isPresent()) {
-            waits = false;
+    private void handle(ClientSession.Heard reaction) {
+        send(reaction.next());
+        if (awaitingResponse && reaction.answer().isPresent()) {
+            awaitingResponse = false;
             history.add(
-                    new Operation(name, request, heard.answer().get(), asked, schedule.steps()));
-            schedule.around(PAUSE, this::ask);
+                    new Operation(
+                            name, request, reaction.answer().get(), invokedAt, schedule.steps()));
+            schedule.afterRandomDelay(THINK_MILLIS, this::startRequest);
         }
     }
 }

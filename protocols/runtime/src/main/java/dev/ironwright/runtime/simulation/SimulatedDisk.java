@@ -18,15 +18,15 @@ final class SimulatedDisk implements Disk {
 
     static final String FULL = "No space left on device";
 
-    /// More zeros would tell no more.
-    private static final int MOST_RESERVED = 50;
+    /// Limits preallocated space, because more trailing zeros would not test anything new.
+    private static final int MAX_RESERVED = 50;
 
     /// The contents of a simulated file and the length of its synced prefix.
     private static final class Content {
         private byte[] bytes = {};
         private int synced;
 
-        /// How many zeros there may be behind its end.
+        /// The number of preallocated zeros that may follow the contents after a crash.
         private int reserved;
 
         private void add(ByteBuffer more) {
@@ -38,7 +38,7 @@ final class SimulatedDisk implements Disk {
 
     private final Map<String, Content> files = new TreeMap<>();
 
-    /// The names as they are on disk, and what has changed since.
+    /// The durable directory entries, and the changes to them that are not yet synced.
     private final Map<String, Content> synced = new TreeMap<>();
 
     private final List<Consumer<Map<String, Content>>> unsynced = new ArrayList<>();
@@ -46,24 +46,25 @@ final class SimulatedDisk implements Disk {
     private int crashAfter = Integer.MAX_VALUE;
     private int fullAfter = Integer.MAX_VALUE;
 
-    /// False for a disk that lies: it says that it has synced, and has not.
-    private final boolean honest;
+    /// False for a faulty disk whose fsync returns without making data durable.
+    private final boolean syncIsDurable;
 
-    SimulatedDisk(boolean honest) {
-        this.honest = honest;
+    SimulatedDisk(boolean syncIsDurable) {
+        this.syncIsDurable = syncIsDurable;
     }
 
-    /// The process is killed at one of the next operations.
+    /// Makes the process crash after the given number of disk operations.
     void crashAfter(int operations) {
         crashAfter = operations;
     }
 
-    /// Nothing can be written after so many operations.
+    /// Makes the disk full after the given number of writing operations.
     void fullAfter(int operations) {
         fullAfter = operations;
     }
 
-    /// What is there after the process has died, or the machine.
+    /// Returns the disk's contents after a process crash or a power failure, chosen at
+    /// random.
     SimulatedDisk afterCrash(RandomGenerator random) {
         if (random.nextBoolean()) {
             return copy();
@@ -73,20 +74,21 @@ final class SimulatedDisk implements Disk {
                 change.accept(synced);
             }
         }
-        var after = new SimulatedDisk(honest);
-        synced.forEach((name, file) -> after.keep(name, torn(file, random)));
+        var after = new SimulatedDisk(syncIsDurable);
+        synced.forEach((name, file) -> after.putDurable(name, tornContents(file, random)));
         return after;
     }
 
-    /// The same again, so that one can look at it without changing it.
+    /// Returns an independent copy, in which all contents are durable.
     SimulatedDisk copy() {
-        var copy = new SimulatedDisk(honest);
+        var copy = new SimulatedDisk(syncIsDurable);
         files.forEach((name, file) ->
-                copy.keep(name, Arrays.copyOf(file.bytes, file.bytes.length + file.reserved)));
+                copy.putDurable(
+                        name, Arrays.copyOf(file.bytes, file.bytes.length + file.reserved)));
         return copy;
     }
 
-    private void keep(String name, byte[] bytes) {
+    private void putDurable(String name, byte[] bytes) {
         var file = new Content();
         file.bytes = bytes;
         file.synced = bytes.length;
@@ -94,7 +96,7 @@ final class SimulatedDisk implements Disk {
         synced.put(name, file);
     }
 
-    private static byte[] torn(Content file, RandomGenerator random) {
+    private static byte[] tornContents(Content file, RandomGenerator random) {
         int length = random.nextInt(file.synced, file.bytes.length + 1);
         var bytes = Arrays.copyOf(file.bytes, length);
         if (length > file.synced && random.nextBoolean()) {
@@ -105,29 +107,29 @@ final class SimulatedDisk implements Disk {
         return Arrays.copyOf(bytes, length + random.nextInt(file.reserved + 1));
     }
 
-    private void operate() {
+    private void countOperation() {
         if (crashAfter-- <= 0) {
             throw new Crash();
         }
     }
 
-    /// Nothing more goes wrong.
+    /// Cancels any scheduled crash or full disk.
     void heal() {
         crashAfter = Integer.MAX_VALUE;
         fullAfter = Integer.MAX_VALUE;
     }
 
-    private boolean hasNoRoom() {
-        operate();
+    private boolean countWriteAndCheckFull() {
+        countOperation();
         fullAfter = Math.max(0, fullAfter - 1);
         return fullAfter == 0;
     }
 
-    private static IOException full() {
+    private static IOException diskFullError() {
         return new IOException(FULL);
     }
 
-    private void change(Consumer<Map<String, Content>> change) {
+    private void changeDirectory(Consumer<Map<String, Content>> change) {
         change.accept(files);
         unsynced.add(change);
     }
@@ -152,33 +154,33 @@ final class SimulatedDisk implements Disk {
 
     @Override
     public Output create(String name) throws IOException {
-        if (hasNoRoom()) {
-            throw full();
+        if (countWriteAndCheckFull()) {
+            throw diskFullError();
         }
         var file = new Content();
-        change(names -> names.put(name, file));
+        changeDirectory(names -> names.put(name, file));
         return new Output() {
             @Override
             public void write(ByteBuffer bytes) throws IOException {
-                if (hasNoRoom()) {
+                if (countWriteAndCheckFull()) {
                     file.add(bytes.slice(0, bytes.remaining() / 2));
-                    throw full();
+                    throw diskFullError();
                 }
                 file.add(bytes);
             }
 
             @Override
             public void reserve(int bytes) throws IOException {
-                if (hasNoRoom()) {
-                    throw full();
+                if (countWriteAndCheckFull()) {
+                    throw diskFullError();
                 }
-                file.reserved = Math.min(bytes, MOST_RESERVED);
+                file.reserved = Math.min(bytes, MAX_RESERVED);
             }
 
             @Override
             public void force() {
-                operate();
-                if (honest) {
+                countOperation();
+                if (syncIsDurable) {
                     file.synced = file.bytes.length;
                 }
             }
@@ -192,7 +194,7 @@ final class SimulatedDisk implements Disk {
 
     @Override
     public void cut(String name, long length) throws IOException {
-        operate();
+        countOperation();
         var file = find(name);
         file.bytes = Arrays.copyOf(file.bytes, (int) length);
         file.synced = file.bytes.length;
@@ -200,9 +202,9 @@ final class SimulatedDisk implements Disk {
 
     @Override
     public void rename(String from, String to) throws IOException {
-        operate();
+        countOperation();
         find(from);
-        change(names -> {
+        changeDirectory(names -> {
             var file = names.remove(from);
             if (file != null) {
                 names.put(to, file);
@@ -212,13 +214,13 @@ final class SimulatedDisk implements Disk {
 
     @Override
     public void delete(String name) {
-        operate();
-        change(names -> names.remove(name));
+        countOperation();
+        changeDirectory(names -> names.remove(name));
     }
 
     @Override
     public void forceNames() {
-        operate();
+        countOperation();
         unsynced.forEach(change -> change.accept(synced));
         unsynced.clear();
     }

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 /// Runs the production host loop and journal on a simulated disk, network and clock.
 final class SimulatedHost implements SimulatedNetwork.Port, Transport {
 
-    private static final long DOWN = 100;
+    private static final long DOWNTIME_MILLIS = 100;
     private static final long DECADE = Duration.ofDays(3650).toMillis();
     private static final long SNAPSHOT_BYTES = 2000;
 
@@ -37,18 +37,18 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
     private SimulatedDisk disk;
     private @Nullable RecoveryFaults recoveryFaults;
 
-    /// Its own disk, while it runs on that of another cluster.
+    /// The host's own disk while it runs on a disk of another cluster; otherwise null.
     private @Nullable SimulatedDisk ownDisk;
 
     private @Nullable HostLoop loop;
     private @Nullable StepLog log;
     private long nextTurn = Long.MAX_VALUE;
     private long clock = 1_800_000_000_000L;
-    private boolean wrongDecade;
-    private long latest;
+    private boolean isDecadeAhead;
+    private long lastHostTime;
 
-    /// Another number for each process.
-    private int life;
+    /// Incremented on each start and crash, to cancel the tasks of the previous process.
+    private int generation;
 
     SimulatedHost(
             HostSetup setup,
@@ -76,7 +76,7 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
         return loop != null;
     }
 
-    /// The host as it runs now.
+    /// Returns the loop of the running host.
     HostLoop loop() {
         if (loop == null) {
             throw new IllegalStateException("cannot access the crashed server " + name());
@@ -90,17 +90,17 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
 
     /// Starts the process.
     void start() {
-        life++;
+        generation++;
         try {
             var opened = HostLoop.open(setup, options, journal(disk), this, counters);
-            latest = opened.time();
+            lastHostTime = opened.time();
             watch(opened);
             loop = opened;
             turnAt(schedule.now());
         } catch (Crash _) {
             crash();
         } catch (IOException e) {
-            stopped(e);
+            handleStop(e);
         }
     }
 
@@ -118,24 +118,28 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
         }
     }
 
-    private Journal journal(SimulatedDisk on) throws IOException {
+    private Journal journal(SimulatedDisk journalDisk) throws IOException {
         var journal =
                 DiskJournal.open(
-                        on, setup.identity(), schedule.random, SNAPSHOT_BYTES, this::inBackground);
+                        journalDisk,
+                        setup.identity(),
+                        schedule.random,
+                        SNAPSHOT_BYTES,
+                        this::inBackground);
         return flaw == Flaw.LATE_WRITES ? new LateJournal(journal) : journal;
     }
 
-    /// Mostly the disk is quick.
+    /// Schedules a disk write after a random delay, which is usually short.
     private void inBackground(Runnable task) {
-        whileAlive(schedule.random.nextLong(schedule.chance(100) ? 50 : 2), task);
+        scheduleUnlessCrashed(schedule.random.nextLong(schedule.chance(100) ? 50 : 2), task);
     }
 
-    private void whileAlive(long delay, Runnable task) {
-        int now = life;
+    private void scheduleUnlessCrashed(long delay, Runnable task) {
+        int scheduledGeneration = generation;
         schedule.after(
                 delay,
                 () -> {
-                    if (life == now) {
+                    if (generation == scheduledGeneration) {
                         try {
                             task.run();
                         } catch (Crash _) {
@@ -148,7 +152,7 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
     private void turnAt(long time) {
         if (time < nextTurn) {
             nextTurn = time;
-            whileAlive(
+            scheduleUnlessCrashed(
                     time - schedule.now(),
                     () -> {
                         if (nextTurn == time) {
@@ -161,27 +165,28 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
     private void turn() {
         nextTurn = Long.MAX_VALUE;
         try {
-            long delay = loop().turn(clock + schedule.now() + (wrongDecade ? DECADE : 0));
+            long delay = loop().turn(clock + schedule.now() + (isDecadeAhead ? DECADE : 0));
             checkTime();
             turnAt(schedule.now() + Math.max(1, delay));
         } catch (HostStoppedException e) {
-            stopped(e);
+            handleStop(e);
         }
     }
 
     private void checkTime() {
         long time = loop().time();
-        if (time < latest) {
+        if (time < lastHostTime) {
             throw new AssertionError("the clock of %s ran backwards".formatted(name()));
         }
-        if (latest > 0 && time - latest > DECADE / 2) {
+        if (lastHostTime > 0 && time - lastHostTime > DECADE / 2) {
             throw new AssertionError("a system clock that is years ahead was adopted by " + name());
         }
-        latest = time;
+        lastHostTime = time;
     }
 
-    /// A full disk may stop a host, which then finds room again. Nothing else may.
-    private void stopped(Exception e) {
+    /// Restarts a host that was stopped by an injected fault. Any other error fails the
+    /// simulation.
+    private void handleStop(Exception e) {
         if (ownDisk != null && String.valueOf(e.getMessage()).contains("another cluster")) {
             restartOn(ownDisk);
             ownDisk = null;
@@ -194,20 +199,21 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
         crash();
     }
 
-    /// The disk was full, or the thread that writes snapshots was killed.
+    /// Returns whether an injected fault caused the error: a full disk, or a crash during a
+    /// background write.
     private static boolean isExpected(Throwable e) {
         return e instanceof Crash
                 || SimulatedDisk.FULL.equals(e.getMessage())
                 || (e.getCause() != null && isExpected(e.getCause()));
     }
 
-    /// The clock of its system is set.
-    void jump() {
+    /// Moves the host's system clock by a random amount.
+    void jumpClock() {
         clock += schedule.random.nextLong(-3_600_000, 3_600_000);
-        wrongDecade = clock % 8 == 0;
+        isDecadeAhead = clock % 8 == 0;
     }
 
-    /// The process dies at one of the next times that it uses its disk, or now.
+    /// Crashes the process, either now or during one of its next disk operations.
     void crashSoon() {
         if (schedule.random.nextBoolean()) {
             disk.crashAfter(schedule.random.nextInt(20));
@@ -230,9 +236,9 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
         return ownDisk != null;
     }
 
-    private void restartOn(SimulatedDisk another) {
+    private void restartOn(SimulatedDisk newDisk) {
         loop = null;
-        disk = another;
+        disk = newDisk;
         crash();
     }
 
@@ -240,7 +246,7 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
         disk.fullAfter(schedule.random.nextInt(20));
     }
 
-    /// Nothing more goes wrong.
+    /// Cancels any scheduled disk faults.
     void heal() {
         disk.heal();
     }
@@ -248,18 +254,18 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
     private void crash() {
         var before = loop;
         loop = null;
-        life++;
+        generation++;
         nextTurn = Long.MAX_VALUE;
         disk = disk.afterCrash(schedule.random);
         if (before != null) {
-            checkDisk(before);
+            checkRecovery(before);
         }
-        network.down(name());
-        schedule.around(DOWN, this::start);
+        network.disconnectAll(name());
+        schedule.afterRandomDelay(DOWNTIME_MILLIS, this::start);
     }
 
-    /// What the disk tells is what the host was, but for changes that it had not written.
-    private void checkDisk(HostLoop before) {
+    /// Checks that recovery restores the crashed host's state, except for unwritten changes.
+    private void checkRecovery(HostLoop before) {
         try {
             if (!JournalCheck.isWhole(before, setup, () -> journal(disk.copy()))) {
                 throw new AssertionError("crash recovery did not restore the state of " + name());
@@ -272,15 +278,15 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
 
     @Override
     public void connected(HostName peer) {
-        whileUp(there -> there.connected(peer));
+        deliver(running -> running.connected(peer));
     }
 
     @Override
     public void received(HostName source, byte[] frame) {
-        whileUp(there -> there.received(source, frame));
+        deliver(running -> running.received(source, frame));
     }
 
-    private void whileUp(Consumer<HostLoop> event) {
+    private void deliver(Consumer<HostLoop> event) {
         event.accept(loop());
         turnAt(schedule.now() + schedule.random.nextLong(2));
     }

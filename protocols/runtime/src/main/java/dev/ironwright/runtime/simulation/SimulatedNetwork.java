@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 /// partitions.
 final class SimulatedNetwork {
 
-    private static final long DELAY = 2;
-    private static final long RECONNECT = 30;
+    private static final long DELAY_MILLIS = 2;
+    private static final long RECONNECT_MILLIS = 30;
 
     /// A server or client attached to the simulated network.
     interface Port extends Transport.Listener {
@@ -27,21 +27,21 @@ final class SimulatedNetwork {
     }
 
     /// One direction of a connection.
-    private static final class Line {
-        /// Another number for each connection.
-        private int life;
+    private static final class Channel {
+        /// Incremented on each disconnection, to drop the frames in flight.
+        private int generation;
 
         private boolean up;
         private long lastArrival;
     }
 
-    private record Way(HostName from, HostName to) {}
+    private record Direction(HostName from, HostName to) {}
 
     private final Schedule schedule;
     private final Predicate<HostName> isServer;
     private final Map<HostName, Port> ports = new LinkedHashMap<>();
-    private final Map<Way, Line> lines = new LinkedHashMap<>();
-    private final Set<HostName> apart = new HashSet<>();
+    private final Map<Direction, Channel> channels = new LinkedHashMap<>();
+    private final Set<HostName> partitioned = new HashSet<>();
     private Set<HostName> isolated = Set.of();
     private Faults faults;
 
@@ -55,8 +55,8 @@ final class SimulatedNetwork {
         ports.put(port.name(), port);
     }
 
-    private Line line(HostName from, HostName to) {
-        return lines.computeIfAbsent(new Way(from, to), _ -> new Line());
+    private Channel channel(HostName from, HostName to) {
+        return channels.computeIfAbsent(new Direction(from, to), _ -> new Channel());
     }
 
     private Port port(HostName host) {
@@ -71,17 +71,17 @@ final class SimulatedNetwork {
     boolean canReach(HostName a, HostName b) {
         return isUp(a)
                 && isUp(b)
-                && apart.contains(a) == apart.contains(b)
+                && partitioned.contains(a) == partitioned.contains(b)
                 && !isolated.contains(a)
                 && !isolated.contains(b);
     }
 
     /// Connects two servers as soon as that is possible.
     void connect(HostName a, HostName b) {
-        schedule.around(
-                RECONNECT,
+        schedule.afterRandomDelay(
+                RECONNECT_MILLIS,
                 () -> {
-                    if (line(a, b).up) {
+                    if (channel(a, b).up) {
                         return;
                     }
                     if (canReach(a, b)) {
@@ -94,37 +94,37 @@ final class SimulatedNetwork {
     }
 
     private void open(HostName from, HostName to) {
-        line(from, to).up = true;
-        arrive(from, port(to), false, there -> there.connected(from));
+        channel(from, to).up = true;
+        scheduleDelivery(from, port(to), false, receiver -> receiver.connected(from));
     }
 
-    /// Breaks the connection between two servers, which begin anew.
-    void cut(HostName a, HostName b) {
-        if (line(a, b).up) {
-            for (var line : List.of(line(a, b), line(b, a))) {
-                line.life++;
-                line.up = false;
+    /// Breaks the connection between two servers, which then reconnect.
+    void disconnect(HostName a, HostName b) {
+        if (channel(a, b).up) {
+            for (var channel : List.of(channel(a, b), channel(b, a))) {
+                channel.generation++;
+                channel.up = false;
             }
             connect(a, b);
         }
     }
 
-    /// A host has lost all its connections.
-    void down(HostName host) {
+    /// Breaks all connections of a crashed server.
+    void disconnectAll(HostName host) {
         for (var other : ports.keySet()) {
             if (!other.equals(host) && isServer.test(other)) {
-                cut(host, other);
+                disconnect(host, other);
             }
         }
     }
 
-    /// These hosts reach only each other, and the rest only each other.
-    void partition(Set<HostName> some) {
-        apart.clear();
-        apart.addAll(some);
-        for (var way : List.copyOf(lines.keySet())) {
-            if (!canReach(way.from, way.to)) {
-                cut(way.from, way.to);
+    /// Partitions the network between the given hosts and all others.
+    void partition(Set<HostName> hosts) {
+        partitioned.clear();
+        partitioned.addAll(hosts);
+        for (var direction : List.copyOf(channels.keySet())) {
+            if (!canReach(direction.from, direction.to)) {
+                disconnect(direction.from, direction.to);
             }
         }
     }
@@ -132,12 +132,12 @@ final class SimulatedNetwork {
     /// Cuts these hosts off from all others until the next call, regardless of [#heal].
     void isolate(Set<HostName> hosts) {
         isolated = Set.copyOf(hosts);
-        partition(Set.copyOf(apart));
+        partition(Set.copyOf(partitioned));
     }
 
-    /// From now on all goes well.
+    /// Removes the partition and stops injecting faults.
     void heal() {
-        apart.clear();
+        partitioned.clear();
         faults = Faults.NONE;
     }
 
@@ -147,27 +147,28 @@ final class SimulatedNetwork {
             return;
         }
         boolean servers = isServer.test(from) && isServer.test(to);
-        if (servers ? !line(from, to).up : !canReach(from, to)) {
+        if (servers ? !channel(from, to).up : !canReach(from, to)) {
             return;
         }
-        arrive(from, port, faults.disorder(), there -> there.received(from, frame));
+        scheduleDelivery(from, port, faults.disorder(), receiver -> receiver.received(from, frame));
         if (schedule.chance(faults.repetition())) {
-            arrive(from, port, true, there -> there.received(from, frame));
+            scheduleDelivery(from, port, true, receiver -> receiver.received(from, frame));
         }
     }
 
-    private void arrive(HostName from, Port to, boolean disorder, Consumer<Port> event) {
-        var line = line(from, to.name());
-        int life = line.life;
-        long arrival = schedule.now() + schedule.random.nextLong(2 * DELAY + 1);
-        if (!disorder) {
-            arrival = Math.max(arrival, line.lastArrival);
-            line.lastArrival = arrival;
+    private void scheduleDelivery(
+            HostName from, Port to, boolean mayReorder, Consumer<Port> event) {
+        var channel = channel(from, to.name());
+        int generation = channel.generation;
+        long arrival = schedule.now() + schedule.random.nextLong(2 * DELAY_MILLIS + 1);
+        if (!mayReorder) {
+            arrival = Math.max(arrival, channel.lastArrival);
+            channel.lastArrival = arrival;
         }
         schedule.after(
                 arrival - schedule.now(),
                 () -> {
-                    if (line.life == life && to.isUp()) {
+                    if (channel.generation == generation && to.isUp()) {
                         event.accept(to);
                     }
                 });

@@ -32,8 +32,8 @@ import java.util.stream.IntStream;
 /// ```
 public final class Simulation {
 
-    private static final long TROUBLE = 3000;
-    private static final long LONGEST = 300_000;
+    private static final long FAULT_PERIOD_MILLIS = 3000;
+    private static final long TIME_LIMIT_MILLIS = 300_000;
 
     private final Schedule schedule;
     private final SimulatedNetwork network;
@@ -78,7 +78,9 @@ public final class Simulation {
         this.faults = faults;
         schedule = new Schedule(new SplittableRandom(seed));
         network = new SimulatedNetwork(schedule, faults, plan.servers::contains);
-        var options = LoopOptions.defaults(this::refused).withBytesPerPeer(plan.bytesPerPeer);
+        var options =
+                LoopOptions.defaults(this::failOnUnexpectedWarning)
+                        .withBytesPerPeer(plan.bytesPerPeer);
         for (var name : plan.servers) {
             var setup = new HostSetup(plan.code, name, plan.servers, plan.parameters);
             hosts.add(
@@ -88,7 +90,7 @@ public final class Simulation {
         IntStream.range(0, plan.clients.count).forEach(index -> addClient(plan, index));
     }
 
-    private void refused(String report) {
+    private void failOnUnexpectedWarning(String report) {
         if (report.startsWith("paused:")
                 || (expectsForeignPeer && report.contains("another cluster"))) {
             return;
@@ -117,13 +119,13 @@ public final class Simulation {
     public void run(Predicate<Simulation> done) {
         try {
             begin();
-            while (schedule.now() < TROUBLE) {
+            while (schedule.now() < FAULT_PERIOD_MILLIS) {
                 schedule.step();
             }
             network.heal();
             hosts.forEach(SimulatedHost::heal);
             while (!isDone() || !done.test(this)) {
-                if (schedule.now() > LONGEST) {
+                if (schedule.now() > TIME_LIMIT_MILLIS) {
                     throw new AssertionError("the simulation did not finish within its time limit");
                 }
                 schedule.step();
@@ -157,7 +159,7 @@ public final class Simulation {
         expectsForeignPeer = true;
         var host = hosts.get(server);
         host.useDiskOf(other.hosts.get(server));
-        long end = schedule.now() + LONGEST;
+        long end = schedule.now() + TIME_LIMIT_MILLIS;
         while (host.hasForeignDisk() || !host.isUp()) {
             if (schedule.now() > end) {
                 throw new AssertionError(
@@ -199,36 +201,37 @@ public final class Simulation {
                 network.connect(host.name(), other.name());
             }
         }
-        clients.forEach(SimulatedClient::ask);
-        trouble(faults.crashes(), () -> any().crashSoon());
-        trouble(faults.fullDisks(), () -> any().fillDisk());
-        trouble(faults.clockJumps(), () -> any().jump());
-        trouble(faults.cuts(), () -> network.cut(any().name(), any().name()));
-        trouble(faults.partitions(), this::partition);
+        clients.forEach(SimulatedClient::startRequest);
+        scheduleFault(faults.crashes(), () -> randomHost().crashSoon());
+        scheduleFault(faults.fullDisks(), () -> randomHost().fillDisk());
+        scheduleFault(faults.clockJumps(), () -> randomHost().jumpClock());
+        scheduleFault(
+                faults.cuts(), () -> network.disconnect(randomHost().name(), randomHost().name()));
+        scheduleFault(faults.partitions(), this::partition);
     }
 
-    private void trouble(long each, Runnable event) {
+    private void scheduleFault(long meanInterval, Runnable event) {
         schedule.every(
-                each,
+                meanInterval,
                 () -> {
-                    if (schedule.now() < TROUBLE) {
+                    if (schedule.now() < FAULT_PERIOD_MILLIS) {
                         event.run();
                     }
                 });
     }
 
-    private SimulatedHost any() {
+    private SimulatedHost randomHost() {
         return hosts.get(schedule.random.nextInt(hosts.size()));
     }
 
     private void partition() {
-        var some = new HashSet<HostName>();
+        var side = new HashSet<HostName>();
         for (var host : hosts) {
             if (schedule.random.nextBoolean()) {
-                some.add(host.name());
+                side.add(host.name());
             }
         }
-        network.partition(some);
+        network.partition(side);
     }
 
     private boolean isDone() {
@@ -247,8 +250,8 @@ public final class Simulation {
     }
 
     /// Returns a counter's total over all servers.
-    public long count(Counters.Count what) {
-        return hosts.stream().mapToLong(host -> host.counters().get(what)).sum();
+    public long count(Counters.Count counter) {
+        return hosts.stream().mapToLong(host -> host.counters().get(counter)).sum();
     }
 
     /// Returns the completed requests, grouped by client.

@@ -31,28 +31,28 @@ class DiskJournalTest {
 
     @TempDir private Path folder;
 
-    /// Opens the folder, and gives what it has kept.
-    private List<String> kept() throws IOException {
+    /// Opens the directory and returns the snapshot and records that it replays.
+    private List<String> recover() throws IOException {
         try (var journal = DiskJournal.open(folder, OWNER)) {
             return replay(journal);
         }
     }
 
     private static List<String> replay(Journal journal) throws IOException {
-        var kept = new ArrayList<String>();
+        var records = new ArrayList<String>();
         journal.replay(
                 new Journal.Replay() {
                     @Override
                     public void snapshot(byte[] state) {
-                        kept.add("snapshot " + new String(state, UTF_8));
+                        records.add("snapshot " + new String(state, UTF_8));
                     }
 
                     @Override
                     public void changes(ByteBuffer changes) {
-                        kept.add(UTF_8.decode(changes).toString());
+                        records.add(UTF_8.decode(changes).toString());
                     }
                 });
-        return kept;
+        return records;
     }
 
     private void write(String... changes) throws IOException {
@@ -69,14 +69,14 @@ class DiskJournalTest {
     }
 
     @Test
-    void keepsWhatWasWritten() throws IOException {
+    void recoveryReplaysAllWrittenRecordsInOrder() throws IOException {
         write("one", "two");
         write("three");
-        assertEquals(List.of("one", "two", "three"), kept());
+        assertEquals(List.of("one", "two", "three"), recover());
     }
 
     @Test
-    void cutsATornEnd() throws IOException {
+    void recoveryTruncatesTornFinalWrite() throws IOException {
         write("one", "two", "three");
         try (var disk = FolderDisk.open(folder)) {
             // A crash during the third write leaves the mark at the second.
@@ -84,29 +84,29 @@ class DiskJournalTest {
         }
         var file = Files.readAllBytes(journal(1));
         Files.write(journal(1), Arrays.copyOf(file, file.length - 2));
-        assertEquals(List.of("one", "two"), kept());
+        assertEquals(List.of("one", "two"), recover());
         write("four");
         assertTrue(Files.readString(Path.of(journal(1) + ".torn"), ISO_8859_1).endsWith("thr"));
-        assertEquals(List.of("one", "two", "four"), kept());
+        assertEquals(List.of("one", "two", "four"), recover());
     }
 
-    /// A crash leaves what a journal has reserved.
+    /// A crash leaves the journal's preallocated space as trailing zeros.
     @Test
-    void cutsZerosBehindTheEnd() throws IOException {
+    void recoveryDiscardsTrailingZeros() throws IOException {
         write("one");
         Files.write(journal(1), new byte[1000], StandardOpenOption.APPEND);
         write("two");
-        assertEquals(List.of("one", "two"), kept());
+        assertEquals(List.of("one", "two"), recover());
     }
 
     @Test
-    void refusesDamageInTheMiddle() throws IOException {
+    void recoveryRejectsCorruptRecordInMiddleOfJournal() throws IOException {
         write("one", "two", "three");
         var file = Files.readAllBytes(journal(1));
         int two = new String(file, ISO_8859_1).indexOf("two");
         file[two]++;
         Files.write(journal(1), file);
-        var refusal = assertThrows(IOException.class, this::kept);
+        var refusal = assertThrows(IOException.class, this::recover);
         assertTrue(refusal.getMessage().contains("damaged"), refusal.getMessage());
         assertTrue(
                 refusal.getMessage().contains(journal(1) + ", offset " + (two - 20)),
@@ -123,22 +123,22 @@ class DiskJournalTest {
             Arrays.fill(damaged, offset, offset + length, (byte) 0);
             damaged[offset] = (byte) ~intact[offset];
             Files.write(journal(1), damaged);
-            assertThrows(IOException.class, this::kept, "offset=" + offset);
+            assertThrows(IOException.class, this::recover, "offset=" + offset);
             assertArrayEquals(damaged, Files.readAllBytes(journal(1)));
         }
     }
 
     @Test
-    void refusesAFolderWithoutAJournal() throws IOException {
+    void recoveryRejectsMissingFirstJournalFile() throws IOException {
         write("one");
         write("two");
         Files.delete(journal(1));
-        var refusal = assertThrows(IOException.class, this::kept);
+        var refusal = assertThrows(IOException.class, this::recover);
         assertTrue(refusal.getMessage().contains("missing"), refusal.getMessage());
     }
 
     @Test
-    void refusesTheFolderOfAnotherHost() throws IOException {
+    void openRejectsDataDirectoryOfAnotherHost() throws IOException {
         write("one");
         var refusal =
                 assertThrows(
@@ -150,15 +150,15 @@ class DiskJournalTest {
     }
 
     @Test
-    void refusesAFolderThatIsInUse() throws IOException {
+    void openRejectsLockedDataDirectory() throws IOException {
         try (var _ = DiskJournal.open(folder, OWNER)) {
-            var refusal = assertThrows(IOException.class, this::kept);
+            var refusal = assertThrows(IOException.class, this::recover);
             assertTrue(refusal.getMessage().contains("in use"), refusal.getMessage());
         }
     }
 
     @Test
-    void putsASnapshotInThePlaceOfJournals() throws IOException {
+    void snapshotReplacesEarlierJournalFiles() throws IOException {
         write("one");
         try (var journal = DiskJournal.open(folder, OWNER)) {
             var _ = replay(journal);
@@ -166,12 +166,12 @@ class DiskJournalTest {
             journal.snapshot(() -> "of two".getBytes(UTF_8));
             var _ = journal.write(ByteBuffer.wrap("three".getBytes(UTF_8))).join();
         }
-        assertEquals(List.of("snapshot of two", "three"), kept());
+        assertEquals(List.of("snapshot of two", "three"), recover());
         assertTrue(Files.notExists(journal(1)) && Files.notExists(journal(2)));
     }
 
     @Test
-    void refusesADamagedSnapshot() throws IOException {
+    void recoveryRejectsDamagedSnapshot() throws IOException {
         write("one");
         try (var journal = DiskJournal.open(folder, OWNER)) {
             var _ = replay(journal);
@@ -179,7 +179,7 @@ class DiskJournalTest {
         }
         var snapshot = folder.resolve(Recovery.name(Recovery.SNAPSHOT, 2));
         Files.write(snapshot, new byte[] {1}, StandardOpenOption.TRUNCATE_EXISTING);
-        var refusal = assertThrows(IOException.class, this::kept);
+        var refusal = assertThrows(IOException.class, this::recover);
         assertTrue(refusal.getMessage().contains(snapshot + ", offset "), refusal.getMessage());
     }
 
@@ -189,7 +189,7 @@ class DiskJournalTest {
         var intact = Files.readAllBytes(journal(1));
         for (int length = 0; length < intact.length; length++) {
             Files.write(journal(1), Arrays.copyOf(intact, length));
-            assertThrows(IOException.class, this::kept, "length=" + length);
+            assertThrows(IOException.class, this::recover, "length=" + length);
             assertEquals(length, Files.size(journal(1)));
         }
     }
@@ -199,7 +199,7 @@ class DiskJournalTest {
         write("one");
         write("two");
         Files.delete(journal(2));
-        var refusal = assertThrows(IOException.class, this::kept);
+        var refusal = assertThrows(IOException.class, this::recover);
         assertTrue(refusal.getMessage().contains("2 to 2 are missing"), refusal.getMessage());
     }
 
@@ -207,6 +207,6 @@ class DiskJournalTest {
     void ignoresATornCommitMark() throws IOException {
         write("one");
         Files.write(folder.resolve(CommitMark.FILE), new byte[7]);
-        assertEquals(List.of("one"), kept());
+        assertEquals(List.of("one"), recover());
     }
 }

@@ -9,51 +9,51 @@ import java.util.function.Function;
 /// Runs a generated method once for each combination of its nondeterministic choices.
 final class ChoiceEnumerator {
 
-    /// What was chosen so far and between how many.
+    /// The option selected at each choice point of the current run.
     private final List<Integer> chosen = new ArrayList<>();
 
-    private final List<Integer> options = new ArrayList<>();
-    private int next;
+    private final List<Integer> optionCounts = new ArrayList<>();
+    private int position;
 
     private ChoiceEnumerator() {}
 
-    /// The results of all runs, one for each way to choose.
+    /// Returns the result of one run for each combination of choices.
     ///
-    /// @param choice the type of what chooses, where there is anything to choose
-    static <T> List<T> all(Optional<Class<?>> choice, Function<Object, T> run) {
+    /// @param choice the generated `Choice` interface, or empty if the project has none
+    static <T> List<T> runAll(Optional<Class<?>> choice, Function<Object, T> run) {
         if (choice.isEmpty()) {
             return List.of(run.apply(List.of()));
         }
-        var script = new ChoiceEnumerator();
+        var enumerator = new ChoiceEnumerator();
         var results = new ArrayList<T>();
-        var player = script.player(choice.get());
+        var choiceProxy = enumerator.choiceProxy(choice.get());
         do {
-            script.next = 0;
-            results.add(run.apply(player));
-        } while (script.advance());
+            enumerator.position = 0;
+            results.add(run.apply(choiceProxy));
+        } while (enumerator.advance());
         return results;
     }
 
-    private Object player(Class<?> choice) {
+    private Object choiceProxy(Class<?> choice) {
         return Proxy.newProxyInstance(
                 choice.getClassLoader(),
                 new Class<?>[] {choice},
-                (_, _, arguments) -> among((Integer) arguments[0]));
+                (_, _, arguments) -> choose((Integer) arguments[0]));
     }
 
-    private int among(int count) {
-        if (next == chosen.size()) {
+    private int choose(int count) {
+        if (position == chosen.size()) {
             chosen.add(0);
-            options.add(count);
+            optionCounts.add(count);
         }
-        return chosen.get(next++);
+        return chosen.get(position++);
     }
 
-    /// On to the next way; false when there is none.
+    /// Advances to the next combination of choices. Returns false if none is left.
     private boolean advance() {
-        while (!chosen.isEmpty() && chosen.getLast() + 1 >= options.getLast()) {
+        while (!chosen.isEmpty() && chosen.getLast() + 1 >= optionCounts.getLast()) {
             chosen.removeLast();
-            options.removeLast();
+            optionCounts.removeLast();
         }
         if (chosen.isEmpty()) {
             return false;

@@ -28,34 +28,36 @@ final class CodecRoundTrip {
                 .orElseThrow();
     }
 
-    /// Distinct messages so far.
-    long messages() {
+    /// Returns the number of distinct messages tested so far.
+    long messageCount() {
         return seen.size();
     }
 
-    /// What became of a message of these packets that did not survive; nothing when all did.
-    Optional<String> lost(List<?> packets) {
-        return packets.stream().flatMap(packet -> lost(packet).stream()).findFirst();
+    /// Describes the first message in the packets that does not round-trip, if any.
+    Optional<String> findFailure(List<?> packets) {
+        return packets.stream().flatMap(packet -> findFailure(packet).stream()).findFirst();
     }
 
-    private Optional<String> lost(Object packet) {
+    private Optional<String> findFailure(Object packet) {
         try {
             var accessor = packet.getClass().getMethod("message");
             var message = accessor.invoke(packet);
-            return seen.add(message) ? lostMessage(message) : Optional.empty();
+            return seen.add(message) ? testMessage(message) : Optional.empty();
         } catch (ReflectiveOperationException e) {
             return Optional.of("cannot read a sent packet: " + e.getMessage());
         }
     }
 
-    private Optional<String> lostMessage(Object message) throws IllegalAccessException {
+    private Optional<String> testMessage(Object message) throws IllegalAccessException {
         if (encode.isEmpty() || decode.isEmpty()) {
             return Optional.of("there is no codec for " + message);
         }
         try {
             var bytes = encode.get().invoke(null, message);
-            var back = decode.get().invoke(null, bytes);
-            return message.equals(back) ? Optional.empty() : Optional.of("decoded as " + back);
+            var decoded = decode.get().invoke(null, bytes);
+            return message.equals(decoded)
+                    ? Optional.empty()
+                    : Optional.of("decoded as " + decoded);
         } catch (InvocationTargetException e) {
             return Optional.of(
                     "the codec threw %s for %s".formatted(e.getTargetException(), message));

@@ -23,27 +23,27 @@ import java.util.Set;
 /// Compares generated code with its model on initial states and recorded action evaluations.
 public final class Comparison {
 
-    /// Mismatches that are kept to be shown.
-    private static final int SHOWN = 10;
+    /// The maximum number of mismatches that are kept for the report.
+    private static final int MAX_REPORTED = 10;
 
     /// The number of irrelevant messages added to an inbox, to test that an action ignores
     /// them.
-    private static final int NOISE = 4;
+    private static final int IRRELEVANT_MESSAGES = 4;
 
-    private final ValueTranslator mirror;
+    private final ValueTranslator translator;
     private final Runner runner;
-    private final CodecRoundTrip wire;
+    private final CodecRoundTrip codec;
     private final Instance instance;
-    private final List<Difference> shown = new ArrayList<>();
-    private final Set<Message> sent = new LinkedHashSet<>();
+    private final List<Difference> reported = new ArrayList<>();
+    private final Set<Message> sentMessages = new LinkedHashSet<>();
     private long cells;
     private long starts;
     private long differing;
 
     public Comparison(Target target, Instance instance) {
-        this.mirror = new ValueTranslator(target);
-        this.runner = new Runner(target, mirror, instance);
-        this.wire = new CodecRoundTrip(target);
+        this.translator = new ValueTranslator(target);
+        this.runner = new Runner(target, translator, instance);
+        this.codec = new CodecRoundTrip(target);
         this.instance = instance;
     }
 
@@ -58,21 +58,21 @@ public final class Comparison {
         return starts;
     }
 
-    /// Distinct messages that went through the codec.
+    /// Returns the number of distinct messages that were encoded and decoded.
     public long messages() {
-        return wire.messages();
+        return codec.messageCount();
     }
 
     public long differing() {
         return differing;
     }
 
-    /// The first few differences.
+    /// Returns the first few differences.
     public List<Difference> shown() {
-        return List.copyOf(shown);
+        return List.copyOf(reported);
     }
 
-    /// Compares the start of every host.
+    /// Compares the initial state of every host.
     public void compareStarts() {
         for (int i = 0; i < instance.hosts().size(); i++) {
             starts++;
@@ -85,10 +85,10 @@ public final class Comparison {
         var where = "initial state of " + host;
         try {
             var outcome = role.start().apply(instance.local(index));
-            var expected = answer(host, outcome, List.of());
-            note(where, expected, runner.start(host, role.state()));
+            var expected = toResult(host, outcome, List.of());
+            compareResults(where, expected, runner.initialStates(host, role.state()));
         } catch (RuntimeException e) {
-            differs(where, "an initial state", "cannot be compared: " + reason(e));
+            recordMismatch(where, "an initial state", "cannot be compared: " + reason(e));
         }
     }
 
@@ -99,16 +99,20 @@ public final class Comparison {
             return;
         }
         cells++;
-        var where = where(cell);
+        var where = describeCell(cell);
         try {
             var expected =
-                    answer(cell.host().orElseThrow(), cell.answer(), runner.values(cell.state()));
-            note(where, expected, runner.run(cell, cell.read().map(this::read)));
-            if (cell.action() instanceof ReadInbox<?, ?> reading) {
-                compareWithNoise(cell, reading, expected);
+                    toResult(
+                            cell.host().orElseThrow(),
+                            cell.answer(),
+                            runner.stateValues(cell.state()));
+            compareResults(
+                    where, expected, runner.run(cell, cell.read().map(this::translateInput)));
+            if (cell.action() instanceof ReadInbox<?, ?> inboxAction) {
+                compareWithIrrelevantMessages(cell, inboxAction, expected);
             }
         } catch (RuntimeException e) {
-            differs(where, "an outcome", "cannot be compared: " + reason(e));
+            recordMismatch(where, "an outcome", "cannot be compared: " + reason(e));
         }
     }
 
@@ -116,31 +120,32 @@ public final class Comparison {
         return Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
     }
 
-    private Object read(Object read) {
-        return mirror.present(read);
+    private Object translateInput(Object input) {
+        return translator.translateNonNull(input);
     }
 
-    /// What an action does not read must make no difference to it.
-    private <M extends Message> void compareWithNoise(
-            Cell cell, ReadInbox<?, M> reading, Answer expected) {
+    /// Repeats the comparison after adding messages that the action's `reads` filter rejects
+    /// to its inbox. They must not change the outcome.
+    private <M extends Message> void compareWithIrrelevantMessages(
+            Cell cell, ReadInbox<?, M> inboxAction, ActionResult expected) {
         var type = typeOf(cell).message().orElseThrow();
         @SuppressWarnings("unchecked")
         var inbox = (Inbox<M>) cell.read().orElseThrow();
         var packets = new ArrayList<>(inbox.packets());
-        for (var message : sent) {
+        for (var message : sentMessages) {
             @SuppressWarnings("unchecked")
             var other = type.isInstance(message) ? Optional.of((M) message) : Optional.<M>empty();
-            other.filter(it -> !reading.reads(it))
-                    .filter(_ -> packets.size() < inbox.size() + NOISE)
+            other.filter(it -> !inboxAction.reads(it))
+                    .filter(_ -> packets.size() < inbox.size() + IRRELEVANT_MESSAGES)
                     .ifPresent(
                             it -> packets.addFirst(new Packet<>(inbox.host(), inbox.host(), it)));
         }
         if (packets.size() > inbox.size()) {
-            var noisy = mirror.present(new Inbox<>(inbox.host(), packets));
-            note(
-                    where(cell) + " with irrelevant messages added",
+            var paddedInbox = translator.translateNonNull(new Inbox<>(inbox.host(), packets));
+            compareResults(
+                    describeCell(cell) + " with irrelevant messages added",
                     expected,
-                    runner.run(cell, Optional.of(noisy)));
+                    runner.run(cell, Optional.of(paddedInbox)));
         }
     }
 
@@ -148,84 +153,91 @@ public final class Comparison {
         return instance.model().action(cell.action().getClass().getSimpleName()).orElseThrow();
     }
 
-    private static String where(Cell cell) {
+    private static String describeCell(Cell cell) {
         return "%s at %s in %s%s"
                 .formatted(
                         cell.action(),
                         cell.host().map(HostId::toString).orElse("no host"),
                         cell.state(),
-                        cell.read().map(read -> " reading " + read).orElse(""));
+                        cell.read().map(input -> " reading " + input).orElse(""));
     }
 
-    /// What the model answers, in generated values.
-    private Answer answer(HostId host, Outcome<?> outcome, List<?> state) {
+    /// Converts the model's outcome to a result that holds instances of the generated
+    /// classes.
+    private ActionResult toResult(HostId host, Outcome<?> outcome, List<?> state) {
         return switch (outcome) {
-            case Outcome.Skip<?>(var reason) -> new Answer.Skipped(reason);
-            case Outcome.Stay<?>() -> new Answer.Moves(List.of(new Answer.Move(state, List.of())));
-            case Outcome.Move<?> move -> new Answer.Moves(List.of(move(host, move)));
+            case Outcome.Skip<?>(var reason) -> new ActionResult.Skipped(reason);
+            case Outcome.Stay<?>() ->
+                    new ActionResult.Moves(List.of(new ActionResult.Move(state, List.of())));
+            case Outcome.Move<?> move -> new ActionResult.Moves(List.of(translateMove(host, move)));
             case Outcome.OneOf<?>(var moves) ->
-                    new Answer.Moves(moves.stream().map(move -> move(host, move)).toList());
+                    new ActionResult.Moves(
+                            moves.stream().map(move -> translateMove(host, move)).toList());
         };
     }
 
-    private Answer.Move move(HostId host, Outcome.Move<?> move) {
+    private ActionResult.Move translateMove(HostId host, Outcome.Move<?> move) {
         var packets = new ArrayList<>();
         for (var send : move.sent()) {
-            sent.add(send.message());
-            packets.add(mirror.present(new Packet<>(host, send.to(), send.message())));
+            sentMessages.add(send.message());
+            packets.add(translator.translateNonNull(new Packet<>(host, send.to(), send.message())));
         }
-        return new Answer.Move(runner.values(move.next()), packets);
+        return new ActionResult.Move(runner.stateValues(move.next()), packets);
     }
 
-    private void note(String where, Answer expected, Answer got) {
-        if (!same(expected, got)) {
-            differs(where, expected.toString(), got.toString());
+    private void compareResults(String where, ActionResult expected, ActionResult actual) {
+        if (!sameResult(expected, actual)) {
+            recordMismatch(where, expected.toString(), actual.toString());
         }
-        if (got instanceof Answer.Moves(var moves)) {
+        if (actual instanceof ActionResult.Moves(var moves)) {
             for (var move : moves) {
-                wire.lost(move.sent()).ifPresent(lost -> differs(where, "the same message", lost));
+                codec.findFailure(move.sent())
+                        .ifPresent(failure -> recordMismatch(where, "the same message", failure));
             }
         }
     }
 
-    private void differs(String where, String expected, String got) {
+    private void recordMismatch(String where, String expected, String actual) {
         differing++;
-        if (shown.size() < SHOWN) {
-            shown.add(new Difference(where, expected, got));
+        if (reported.size() < MAX_REPORTED) {
+            reported.add(new Difference(where, expected, actual));
         }
     }
 
-    private boolean same(Answer expected, Answer got) {
-        if (expected instanceof Answer.Moves(var wanted)
-                && got instanceof Answer.Moves(var found)) {
-            return wanted.size() == found.size() && sameMoves(wanted, found);
+    private boolean sameResult(ActionResult expected, ActionResult actual) {
+        if (expected instanceof ActionResult.Moves(var expectedMoves)
+                && actual instanceof ActionResult.Moves(var actualMoves)) {
+            return expectedMoves.size() == actualMoves.size()
+                    && sameMoves(expectedMoves, actualMoves);
         }
         // No move at all means that the action is not enabled.
-        var none = expected instanceof Answer.Moves(var moves) && moves.isEmpty();
-        return none ? got instanceof Answer.Skipped : expected.equals(got);
+        var isDisabled = expected instanceof ActionResult.Moves(var moves) && moves.isEmpty();
+        return isDisabled ? actual instanceof ActionResult.Skipped : expected.equals(actual);
     }
 
-    /// The same moves; in which order they can be chosen says nothing.
-    private boolean sameMoves(List<Answer.Move> wanted, List<Answer.Move> found) {
-        var left = new ArrayList<>(found);
-        for (var move : wanted) {
-            var match = left.stream().filter(each -> sameMove(move, each)).findFirst();
+    /// Returns whether both lists contain the same moves, in any order.
+    private boolean sameMoves(
+            List<ActionResult.Move> expectedMoves, List<ActionResult.Move> actualMoves) {
+        var unmatched = new ArrayList<>(actualMoves);
+        for (var move : expectedMoves) {
+            var match = unmatched.stream().filter(each -> sameMove(move, each)).findFirst();
             if (match.isEmpty()) {
                 return false;
             }
-            left.remove(match.get());
+            unmatched.remove(match.get());
         }
         return true;
     }
 
-    private boolean sameMove(Answer.Move wanted, Answer.Move found) {
-        return wanted.state().equals(found.state())
-                && (wanted.sent().equals(found.sent())
+    private boolean sameMove(ActionResult.Move expected, ActionResult.Move actual) {
+        return expected.state().equals(actual.state())
+                && (expected.sent().equals(actual.sent())
                         || !instance.setup().network().ordered()
-                                && counted(wanted.sent()).equals(counted(found.sent())));
+                                && countOccurrences(expected.sent())
+                                        .equals(countOccurrences(actual.sent())));
     }
 
-    private static Map<Object, Integer> counted(List<?> packets) {
+    private static Map<Object, Integer> countOccurrences(List<?> packets) {
         var counts = new HashMap<Object, Integer>();
         packets.forEach(packet -> counts.merge(packet, 1, Integer::sum));
         return counts;

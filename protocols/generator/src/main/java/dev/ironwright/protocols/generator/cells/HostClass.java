@@ -18,22 +18,25 @@ final class HostClass {
 
     private final Class<?> type;
     private final Constructor<?> constructor;
-    private final List<Part> state;
+    private final List<ComponentReader> readers;
 
     /// Reads one state component from a generated host.
     @FunctionalInterface
-    private interface Part {
-        @Nullable Object of(Object host) throws ReflectiveOperationException;
+    private interface ComponentReader {
+        @Nullable Object read(Object host) throws ReflectiveOperationException;
     }
 
     /// @param components the names of the components of the state; none when it is not a record
     HostClass(Class<?> type, List<String> components) {
         this.type = type;
         this.constructor = type.getConstructors()[0];
-        this.state =
+        this.readers =
                 components.isEmpty()
-                        ? fields(type).filter(HostClass::changes).map(HostClass::part).toList()
-                        : components.stream().map(this::part).toList();
+                        ? fields(type)
+                                .filter(HostClass::isMutable)
+                                .map(HostClass::componentReader)
+                                .toList()
+                        : components.stream().map(this::componentReader).toList();
     }
 
     private static Stream<Field> fields(Class<?> type) {
@@ -41,30 +44,31 @@ final class HostClass {
                 .filter(field -> !Modifier.isStatic(field.getModifiers()));
     }
 
-    /// A state that is no record is the one field that is not given for good.
-    private static boolean changes(Field field) {
+    /// Returns whether the field is non-final. If the state is not a record, the host's only
+    /// non-final field holds it.
+    private static boolean isMutable(Field field) {
         return !Modifier.isFinal(field.getModifiers());
     }
 
-    private static Part part(Field field) {
+    private static ComponentReader componentReader(Field field) {
         field.setAccessible(true);
         return field::get;
     }
 
-    /// What the accessor says, whatever fields there are; the field where the model has an action of
-    /// that name.
-    private Part part(String name) {
+    /// Returns a reader that calls the component's accessor. If an action has taken the
+    /// accessor's name, the reader uses the field instead.
+    private ComponentReader componentReader(String name) {
         var accessor =
                 Arrays.stream(type.getMethods())
                         .filter(method -> method.getName().equals(name))
                         .filter(method -> method.getParameterCount() == 0)
                         .filter(method -> !isAction(method))
-                        .<Part>map(method -> method::invoke)
+                        .<ComponentReader>map(method -> method::invoke)
                         .findFirst();
         return accessor.or(() ->
                         fields(type)
                                 .filter(field -> field.getName().equals(name))
-                                .map(HostClass::part)
+                                .map(HostClass::componentReader)
                                 .findFirst())
                 .orElseThrow(() ->
                         new IllegalStateException(
@@ -77,14 +81,14 @@ final class HostClass {
         return method.getReturnType().getSimpleName().endsWith("Step");
     }
 
-    /// A host in this state.
+    /// Creates a host in the state with the given component values.
     ///
-    /// @param given what hosts are given, by type
-    Object make(Map<Class<?>, Object> given, List<?> values) {
+    /// @param dependencies the constructor arguments that precede the state, by type
+    Object newInstance(Map<Class<?>, Object> dependencies, List<?> values) {
         var arguments = new ArrayList<@Nullable Object>();
-        int infrastructure = constructor.getParameterCount() - values.size();
-        for (int i = 0; i < infrastructure; i++) {
-            arguments.add(given.get(constructor.getParameterTypes()[i]));
+        int dependencyCount = constructor.getParameterCount() - values.size();
+        for (int i = 0; i < dependencyCount; i++) {
+            arguments.add(dependencies.get(constructor.getParameterTypes()[i]));
         }
         arguments.addAll(values);
         try {
@@ -98,12 +102,12 @@ final class HostClass {
         }
     }
 
-    /// The values of the state.
-    List<@Nullable Object> state(Object host) {
+    /// Returns the values of the host's state components.
+    List<@Nullable Object> readState(Object host) {
         var values = new ArrayList<@Nullable Object>();
-        for (var part : state) {
+        for (var reader : readers) {
             try {
-                values.add(part.of(host));
+                values.add(reader.read(host));
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(
                         "cannot read the state of the host class " + type.getName(), e);
@@ -112,8 +116,8 @@ final class HostClass {
         return values;
     }
 
-    /// The method of an action.
-    Method method(String name) {
+    /// Returns the action method with the given name.
+    Method actionMethod(String name) {
         return Arrays.stream(type.getMethods())
                 .filter(method -> method.getName().equals(name))
                 .filter(HostClass::isAction)
@@ -125,8 +129,8 @@ final class HostClass {
                                         .formatted(type.getName(), name)));
     }
 
-    /// The method that gives a host as it starts.
-    Method start() {
+    /// Returns the factory method that creates a host in its initial state.
+    Method factoryMethod() {
         return Arrays.stream(type.getMethods())
                 .filter(method -> Modifier.isStatic(method.getModifiers()))
                 .filter(method -> method.getReturnType() == type)

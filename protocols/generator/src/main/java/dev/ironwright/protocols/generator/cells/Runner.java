@@ -21,80 +21,82 @@ import java.util.Optional;
 final class Runner {
 
     private final Target target;
-    private final ValueTranslator mirror;
+    private final ValueTranslator translator;
     private final Instance instance;
     private final Map<String, HostClass> classes = new HashMap<>();
     private final Map<String, Method> methods = new HashMap<>();
     private final Optional<Class<?>> choice;
 
-    Runner(Target target, ValueTranslator mirror, Instance instance) {
+    Runner(Target target, ValueTranslator translator, Instance instance) {
         this.target = target;
-        this.mirror = mirror;
+        this.translator = translator;
         this.instance = instance;
-        this.choice = target.ofRuntimeIfAny("Choice");
+        this.choice = target.findSupportClass("Choice");
     }
 
-    /// What the generated code does in this cell.
+    /// Runs the cell's action in the generated code and returns its result.
     ///
-    /// @param read what it reads beside the state, in generated values
-    Answer run(Cell cell, Optional<Object> read) {
+    /// @param read the action's packet or inbox, as an instance of a generated class
+    ActionResult run(Cell cell, Optional<Object> read) {
         var host = cell.host().orElseThrow();
-        var state = values(cell.state());
+        var state = stateValues(cell.state());
         var action = cell.action().getClass().getSimpleName();
-        var hosts = hostClass(cell.state().getClass(), instance.indexOf(host));
-        var method = methods.computeIfAbsent(action, name -> hosts.method(methodName(name)));
+        var hostClass = hostClass(cell.state().getClass(), instance.indexOf(host));
+        var method =
+                methods.computeIfAbsent(action, name -> hostClass.actionMethod(methodName(name)));
         var runs =
-                ChoiceEnumerator.all(
+                ChoiceEnumerator.runAll(
                         choice,
-                        player -> {
-                            var given = given(host);
-                            var acting = hosts.make(given, state);
+                        choiceProxy -> {
+                            var dependencies = dependencies(host);
+                            var generatedHost = hostClass.newInstance(dependencies, state);
                             var arguments = new ArrayList<@Nullable Object>(parameters(cell));
                             read.ifPresent(arguments::add);
                             if (method.getParameterCount() > arguments.size()) {
-                                arguments.add(player);
+                                arguments.add(choiceProxy);
                             }
-                            var step = invoke(method, acting, arguments);
-                            return answer(step, hosts.state(acting), given);
+                            var step = invoke(method, generatedHost, arguments);
+                            return toResult(step, hostClass.readState(generatedHost), dependencies);
                         });
-        return together(runs);
+        return mergeResults(runs);
     }
 
-    /// What the host is when it starts.
-    Answer start(HostId host, Class<?> state) {
-        var hosts = hostClass(state, instance.indexOf(host));
-        var method = hosts.start();
-        return together(
-                ChoiceEnumerator.all(
+    /// Runs the host's factory method and returns its possible initial states.
+    ActionResult initialStates(HostId host, Class<?> state) {
+        var hostClass = hostClass(state, instance.indexOf(host));
+        var method = hostClass.factoryMethod();
+        return mergeResults(
+                ChoiceEnumerator.runAll(
                         choice,
-                        player -> {
-                            var given = given(host);
-                            choice.ifPresent(type -> given.put(type, player));
+                        choiceProxy -> {
+                            var dependencies = dependencies(host);
+                            choice.ifPresent(type -> dependencies.put(type, choiceProxy));
                             var arguments = new ArrayList<@Nullable Object>();
                             for (var type : method.getParameterTypes()) {
-                                arguments.add(given.get(type));
+                                arguments.add(dependencies.get(type));
                             }
-                            var made = invoke(method, null, arguments);
-                            return made instanceof Answer thrown
+                            var generatedHost = invoke(method, null, arguments);
+                            return generatedHost instanceof ActionResult thrown
                                     ? thrown
-                                    : moved(hosts.state(made), given);
+                                    : moveResult(hostClass.readState(generatedHost), dependencies);
                         }));
     }
 
-    /// The values of a state: of its components, or itself.
-    List<@Nullable Object> values(Object state) {
+    /// Returns the translated components of a state record, or the translated state alone if
+    /// it is not a record.
+    List<@Nullable Object> stateValues(Object state) {
         return state.getClass().isRecord()
                         && instance.setup().roles().stream()
                                 .anyMatch(r -> r.state() == state.getClass())
-                ? mirror.components(state)
-                : Arrays.asList(mirror.of(state));
+                ? translator.translateComponents(state)
+                : Arrays.asList(translator.translate(state));
     }
 
     private HostClass hostClass(Class<?> state, int index) {
         var role = instance.role(index).state();
         return classes.computeIfAbsent(
                 role.getName(),
-                name -> new HostClass(target.load(hostName(name)), components(state, role)));
+                name -> new HostClass(target.load(hostClassName(name)), components(state, role)));
     }
 
     private static List<String> components(Class<?> state, Class<?> role) {
@@ -103,7 +105,7 @@ final class Runner {
                 : List.of();
     }
 
-    private String hostName(String state) {
+    private String hostClassName(String state) {
         var name = target.hosts().get(state);
         if (name == null) {
             throw new IllegalStateException("no class was generated for the role " + state);
@@ -119,32 +121,35 @@ final class Runner {
         return name;
     }
 
-    /// What every host is given, by type; an outbox that is new.
-    private Map<Class<?>, Object> given(HostId host) {
-        var given = new HashMap<Class<?>, Object>();
-        var self = mirror.present(host);
-        var local = target.ofRuntime("Local");
-        var outbox = target.ofRuntime("Outbox");
-        given.put(local, Records.construct(local, self, mirror.present(instance.hosts())));
+    /// Returns the `Local`, a new `Outbox` and the bounds for a host's constructor, by type.
+    private Map<Class<?>, Object> dependencies(HostId host) {
+        var dependencies = new HashMap<Class<?>, Object>();
+        var self = translator.translateNonNull(host);
+        var local = target.supportClass("Local");
+        var outbox = target.supportClass("Outbox");
+        dependencies.put(
+                local,
+                Records.construct(local, self, translator.translateNonNull(instance.hosts())));
         try {
-            given.put(outbox, outbox.getConstructors()[0].newInstance(self));
+            dependencies.put(outbox, outbox.getConstructors()[0].newInstance(self));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot instantiate the generated Outbox class", e);
         }
         var configured = BoundsType.configured(instance.bounds());
         if (target.types().containsKey(configured.getClass().getName())) {
-            var bounds = mirror.present(configured);
-            given.put(bounds.getClass(), bounds);
+            var bounds = translator.translateNonNull(configured);
+            dependencies.put(bounds.getClass(), bounds);
         }
-        return given;
+        return dependencies;
     }
 
-    /// The action's parameters but for the bounds, which hosts are given.
+    /// Returns the action's arguments, except the bounds, which the host's constructor
+    /// receives.
     private List<@Nullable Object> parameters(Cell cell) {
         var values = new ArrayList<@Nullable Object>();
         for (var component : Records.components(cell.action().getClass())) {
             if (!BoundsType.isPart(instance.bounds().getClass(), component.getType())) {
-                values.add(mirror.of(Records.get(component, cell.action())));
+                values.add(translator.translate(Records.get(component, cell.action())));
             }
         }
         return values;
@@ -154,48 +159,50 @@ final class Runner {
         try {
             return method.invoke(host, arguments.toArray());
         } catch (InvocationTargetException e) {
-            return new Answer.Threw(String.valueOf(e.getTargetException()));
+            return new ActionResult.Threw(String.valueOf(e.getTargetException()));
         } catch (IllegalAccessException | IllegalArgumentException e) {
-            return new Answer.Threw(e + " by " + method);
+            return new ActionResult.Threw(e + " by " + method);
         }
     }
 
-    private static Answer answer(Object step, List<?> state, Map<Class<?>, Object> given) {
-        if (step instanceof Answer thrown) {
+    private static ActionResult toResult(
+            Object step, List<?> state, Map<Class<?>, Object> dependencies) {
+        if (step instanceof ActionResult thrown) {
             return thrown;
         }
         return step.getClass().getSimpleName().equals("Skipped")
-                ? new Answer.Skipped(
+                ? new ActionResult.Skipped(
                         (String) Records.get(step.getClass().getRecordComponents()[0], step))
-                : moved(state, given);
+                : moveResult(state, dependencies);
     }
 
-    private static Answer moved(List<?> state, Map<Class<?>, Object> given) {
+    private static ActionResult moveResult(List<?> state, Map<Class<?>, Object> dependencies) {
         var outbox =
-                given.values().stream()
+                dependencies.values().stream()
                         .filter(each -> each.getClass().getSimpleName().endsWith("Outbox"))
                         .findFirst()
                         .orElseThrow();
         try {
             var sent = (List<?>) outbox.getClass().getMethod("drain").invoke(outbox);
-            return new Answer.Moves(List.of(new Answer.Move(state, sent)));
+            return new ActionResult.Moves(List.of(new ActionResult.Move(state, sent)));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot read the packets in the generated Outbox", e);
         }
     }
 
-    /// The answers of all ways to choose as one.
-    private static Answer together(List<Answer> answers) {
-        if (answers.size() == 1) {
-            return answers.getFirst();
+    /// Merges the results of all combinations of choices. A skip or an exception takes
+    /// precedence over moves.
+    private static ActionResult mergeResults(List<ActionResult> results) {
+        if (results.size() == 1) {
+            return results.getFirst();
         }
-        var moves = new ArrayList<Answer.Move>();
-        for (var answer : answers) {
-            if (!(answer instanceof Answer.Moves some)) {
-                return answer;
+        var moves = new ArrayList<ActionResult.Move>();
+        for (var result : results) {
+            if (!(result instanceof ActionResult.Moves alternatives)) {
+                return result;
             }
-            moves.addAll(some.moves());
+            moves.addAll(alternatives.moves());
         }
-        return new Answer.Moves(moves);
+        return new ActionResult.Moves(moves);
     }
 }

@@ -20,7 +20,7 @@ public record Target(
         Map<String, String> types,
         Optional<String> codec) {
 
-    /// A generated class.
+    /// Loads a generated class by its binary name.
     Class<?> load(String name) {
         try {
             return Class.forName(name, true, loader);
@@ -29,20 +29,23 @@ public record Target(
         }
     }
 
-    /// A class of the runtime, whose name may have been changed to keep out of the model's way.
-    Class<?> ofRuntime(String name) {
-        return ofRuntimeIfAny(name)
+    /// Loads a support class, which has the prefix `Host` if its name clashes with a model
+    /// type.
+    Class<?> supportClass(String name) {
+        return findSupportClass(name)
                 .orElseThrow(() ->
                         new IllegalStateException(
                                 "the generated project is missing the support class " + name));
     }
 
-    /// The same for what not every project needs.
-    Optional<Class<?>> ofRuntimeIfAny(String name) {
-        return Stream.of(name, "Host" + name).flatMap(each -> named(each).stream()).findFirst();
+    /// Loads a support class, or returns empty if the project does not include it.
+    Optional<Class<?>> findSupportClass(String name) {
+        return Stream.of(name, "Host" + name)
+                .flatMap(each -> tryLoadSupportClass(each).stream())
+                .findFirst();
     }
 
-    private Optional<Class<?>> named(String name) {
+    private Optional<Class<?>> tryLoadSupportClass(String name) {
         try {
             return Optional.of(Class.forName(runtime + "." + name, true, loader));
         } catch (ClassNotFoundException _) {

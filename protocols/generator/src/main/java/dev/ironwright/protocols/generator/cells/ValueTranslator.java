@@ -32,63 +32,64 @@ import java.util.TreeSet;
 /// Converts model values to instances of the corresponding generated classes.
 final class ValueTranslator {
 
-    /// What the language itself has and every generated project brings along.
-    private static final ImmutableSet<Class<?>> OF_RUNTIME =
+    /// The modelling API's types whose counterparts are support classes of the generated
+    /// project.
+    private static final ImmutableSet<Class<?>> SUPPORT_TYPES =
             ImmutableSet.of(Clock.class, HostId.class, Inbox.class, Packet.class);
 
     private final Target target;
-    private final IdentityHashMap<Object, Object> known = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Object> cache = new IdentityHashMap<>();
 
     ValueTranslator(Target target) {
         this.target = target;
     }
 
-    /// The same value in generated classes.
-    @Nullable Object of(@Nullable Object value) {
+    /// Returns an equivalent value that is built from the generated classes.
+    @Nullable Object translate(@Nullable Object value) {
         return switch (value) {
             case null -> null;
-            case Optional<?> optional -> optional.map(this::present);
-            case List<?> list -> list(list);
-            case SortedSet<?> set -> sorted(set);
-            case Set<?> set -> set(set);
-            case SortedMap<?, ?> map -> sorted(map);
-            case Map<?, ?> map -> map(map);
-            case Enum<?> constant -> constant(constant);
-            case Record record -> known.computeIfAbsent(record, _ -> record(record));
-            default -> plain(value);
+            case Optional<?> optional -> optional.map(this::translateNonNull);
+            case List<?> list -> translateList(list);
+            case SortedSet<?> set -> translateSorted(set);
+            case Set<?> set -> translateSet(set);
+            case SortedMap<?, ?> map -> translateSorted(map);
+            case Map<?, ?> map -> translateMap(map);
+            case Enum<?> constant -> translateEnum(constant);
+            case Record record -> cache.computeIfAbsent(record, _ -> translateRecord(record));
+            default -> requireJdkValue(value);
         };
     }
 
-    /// The same value, which is not null.
-    Object present(Object value) {
-        var mirrored = of(value);
-        if (mirrored == null) {
+    /// Translates a value that is not null.
+    Object translateNonNull(Object value) {
+        var translated = translate(value);
+        if (translated == null) {
             throw new IllegalStateException(
                     "conversion to a generated type returned null for " + value);
         }
-        return mirrored;
+        return translated;
     }
 
-    /// The values of a record's components.
-    List<@Nullable Object> components(Object record) {
+    /// Returns the translated values of a record's components.
+    List<@Nullable Object> translateComponents(Object record) {
         var values = new ArrayList<@Nullable Object>();
         for (var component : Records.components(record.getClass())) {
-            values.add(of(Records.get(component, record)));
+            values.add(translate(Records.get(component, record)));
         }
         return values;
     }
 
-    private Object record(Object record) {
-        return construct(generated(record.getClass()), components(record));
+    private Object translateRecord(Object record) {
+        return construct(generatedClass(record.getClass()), translateComponents(record));
     }
 
     private static Object construct(Class<?> type, List<@Nullable Object> components) {
         return Records.construct(type, components.toArray());
     }
 
-    private Class<?> generated(Class<?> type) {
-        if (OF_RUNTIME.contains(type)) {
-            return target.ofRuntime(type.getSimpleName());
+    private Class<?> generatedClass(Class<?> type) {
+        if (SUPPORT_TYPES.contains(type)) {
+            return target.supportClass(type.getSimpleName());
         }
         var name = target.types().get(type.getName());
         if (name == null) {
@@ -98,15 +99,15 @@ final class ValueTranslator {
         return target.load(name);
     }
 
-    private Object constant(Enum<?> constant) {
-        var type = generated(constant.getDeclaringClass());
+    private Object translateEnum(Enum<?> constant) {
+        var type = generatedClass(constant.getDeclaringClass());
         return Arrays.stream(type.getEnumConstants())
                 .filter(each -> ((Enum<?>) each).name().equals(constant.name()))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static Object plain(Object value) {
+    private static Object requireJdkValue(Object value) {
         var name = value.getClass().getName();
         if (!name.startsWith("java.")) {
             throw new IllegalStateException(
@@ -119,43 +120,43 @@ final class ValueTranslator {
         return value;
     }
 
-    private Object list(List<?> list) {
+    private Object translateList(List<?> list) {
         var values = new ArrayList<@Nullable Object>();
-        list.forEach(each -> values.add(of(each)));
+        list.forEach(each -> values.add(translate(each)));
         return list instanceof ImmutableList
-                ? ImmutableList.copyOf(present(values))
+                ? ImmutableList.copyOf(requireNonNullElements(values))
                 : Collections.unmodifiableList(values);
     }
 
-    private static List<Object> present(List<@Nullable Object> values) {
+    private static List<Object> requireNonNullElements(List<@Nullable Object> values) {
         return values.stream().map(each -> java.util.Objects.requireNonNull(each)).toList();
     }
 
-    private Object set(Set<?> set) {
+    private Object translateSet(Set<?> set) {
         var values = new LinkedHashSet<Object>();
-        set.forEach(each -> values.add(present(each)));
+        set.forEach(each -> values.add(translateNonNull(each)));
         return set instanceof ImmutableSet
                 ? ImmutableSet.copyOf(values)
                 : Collections.unmodifiableSet(values);
     }
 
-    private Object sorted(SortedSet<?> set) {
+    private Object translateSorted(SortedSet<?> set) {
         var values = new TreeSet<Object>();
-        set.forEach(each -> values.add(present(each)));
+        set.forEach(each -> values.add(translateNonNull(each)));
         return set instanceof ImmutableSortedSet ? ImmutableSortedSet.copyOfSorted(values) : values;
     }
 
-    private Object map(Map<?, ?> map) {
+    private Object translateMap(Map<?, ?> map) {
         var values = new LinkedHashMap<Object, Object>();
-        map.forEach((key, value) -> values.put(present(key), present(value)));
+        map.forEach((key, value) -> values.put(translateNonNull(key), translateNonNull(value)));
         return map instanceof ImmutableMap
                 ? ImmutableMap.copyOf(values)
                 : Collections.unmodifiableMap(values);
     }
 
-    private Object sorted(SortedMap<?, ?> map) {
+    private Object translateSorted(SortedMap<?, ?> map) {
         var values = new TreeMap<Object, Object>();
-        map.forEach((key, value) -> values.put(present(key), present(value)));
+        map.forEach((key, value) -> values.put(translateNonNull(key), translateNonNull(value)));
         return map instanceof ImmutableSortedMap ? ImmutableSortedMap.copyOfSorted(values) : values;
     }
 }

@@ -20,27 +20,28 @@ public final class Classpath {
     private Classpath() {}
 
     public static List<String> options() {
-        var places =
+        var classPath =
                 Stream.of(placeOf(ImmutableList.class), placeOf(PCollection.class), runtime())
                         .map(Path::toString)
                         .collect(Collectors.joining(File.pathSeparator));
         // Libraries that come with their sources are not compiled again.
         return List.of(
                 "-proc:none",
-                // Guava names annotations that nobody needs.
+                // Guava's class files refer to annotations that are not on the class path.
                 "-Xlint:all,-processing,-path,-classfile",
                 "-classpath",
-                places,
+                classPath,
                 "-sourcepath",
                 "none");
     }
 
-    /// The jar or folder with the runtime.
+    /// Returns the jar or folder that contains the server runtime.
     public static Path runtime() {
         return placeOf(NumberedSession.class);
     }
 
-    /// The jar or folder that a class came from; the root of the file system for one that has none.
+    /// Returns the jar or folder that a class was loaded from, or the file system's root if
+    /// it has no code source.
     public static Path placeOf(Class<?> type) {
         try {
             var source = type.getProtectionDomain().getCodeSource();

@@ -14,7 +14,7 @@ public record Compiled(Map<String, byte[]> classes, List<Fault> errors, List<Fau
         warnings = List.copyOf(warnings);
     }
 
-    /// Without warnings.
+    /// Creates a result without warnings.
     public Compiled(Map<String, byte[]> classes, List<Fault> errors) {
         this(classes, errors, List.of());
     }

@@ -16,11 +16,11 @@ import javax.lang.model.type.TypeKind;
 /// Finds overflow-checking replacements for calls to JDK methods that overflow silently.
 record ExactCalls(Trees trees, ExactText.Names names) {
 
-    /// The exact method instead of the one that is named here, or a whole call `reduce(…)` on the
-    /// same stream; empty when the method may stay, such as one that gives a fraction.
-    String of(TreePath path) {
+    /// Returns the overflow-checking replacement of the method at the path: a method name, or
+    /// a complete `reduce(…)` call for a stream's sum. Returns "" if none is needed.
+    String replacement(TreePath path) {
         var method = trees.getElement(path);
-        var type = returned(method);
+        var type = returnKind(method);
         if (method == null || type == TypeKind.DOUBLE || type == TypeKind.FLOAT) {
             return "";
         }
@@ -36,7 +36,7 @@ record ExactCalls(Trees trees, ExactText.Names names) {
     }
 
     /// Returns the name of the method if it is `Long.intValue` or similar, and otherwise "".
-    String narrowing(TreePath path) {
+    String narrowingMethod(TreePath path) {
         var method = trees.getElement(path);
         var name = method == null ? "" : method.getSimpleName().toString();
         return method != null
@@ -46,8 +46,9 @@ record ExactCalls(Trees trees, ExactText.Names names) {
                 : "";
     }
 
-    /// What a method returns.
-    static TypeKind returned(@Nullable Element method) {
+    /// Returns the kind of the method's return type, or `NONE` if the element is not a
+    /// method.
+    static TypeKind returnKind(@Nullable Element method) {
         return method instanceof ExecutableElement it
                 ? it.getReturnType().getKind()
                 : TypeKind.NONE;

@@ -18,12 +18,13 @@ import java.util.regex.Pattern;
 /// in a model, and so that hash collections iterate in the same order as in a model.
 public final class ExactText {
 
-    /// The word where it is more than the qualifier of a method.
-    private static final Pattern OTHER_MATH = Pattern.compile("\\bMath\\b(?!\\s*(\\.|::))");
+    /// Matches `Math` where it does not qualify a member, which suggests a model type of that
+    /// name.
+    private static final Pattern SHADOWED_MATH = Pattern.compile("\\bMath\\b(?!\\s*(\\.|::))");
 
     private ExactText() {}
 
-    /// The same files by path; what does not compile stays as it is.
+    /// Returns the rewritten files by path. Code that does not compile is left unchanged.
     ///
     /// @param exact the simple name of the runtime's class `Exact`
     public static Map<String, String> of(Map<String, String> sources, String exact) {
@@ -35,12 +36,13 @@ public final class ExactText {
     /// @param runtime maps the simple name of a runtime class to its name in the project
     public static Map<String, String> of(
             Map<String, String> sources, UnaryOperator<String> runtime) {
-        var hasOther = sources.values().stream().anyMatch(it -> OTHER_MATH.matcher(it).find());
-        var math = hasOther ? "java.lang.Math" : "Math";
+        var isMathShadowed =
+                sources.values().stream().anyMatch(it -> SHADOWED_MATH.matcher(it).find());
+        var math = isMathShadowed ? "java.lang.Math" : "Math";
         return InMemory.read(
                 sources,
                 Classpath.options(),
-                task -> rewritten(sources, (JavacTask) task, new Names(math, runtime), true));
+                task -> rewrite(sources, (JavacTask) task, new Names(math, runtime), true));
     }
 
     /// Rewrites only the collections, and leaves arithmetic unchanged.
@@ -50,7 +52,7 @@ public final class ExactText {
             Map<String, String> sources, List<String> options, String collections) {
         var names = new Names("Math", name -> collections + "." + name);
         return InMemory.read(
-                sources, options, task -> rewritten(sources, (JavacTask) task, names, false));
+                sources, options, task -> rewrite(sources, (JavacTask) task, names, false));
     }
 
     /// The names by which rewritten code refers to `Math` and the support classes.
@@ -60,7 +62,7 @@ public final class ExactText {
         }
     }
 
-    private static Map<String, String> rewritten(
+    private static Map<String, String> rewrite(
             Map<String, String> sources, JavacTask task, Names names, boolean exact) {
         try {
             var units = new ArrayList<CompilationUnitTree>();
@@ -76,7 +78,7 @@ public final class ExactText {
                 }
                 new StableCollectionWriter(trees, writer, names.runtime())
                         .scan(new TreePath(unit), null);
-                result.put(path, writer.written());
+                result.put(path, writer.editedText());
             }
             return result;
         } catch (IOException e) {

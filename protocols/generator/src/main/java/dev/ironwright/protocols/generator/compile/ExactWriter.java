@@ -51,22 +51,23 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
                     Map.entry(Tree.Kind.MULTIPLY_ASSIGNMENT, "multiplyExact"),
                     Map.entry(Tree.Kind.DIVIDE_ASSIGNMENT, "divideExact"));
 
-    private static final Map<Tree.Kind, String> STEPS =
+    private static final Map<Tree.Kind, String> INCREMENTS =
             Map.of(
                     Tree.Kind.PREFIX_INCREMENT, " + 1",
                     Tree.Kind.POSTFIX_INCREMENT, " + 1",
                     Tree.Kind.PREFIX_DECREMENT, " - 1",
                     Tree.Kind.POSTFIX_DECREMENT, " - 1");
 
-    /// What stands between two operands: blanks and comments, the operator, and more of these.
-    private static final Pattern BETWEEN =
+    /// Matches the text between two operands: the operator, and whitespace and comments
+    /// around it.
+    private static final Pattern OPERATOR_TEXT =
             Pattern.compile("((?:\\s|//[^\n]*\n|/\\*.*?\\*/)*)[-+*/](.*)", Pattern.DOTALL);
 
     private final Trees trees;
     private final SourcePositions positions;
     private final CompilationUnitTree unit;
     private final Overflow overflow;
-    private final PureExpressions repeatable;
+    private final PureExpressions pureExpressions;
     private final ExactCalls calls;
     private final ExactText.Names names;
     private final String text;
@@ -77,7 +78,7 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
         this.positions = trees.getSourcePositions();
         this.unit = unit;
         this.overflow = new Overflow(trees);
-        this.repeatable = new PureExpressions(trees);
+        this.pureExpressions = new PureExpressions(trees);
         this.calls = new ExactCalls(trees, names);
         this.names = names;
         this.text = text;
@@ -85,20 +86,20 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
 
     private record Edit(int from, int to, String text) {}
 
-    /// The file as it is after the scan.
-    String written() {
-        var written = new StringBuilder();
+    /// Returns the source text with all recorded edits applied.
+    String editedText() {
+        var result = new StringBuilder();
         int position = 0;
         edits.sort(Comparator.comparingInt(Edit::from));
         for (var edit : edits) {
-            written.append(text, position, edit.from()).append(edit.text());
+            result.append(text, position, edit.from()).append(edit.text());
             position = edit.to();
         }
-        return written.append(text, position, text.length()).toString();
+        return result.append(text, position, text.length()).toString();
     }
 
     @Override
-    public @Nullable Void scan(@Nullable Tree tree, @Nullable Void none) {
+    public @Nullable Void scan(@Nullable Tree tree, @Nullable Void unused) {
         var isConstant =
                 tree instanceof ExpressionTree
                         && overflow.isConstant(new TreePath(getCurrentPath(), tree));
@@ -106,94 +107,105 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
     }
 
     @Override
-    public @Nullable Void visitMethod(MethodTree method, @Nullable Void none) {
+    public @Nullable Void visitMethod(MethodTree method, @Nullable Void unused) {
         return method.getName().contentEquals("hashCode") ? null : super.visitMethod(method, null);
     }
 
     @Override
-    public @Nullable Void visitBinary(BinaryTree it, @Nullable Void none) {
-        var method = method(getCurrentPath());
+    public @Nullable Void visitBinary(BinaryTree tree, @Nullable Void unused) {
+        var method = checkedMethod(getCurrentPath());
         if (method.isEmpty()) {
-            return super.visitBinary(it, null);
+            return super.visitBinary(tree, null);
         }
-        insert(begin(it), method + "(");
-        argument(it.getLeftOperand());
-        int end = end(it.getLeftOperand());
-        int begin = begin(it.getRightOperand());
-        edits.add(new Edit(end, begin, comma(text.substring(end, begin))));
-        argument(it.getRightOperand());
-        insert(end(it), ")");
+        insert(begin(tree), method + "(");
+        rewriteAsArgument(tree.getLeftOperand());
+        int end = end(tree.getLeftOperand());
+        int begin = begin(tree.getRightOperand());
+        edits.add(new Edit(end, begin, operatorToComma(text.substring(end, begin))));
+        rewriteAsArgument(tree.getRightOperand());
+        insert(end(tree), ")");
         return null;
     }
 
     @Override
-    public @Nullable Void visitTypeCast(TypeCastTree it, @Nullable Void none) {
-        var method = method(getCurrentPath());
-        return method.isEmpty() ? super.visitTypeCast(it, null) : call(method, it.getExpression());
+    public @Nullable Void visitTypeCast(TypeCastTree tree, @Nullable Void unused) {
+        var method = checkedMethod(getCurrentPath());
+        return method.isEmpty()
+                ? super.visitTypeCast(tree, null)
+                : replaceWithCall(method, tree.getExpression());
     }
 
     @Override
-    public @Nullable Void visitUnary(UnaryTree it, @Nullable Void none) {
-        if (STEPS.containsKey(it.getKind())) {
-            step(it);
+    public @Nullable Void visitUnary(UnaryTree tree, @Nullable Void unused) {
+        if (INCREMENTS.containsKey(tree.getKind())) {
+            rewriteIncrement(tree);
             return null;
         }
-        var method = method(getCurrentPath());
-        return method.isEmpty() ? super.visitUnary(it, null) : call(method, it.getExpression());
+        var method = checkedMethod(getCurrentPath());
+        return method.isEmpty()
+                ? super.visitUnary(tree, null)
+                : replaceWithCall(method, tree.getExpression());
     }
 
     @Override
-    public @Nullable Void visitParenthesized(ParenthesizedTree it, @Nullable Void none) {
-        var user = getCurrentPath().getParentPath().getLeaf();
-        var isNeeded = !(user instanceof ExpressionTree) || user instanceof SwitchExpressionTree;
-        if (isNeeded || method(new TreePath(getCurrentPath(), it.getExpression())).isEmpty()) {
-            return super.visitParenthesized(it, null);
+    public @Nullable Void visitParenthesized(ParenthesizedTree tree, @Nullable Void unused) {
+        var parent = getCurrentPath().getParentPath().getLeaf();
+        var isNeeded =
+                !(parent instanceof ExpressionTree) || parent instanceof SwitchExpressionTree;
+        if (isNeeded
+                || checkedMethod(new TreePath(getCurrentPath(), tree.getExpression())).isEmpty()) {
+            return super.visitParenthesized(tree, null);
         }
-        argument(it);
+        rewriteAsArgument(tree);
         return null;
     }
 
-    /// The method that calculates exactly what this expression does; empty when it stays.
-    private String method(TreePath path) {
-        if (!overflow.isWhole(path) || overflow.isMeantAt(path) || overflow.isConstant(path)) {
+    /// Returns the overflow-checking method that replaces the expression's operator or cast,
+    /// or "" if no check is needed.
+    private String checkedMethod(TreePath path) {
+        if (!overflow.isIntegral(path)
+                || overflow.isWrapAroundIntended(path)
+                || overflow.isConstant(path)) {
             return "";
         }
         return switch (path.getLeaf()) {
-            case TypeCastTree it ->
-                    cast(
-                            overflow.kind(new TreePath(path, it.getExpression())),
+            case TypeCastTree tree ->
+                    checkedCast(
+                            overflow.kind(new TreePath(path, tree.getExpression())),
                             overflow.kind(path));
-            case BinaryTree it when isHarmless(it.getKind(), it.getRightOperand()) -> "";
-            case Tree it when it instanceof BinaryTree || it instanceof UnaryTree ->
-                    operation(it.getKind());
+            case BinaryTree tree when isDivisionByLiteral(tree.getKind(), tree.getRightOperand()) ->
+                    "";
+            case Tree tree when tree instanceof BinaryTree || tree instanceof UnaryTree ->
+                    checkedOperation(tree.getKind());
             default -> "";
         };
     }
 
-    private String operation(Tree.Kind kind) {
+    private String checkedOperation(Tree.Kind kind) {
         var name = OPERATIONS.getOrDefault(kind, "");
         return name.isEmpty() ? "" : names.math() + "." + name;
     }
 
-    /// Only -1 is a divisor that makes a number greater than there are.
-    private static boolean isHarmless(Tree.Kind operation, ExpressionTree right) {
+    /// Returns whether this is a division by a literal, which is assumed not to overflow
+    /// because only the divisor -1 can.
+    private static boolean isDivisionByLiteral(Tree.Kind operation, ExpressionTree right) {
         return (right.getKind() == Tree.Kind.INT_LITERAL
                         || right.getKind() == Tree.Kind.LONG_LITERAL)
                 && (operation == Tree.Kind.DIVIDE || operation == Tree.Kind.DIVIDE_ASSIGNMENT);
     }
 
-    /// The method for a cast that may lose digits; empty when it cannot.
-    private String cast(TypeKind from, TypeKind to) {
-        var isFraction = from == TypeKind.FLOAT || from == TypeKind.DOUBLE;
+    /// Returns the overflow-checking method for a cast, or "" if the cast cannot overflow.
+    private String checkedCast(TypeKind from, TypeKind to) {
+        var isFloatingPoint = from == TypeKind.FLOAT || from == TypeKind.DOUBLE;
         if (from == to || !from.isPrimitive()) {
             return "";
         }
         return switch (to) {
             case INT -> {
-                var narrowed = isFraction ? names.exact() + ".toInt" : "";
+                var narrowed = isFloatingPoint ? names.exact() + ".toInt" : "";
                 yield from == TypeKind.LONG ? names.math() + ".toIntExact" : narrowed;
             }
-            case LONG -> isFraction ? names.exact() + ".toLong" : "";
+            case LONG -> isFloatingPoint ? names.exact() + ".toLong" : "";
             case BYTE -> names.exact() + ".toByte";
             case SHORT -> from == TypeKind.BYTE ? "" : names.exact() + ".toShort";
             case CHAR -> names.exact() + ".toChar";
@@ -201,28 +213,29 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
         };
     }
 
-    /// Puts a call in the place of an operator or cast before its operand.
-    private @Nullable Void call(String method, ExpressionTree operand) {
+    /// Replaces the current unary operator or cast with a call of the method on its operand.
+    private @Nullable Void replaceWithCall(String method, ExpressionTree operand) {
         edits.add(new Edit(begin(getCurrentPath().getLeaf()), begin(operand), method + "("));
-        argument(operand);
+        rewriteAsArgument(operand);
         insert(end(operand), ")");
         return null;
     }
 
-    /// An operand without the parentheses that it does not need between commas.
-    private void argument(ExpressionTree operand) {
-        if (operand instanceof ParenthesizedTree it) {
-            edits.add(new Edit(begin(it), begin(it.getExpression()), ""));
-            argument(it.getExpression());
-            edits.add(new Edit(end(it.getExpression()), end(it), ""));
+    /// Rewrites an operand as a method argument, dropping its enclosing parentheses.
+    private void rewriteAsArgument(ExpressionTree operand) {
+        if (operand instanceof ParenthesizedTree tree) {
+            edits.add(new Edit(begin(tree), begin(tree.getExpression()), ""));
+            rewriteAsArgument(tree.getExpression());
+            edits.add(new Edit(end(tree.getExpression()), end(tree), ""));
         } else {
             scan(operand, null);
         }
     }
 
-    /// What separates two arguments where an operator did; line breaks and comments stay.
-    private static String comma(String operator) {
-        var parts = BETWEEN.matcher(operator);
+    /// Replaces the operator between two operands with a comma, keeping line breaks and
+    /// comments.
+    private static String operatorToComma(String operator) {
+        var parts = OPERATOR_TEXT.matcher(operator);
         if (!parts.matches()) {
             throw new IllegalStateException(
                     "expected an arithmetic operator between the operands, but found: " + operator);
@@ -232,75 +245,77 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
         return "," + (gap.isEmpty() ? " " : gap);
     }
 
-    /// `++` and `--`.
-    private void step(UnaryTree it) {
-        var variable = it.getExpression();
+    /// Rewrites `++` or `--` as an assignment that checks for overflow.
+    private void rewriteIncrement(UnaryTree tree) {
+        var variable = tree.getExpression();
         var kind = overflow.kind(getCurrentPath());
         var isIndex =
                 getCurrentPath().getParentPath().getLeaf() instanceof ArrayAccessTree array
-                        && array.getIndex().equals(it);
-        if (!overflow.isWhole(getCurrentPath())
+                        && array.getIndex().equals(tree);
+        if (!overflow.isIntegral(getCurrentPath())
                 || isIndex
-                || !repeatable.isSoAt(new TreePath(getCurrentPath(), variable))
-                || LoopCounter.isSteppedAt(getCurrentPath(), overflow)) {
+                || !pureExpressions.isPure(new TreePath(getCurrentPath(), variable))
+                || LoopCounter.isSafeUpdate(getCurrentPath(), overflow)) {
             scan(variable, null);
             return;
         }
-        var isUp = STEPS.getOrDefault(it.getKind(), "").equals(" + 1");
+        var isIncrement = INCREMENTS.getOrDefault(tree.getKind(), "").equals(" + 1");
         var value =
                 kind == TypeKind.INT || kind == TypeKind.LONG
                         ? "%s.%s(%s)"
                                 .formatted(
                                         names.math(),
-                                        isUp ? "incrementExact" : "decrementExact",
+                                        isIncrement ? "incrementExact" : "decrementExact",
                                         text(variable))
                         : "%s(%s%s)"
                                 .formatted(
-                                        cast(TypeKind.INT, kind),
+                                        checkedCast(TypeKind.INT, kind),
                                         text(variable),
-                                        STEPS.get(it.getKind()));
-        var isOldValue = begin(it) == begin(variable) && !isValueIgnored();
+                                        INCREMENTS.get(tree.getKind()));
+        var isOldValue = begin(tree) == begin(variable) && !isValueIgnored();
         var isNarrow = kind != TypeKind.INT && kind != TypeKind.LONG;
         var type = isNarrow ? "(%s) (".formatted(kind.name().toLowerCase(Locale.ROOT)) : "";
         var before = isOldValue ? "(" + type + "(" : isStatement() ? "" : "(";
-        var back = (isUp ? ") - 1)" : ") + 1)") + (isNarrow ? ")" : "");
-        var after = isOldValue ? back : isStatement() ? "" : ")";
-        edits.add(new Edit(begin(it), begin(variable), before));
+        var undoIncrement = (isIncrement ? ") - 1)" : ") + 1)") + (isNarrow ? ")" : "");
+        var after = isOldValue ? undoIncrement : isStatement() ? "" : ")";
+        edits.add(new Edit(begin(tree), begin(variable), before));
         scan(variable, null);
-        edits.add(new Edit(end(variable), end(it), " = " + value + after));
+        edits.add(new Edit(end(variable), end(tree), " = " + value + after));
     }
 
     @Override
-    public @Nullable Void visitCompoundAssignment(CompoundAssignmentTree it, @Nullable Void none) {
-        var variable = it.getVariable();
-        var value = it.getExpression();
-        var method = operation(it.getKind());
+    public @Nullable Void visitCompoundAssignment(
+            CompoundAssignmentTree tree, @Nullable Void unused) {
+        var variable = tree.getVariable();
+        var value = tree.getExpression();
+        var method = checkedOperation(tree.getKind());
         if (method.isEmpty()
-                || !overflow.isWhole(getCurrentPath())
-                || isHarmless(it.getKind(), value)
-                || !repeatable.isSoAt(new TreePath(getCurrentPath(), variable))) {
-            return super.visitCompoundAssignment(it, null);
+                || !overflow.isIntegral(getCurrentPath())
+                || isDivisionByLiteral(tree.getKind(), value)
+                || !pureExpressions.isPure(new TreePath(getCurrentPath(), variable))) {
+            return super.visitCompoundAssignment(tree, null);
         }
         var to = overflow.kind(getCurrentPath());
-        var from = promoted(to, overflow.kind(new TreePath(getCurrentPath(), value)));
-        var cast = cast(from, to);
-        var isFraction = from == TypeKind.DOUBLE;
+        var from = promotedType(to, overflow.kind(new TreePath(getCurrentPath(), value)));
+        var cast = checkedCast(from, to);
+        var isFloatingPoint = from == TypeKind.DOUBLE;
         var operator = text.substring(end(variable), begin(value)).replaceAll("[^-+*/]", "");
         var head =
-                isFraction
+                isFloatingPoint
                         ? "%s(%s %s (".formatted(cast, text(variable), operator)
                         : (cast.isEmpty() ? "" : cast + "(")
                                 + "%s(%s, ".formatted(method, text(variable));
-        insert(begin(it), isStatement() ? "" : "(");
+        insert(begin(tree), isStatement() ? "" : "(");
         scan(variable, null);
         edits.add(new Edit(end(variable), begin(value), " = " + head));
-        argument(value);
-        insert(end(it), (cast.isEmpty() ? ")" : "))") + (isStatement() ? "" : ")"));
+        rewriteAsArgument(value);
+        insert(end(tree), (cast.isEmpty() ? ")" : "))") + (isStatement() ? "" : ")"));
         return null;
     }
 
-    /// The type in which two numbers are calculated with; `float` is taken for `double`.
-    private static TypeKind promoted(TypeKind one, TypeKind other) {
+    /// Returns the type of an arithmetic operation on two operands, treating `float` as
+    /// `double`.
+    private static TypeKind promotedType(TypeKind one, TypeKind other) {
         var both = Set.of(one).contains(other) ? Set.of(one) : Set.of(one, other);
         if (both.contains(TypeKind.DOUBLE) || both.contains(TypeKind.FLOAT)) {
             return TypeKind.DOUBLE;
@@ -308,38 +323,39 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
         return both.contains(TypeKind.LONG) ? TypeKind.LONG : TypeKind.INT;
     }
 
-    /// True where an assignment needs no parentheses.
+    /// Returns whether the current expression is a statement or a lambda body, where an
+    /// assignment needs no parentheses.
     private boolean isStatement() {
-        var user = getCurrentPath().getParentPath().getLeaf();
-        return user instanceof ExpressionStatementTree || user instanceof LambdaExpressionTree;
+        var parent = getCurrentPath().getParentPath().getLeaf();
+        return parent instanceof ExpressionStatementTree || parent instanceof LambdaExpressionTree;
     }
 
     private boolean isValueIgnored() {
-        var user = getCurrentPath().getParentPath();
-        return user.getLeaf() instanceof ExpressionStatementTree
-                || user.getLeaf() instanceof LambdaExpressionTree
-                        && trees.getTypeMirror(user) instanceof DeclaredType type
+        var parent = getCurrentPath().getParentPath();
+        return parent.getLeaf() instanceof ExpressionStatementTree
+                || parent.getLeaf() instanceof LambdaExpressionTree
+                        && trees.getTypeMirror(parent) instanceof DeclaredType type
                         && type.asElement().getEnclosedElements().stream()
-                                .filter(it -> it.getModifiers().contains(Modifier.ABSTRACT))
-                                .anyMatch(it -> ExactCalls.returned(it) == TypeKind.VOID);
+                                .filter(tree -> tree.getModifiers().contains(Modifier.ABSTRACT))
+                                .anyMatch(tree -> ExactCalls.returnKind(tree) == TypeKind.VOID);
     }
 
     @Override
-    public @Nullable Void visitMethodInvocation(MethodInvocationTree it, @Nullable Void none) {
-        var select = it.getMethodSelect();
-        var narrowing = calls.narrowing(new TreePath(getCurrentPath(), select));
+    public @Nullable Void visitMethodInvocation(MethodInvocationTree tree, @Nullable Void unused) {
+        var select = tree.getMethodSelect();
+        var narrowing = calls.narrowingMethod(new TreePath(getCurrentPath(), select));
         if (!narrowing.isEmpty()
                 && select instanceof MemberSelectTree member
-                && !overflow.goesIntoBits(getCurrentPath())) {
-            insert(begin(it), names.exact() + "." + narrowing + "(");
-            super.visitMethodInvocation(it, null);
-            replace(end(member.getExpression()), end(it), ")");
+                && !overflow.isBitwiseOperand(getCurrentPath())) {
+            insert(begin(tree), names.exact() + "." + narrowing + "(");
+            super.visitMethodInvocation(tree, null);
+            replace(end(member.getExpression()), end(tree), ")");
             return null;
         }
-        super.visitMethodInvocation(it, null);
-        var exact = calls.of(new TreePath(getCurrentPath(), select));
+        super.visitMethodInvocation(tree, null);
+        var exact = calls.replacement(new TreePath(getCurrentPath(), select));
         if (exact.startsWith("reduce(")) {
-            edits.add(new Edit(end(select) - "sum".length(), end(it), exact));
+            edits.add(new Edit(end(select) - "sum".length(), end(tree), exact));
         } else if (!exact.isEmpty()) {
             edits.add(new Edit(begin(select), end(select), exact));
         }
@@ -347,15 +363,15 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
     }
 
     @Override
-    public @Nullable Void visitMemberReference(MemberReferenceTree it, @Nullable Void none) {
-        var narrowing = calls.narrowing(getCurrentPath());
-        var qualifier = new TreePath(getCurrentPath(), it.getQualifierExpression());
+    public @Nullable Void visitMemberReference(MemberReferenceTree tree, @Nullable Void unused) {
+        var narrowing = calls.narrowingMethod(getCurrentPath());
+        var qualifier = new TreePath(getCurrentPath(), tree.getQualifierExpression());
         var narrows = !narrowing.isEmpty() && trees.getElement(qualifier) instanceof TypeElement;
-        var exact = narrows ? names.exact() + "." + narrowing : calls.of(getCurrentPath());
+        var exact = narrows ? names.exact() + "." + narrowing : calls.replacement(getCurrentPath());
         if (exact.isEmpty() || exact.startsWith("reduce(")) {
-            return super.visitMemberReference(it, null);
+            return super.visitMemberReference(tree, null);
         }
-        edits.add(new Edit(begin(it), end(it), exact.replaceFirst("\\.(\\w+)$", "::$1")));
+        edits.add(new Edit(begin(tree), end(tree), exact.replaceFirst("\\.(\\w+)$", "::$1")));
         return null;
     }
 
@@ -363,8 +379,8 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
         edits.add(new Edit(from, to, replacement));
     }
 
-    void insert(int place, String added) {
-        edits.add(new Edit(place, place, added));
+    void insert(int offset, String insertion) {
+        edits.add(new Edit(offset, offset, insertion));
     }
 
     String text(Tree tree) {

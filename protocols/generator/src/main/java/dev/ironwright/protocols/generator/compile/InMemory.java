@@ -22,8 +22,9 @@ import javax.tools.JavaFileObject;
 /// Compiles generated sources in memory and caches recent results.
 public final class InMemory {
 
-    /// What is generated is compiled to see that it does, and again before it is compared or run.
-    private static final Cache<Map<String, String>, Compiled> LATEST =
+    /// Recent results. Generated code is compiled once to validate it, and again to test or
+    /// run it.
+    private static final Cache<Map<String, String>, Compiled> CACHE =
             CacheBuilder.newBuilder().maximumSize(32).softValues().build();
 
     private static final Set<Kind> WARNINGS = Set.of(Kind.WARNING, Kind.MANDATORY_WARNING);
@@ -32,15 +33,15 @@ public final class InMemory {
 
     /// Compiles these files, given by path, against the runtime and its libraries.
     public static Compiled compile(Map<String, String> sources) {
-        var known = LATEST.getIfPresent(sources);
-        if (known != null) {
-            return known;
+        var cached = CACHE.getIfPresent(sources);
+        if (cached != null) {
+            return cached;
         }
         var compiled = compile(sources, Classpath.options());
         // A failure may be temporary: the compiler reports an interrupt as an unreadable class
         // file.
         if (compiled.errors().isEmpty()) {
-            LATEST.put(Map.copyOf(sources), compiled);
+            CACHE.put(Map.copyOf(sources), compiled);
         }
         return compiled;
     }
@@ -55,18 +56,19 @@ public final class InMemory {
     /// Compiles these files, given by path.
     ///
     /// @param options options of the compiler
-    /// @param classes what they may use besides, by binary name
+    /// @param classes additional classes that the sources may use, by binary name
     public static Compiled compile(
             Map<String, String> sources, List<String> options, Map<String, byte[]> classes) {
         var result = compiler(options).compile(files(sources), classes);
-        boolean allCount = !result.succeeded() && options.contains("-Werror");
+        boolean warningsAreErrors = !result.succeeded() && options.contains("-Werror");
         return new Compiled(
                 result.classes(),
-                faults(result, kind -> kind == Kind.ERROR || allCount),
+                faults(result, kind -> kind == Kind.ERROR || warningsAreErrors),
                 faults(result, WARNINGS::contains));
     }
 
-    /// Gives these files to a reader, as a task of the compiler that has not begun.
+    /// Passes an unstarted compilation task for the files to the reader, and returns its
+    /// result.
     static <T> T read(
             Map<String, String> sources,
             List<String> options,
@@ -92,12 +94,12 @@ public final class InMemory {
                 .toList();
     }
 
-    private static Compiled.Fault fault(Diagnostic<? extends JavaFileObject> said) {
+    private static Compiled.Fault fault(Diagnostic<? extends JavaFileObject> diagnostic) {
         return new Compiled.Fault(
-                Optional.<JavaFileObject>ofNullable(said.getSource())
+                Optional.<JavaFileObject>ofNullable(diagnostic.getSource())
                         .map(JavaFileObject::getName)
                         .orElse(""),
-                (int) Math.max(0, said.getLineNumber()),
-                said.getMessage(Locale.ROOT));
+                (int) Math.max(0, diagnostic.getLineNumber()),
+                diagnostic.getMessage(Locale.ROOT));
     }
 }

@@ -22,8 +22,8 @@ import javax.lang.model.type.TypeKind;
 /// @param step `i++` or `i--`
 record LoopCounter(String name, UnaryTree step, Overflow types) {
 
-    /// True when this is the step of such a loop.
-    static boolean isSteppedAt(TreePath path, Overflow types) {
+    /// Returns whether the expression is the update of a loop counter that cannot overflow.
+    static boolean isSafeUpdate(TreePath path, Overflow types) {
         return path.getLeaf() instanceof UnaryTree step
                 && path.getParentPath().getParentPath().getLeaf() instanceof ForLoopTree loop
                 && loop.getUpdate().size() == 1
@@ -49,50 +49,51 @@ record LoopCounter(String name, UnaryTree step, Overflow types) {
         if (it.getKind() == Tree.Kind.CONDITIONAL_AND) {
             return isBounded(it.getLeftOperand(), path) || isBounded(it.getRightOperand(), path);
         }
-        var grows =
+        var isIncrement =
                 step.getKind() == Tree.Kind.POSTFIX_INCREMENT
                         || step.getKind() == Tree.Kind.PREFIX_INCREMENT;
         return it.getLeftOperand().toString().equals(name)
                 && types.kind(new TreePath(path, it.getLeftOperand())) == TypeKind.INT
                 && types.kind(new TreePath(path, it.getRightOperand())) == TypeKind.INT
                 && switch (it.getKind()) {
-                    case LESS_THAN -> grows;
-                    case GREATER_THAN -> !grows;
+                    case LESS_THAN -> isIncrement;
+                    case GREATER_THAN -> !isIncrement;
                     case GREATER_THAN_EQUAL ->
-                            !grows && it.getRightOperand() instanceof LiteralTree;
+                            !isIncrement && it.getRightOperand() instanceof LiteralTree;
                     default -> false;
                 };
     }
 
     private boolean isChangedIn(Tree body) {
-        var changes =
+        var scanner =
                 new TreeScanner<@Nullable Void, @Nullable Void>() {
                     private boolean found;
 
                     @Override
-                    public @Nullable Void visitAssignment(AssignmentTree it, @Nullable Void none) {
-                        look(it.getVariable());
+                    public @Nullable Void visitAssignment(
+                            AssignmentTree it, @Nullable Void unused) {
+                        checkTarget(it.getVariable());
                         return super.visitAssignment(it, null);
                     }
 
                     @Override
                     public @Nullable Void visitCompoundAssignment(
-                            CompoundAssignmentTree it, @Nullable Void none) {
-                        look(it.getVariable());
+                            CompoundAssignmentTree it, @Nullable Void unused) {
+                        checkTarget(it.getVariable());
                         return super.visitCompoundAssignment(it, null);
                     }
 
                     @Override
-                    public @Nullable Void visitUnary(UnaryTree it, @Nullable Void none) {
-                        look(it.getExpression());
+                    public @Nullable Void visitUnary(UnaryTree it, @Nullable Void unused) {
+                        checkTarget(it.getExpression());
                         return super.visitUnary(it, null);
                     }
 
-                    private void look(ExpressionTree variable) {
+                    private void checkTarget(ExpressionTree variable) {
                         found |= variable.toString().equals(name);
                     }
                 };
-        changes.scan(body, null);
-        return changes.found;
+        scanner.scan(body, null);
+        return scanner.found;
     }
 }

@@ -7,13 +7,14 @@ public final class MemoryLoader extends ClassLoader {
 
     private final Map<String, byte[]> classes;
 
-    /// @param parent where the libraries are that the classes use
+    /// @param parent the loader of the libraries that the classes use
     public MemoryLoader(Map<String, byte[]> classes, ClassLoader parent) {
         super(parent);
         this.classes = Map.copyOf(classes);
     }
 
-    /// Its own classes go before the parent's: a model may have the name that its project has.
+    /// Prefers this loader's classes, because a generated class may have the name of a model
+    /// class.
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         if (!classes.containsKey(name)) {

@@ -27,7 +27,7 @@ import javax.lang.model.type.TypeKind;
 /// manipulation, such as hashing and masking, are exempt.
 final class Overflow {
 
-    private static final Set<Tree.Kind> BITS =
+    private static final Set<Tree.Kind> BITWISE_OPERATIONS =
             Set.of(
                     Tree.Kind.AND,
                     Tree.Kind.OR,
@@ -41,8 +41,8 @@ final class Overflow {
                     Tree.Kind.LEFT_SHIFT_ASSIGNMENT,
                     Tree.Kind.UNSIGNED_RIGHT_SHIFT_ASSIGNMENT);
 
-    /// What keeps the low bits of a result right whatever was lost above them.
-    private static final Set<Tree.Kind> PASSING =
+    /// The operations whose low result bits are correct even if high bits overflow.
+    private static final Set<Tree.Kind> MODULAR_OPERATIONS =
             Set.of(
                     Tree.Kind.PLUS,
                     Tree.Kind.MINUS,
@@ -50,7 +50,7 @@ final class Overflow {
                     Tree.Kind.UNARY_MINUS,
                     Tree.Kind.TYPE_CAST);
 
-    private static final Set<TypeKind> WHOLE =
+    private static final Set<TypeKind> INTEGRAL_TYPES =
             Set.of(TypeKind.INT, TypeKind.LONG, TypeKind.BYTE, TypeKind.SHORT, TypeKind.CHAR);
 
     private static final Map<String, TypeKind> BOXED =
@@ -69,7 +69,7 @@ final class Overflow {
         this.trees = trees;
     }
 
-    /// The kind of an expression's value, out of its box.
+    /// Returns the kind of an expression's type, after unboxing.
     TypeKind kind(TreePath path) {
         var type = trees.getTypeMirror(path);
         if (type == null) {
@@ -80,46 +80,50 @@ final class Overflow {
                 : type.getKind();
     }
 
-    boolean isWhole(TreePath path) {
-        return WHOLE.contains(kind(path));
+    boolean isIntegral(TreePath path) {
+        return INTEGRAL_TYPES.contains(kind(path));
     }
 
-    /// True when the result of this sum, difference, product or cast may wrap round.
-    boolean isMeantAt(TreePath path) {
-        var isPassing = PASSING.contains(path.getLeaf().getKind()) && isWhole(path);
-        return isPassing
+    /// Returns whether the operation or cast is part of bit manipulation, where wrap-around
+    /// is intended.
+    boolean isWrapAroundIntended(TreePath path) {
+        var isModular = MODULAR_OPERATIONS.contains(path.getLeaf().getKind()) && isIntegral(path);
+        return isModular
                 && (path.getLeaf() instanceof TypeCastTree cast
-                                && isWhole(new TreePath(path, cast.getExpression()))
-                                && comesFromBits(cast.getExpression())
-                        || goesIntoBits(path));
+                                && isIntegral(new TreePath(path, cast.getExpression()))
+                                && isBitwiseResult(cast.getExpression())
+                        || isBitwiseOperand(path));
     }
 
-    private static boolean comesFromBits(ExpressionTree value) {
+    private static boolean isBitwiseResult(ExpressionTree value) {
         return switch (value) {
-            case ParenthesizedTree it -> comesFromBits(it.getExpression());
-            case TypeCastTree it -> comesFromBits(it.getExpression());
-            default -> BITS.contains(value.getKind()) || value.getKind() == Tree.Kind.RIGHT_SHIFT;
+            case ParenthesizedTree it -> isBitwiseResult(it.getExpression());
+            case TypeCastTree it -> isBitwiseResult(it.getExpression());
+            default ->
+                    BITWISE_OPERATIONS.contains(value.getKind())
+                            || value.getKind() == Tree.Kind.RIGHT_SHIFT;
         };
     }
 
-    boolean goesIntoBits(TreePath path) {
-        var user = path.getParentPath();
-        return switch (user.getLeaf()) {
+    boolean isBitwiseOperand(TreePath path) {
+        var parent = path.getParentPath();
+        return switch (parent.getLeaf()) {
             case ParenthesizedTree _ ->
-                    !(user.getParentPath().getLeaf() instanceof SwitchExpressionTree)
-                            && goesIntoBits(user);
+                    !(parent.getParentPath().getLeaf() instanceof SwitchExpressionTree)
+                            && isBitwiseOperand(parent);
             case ConditionalExpressionTree it ->
-                    !it.getCondition().equals(path.getLeaf()) && goesIntoBits(user);
-            case SwitchExpressionTree _, CaseTree _, YieldTree _, BlockTree _ -> goesIntoBits(user);
+                    !it.getCondition().equals(path.getLeaf()) && isBitwiseOperand(parent);
+            case SwitchExpressionTree _, CaseTree _, YieldTree _, BlockTree _ ->
+                    isBitwiseOperand(parent);
             case Tree it ->
-                    BITS.contains(it.getKind())
-                            || PASSING.contains(it.getKind())
-                                    && isWhole(user)
-                                    && goesIntoBits(user);
+                    BITWISE_OPERATIONS.contains(it.getKind())
+                            || MODULAR_OPERATIONS.contains(it.getKind())
+                                    && isIntegral(parent)
+                                    && isBitwiseOperand(parent);
         };
     }
 
-    /// True of what the language calls a constant expression.
+    /// Returns whether the expression is a compile-time constant.
     boolean isConstant(TreePath path) {
         return switch (path.getLeaf()) {
             case LiteralTree it -> it.getKind() != Tree.Kind.NULL_LITERAL;

@@ -17,29 +17,31 @@ import javax.lang.model.element.ElementKind;
 /// Recognizes expressions without side effects, which rewritten code may evaluate twice.
 record PureExpressions(Trees trees) {
 
-    boolean isSoAt(TreePath path) {
+    boolean isPure(TreePath path) {
         return switch (path.getLeaf()) {
             case IdentifierTree _, LiteralTree _ -> true;
-            case MemberSelectTree it -> isSo(path, it.getExpression());
-            case ParenthesizedTree it -> isSo(path, it.getExpression());
-            case TypeCastTree it -> isSo(path, it.getExpression());
-            case ArrayAccessTree it -> isSo(path, it.getExpression()) && isSo(path, it.getIndex());
+            case MemberSelectTree it -> isChildPure(path, it.getExpression());
+            case ParenthesizedTree it -> isChildPure(path, it.getExpression());
+            case TypeCastTree it -> isChildPure(path, it.getExpression());
+            case ArrayAccessTree it ->
+                    isChildPure(path, it.getExpression()) && isChildPure(path, it.getIndex());
             case BinaryTree it ->
-                    isSo(path, it.getLeftOperand()) && isSo(path, it.getRightOperand());
+                    isChildPure(path, it.getLeftOperand())
+                            && isChildPure(path, it.getRightOperand());
             case MethodInvocationTree it ->
-                    isOfRecord(new TreePath(path, it.getMethodSelect()))
+                    isRecordMethod(new TreePath(path, it.getMethodSelect()))
                             && it.getArguments().isEmpty()
-                            && isSo(path, it.getMethodSelect());
+                            && isChildPure(path, it.getMethodSelect());
             default -> false;
         };
     }
 
-    private boolean isSo(TreePath path, ExpressionTree part) {
-        return isSoAt(new TreePath(path, part));
+    private boolean isChildPure(TreePath path, ExpressionTree child) {
+        return isPure(new TreePath(path, child));
     }
 
-    /// What a record says of itself is taken for a component, or made of components.
-    private boolean isOfRecord(TreePath method) {
+    /// Returns whether a record declares the method. Such methods are assumed to be pure.
+    private boolean isRecordMethod(TreePath method) {
         var element = trees.getElement(method);
         var owner = element == null ? null : element.getEnclosingElement();
         return owner != null && owner.getKind() == ElementKind.RECORD;

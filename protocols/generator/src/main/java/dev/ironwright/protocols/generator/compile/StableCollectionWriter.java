@@ -29,24 +29,24 @@ import javax.lang.model.element.TypeElement;
 final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
     private final Trees trees;
-    private final ExactWriter file;
+    private final ExactWriter writer;
     private final UnaryOperator<String> runtime;
 
     /// @param runtime maps the simple name of a runtime class to its name in the project
-    StableCollectionWriter(Trees trees, ExactWriter file, UnaryOperator<String> runtime) {
+    StableCollectionWriter(Trees trees, ExactWriter writer, UnaryOperator<String> runtime) {
         this.trees = trees;
-        this.file = file;
+        this.writer = writer;
         this.runtime = runtime;
     }
 
     @Override
-    public @Nullable Void scan(@Nullable Tree tree, @Nullable Void none) {
+    public @Nullable Void scan(@Nullable Tree tree, @Nullable Void unused) {
         if (tree == null || tree instanceof ImportTree) {
             return null;
         }
         if ((tree instanceof IdentifierTree || tree instanceof MemberSelectTree)
-                && file.end(tree) > file.begin(tree)
-                && file.begin(tree) >= 0) {
+                && writer.end(tree) > writer.begin(tree)
+                && writer.begin(tree) >= 0) {
             var replacement = CollectionReplacements.TYPES.get(typeName(tree));
             if (replacement != null) {
                 replace(tree, replacement);
@@ -57,40 +57,40 @@ final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Null
     }
 
     @Override
-    public @Nullable Void visitClass(ClassTree it, @Nullable Void none) {
-        var parent = it.getExtendsClause();
-        if (parent != null && !it.getSimpleName().isEmpty()) {
-            subclass(parent).ifPresent(name -> replace(raw(parent), name));
+    public @Nullable Void visitClass(ClassTree tree, @Nullable Void unused) {
+        var parent = tree.getExtendsClause();
+        if (parent != null && !tree.getSimpleName().isEmpty()) {
+            stableSubclass(parent).ifPresent(name -> replace(rawType(parent), name));
         }
-        return super.visitClass(it, null);
+        return super.visitClass(tree, null);
     }
 
     @Override
-    public @Nullable Void visitNewClass(NewClassTree it, @Nullable Void none) {
-        var type = it.getIdentifier();
-        var subclass = subclass(type);
+    public @Nullable Void visitNewClass(NewClassTree tree, @Nullable Void unused) {
+        var type = tree.getIdentifier();
+        var subclass = stableSubclass(type);
         if (subclass.isEmpty()) {
-            return super.visitNewClass(it, null);
+            return super.visitNewClass(tree, null);
         }
-        if (it.getClassBody() == null) {
+        if (tree.getClassBody() == null) {
             // A factory keeps the static type, which `var` and type inference depend on.
-            file.replace(
-                    file.begin(it),
-                    file.end(type),
+            writer.replace(
+                    writer.begin(tree),
+                    writer.end(type),
                     subclass.get() + "." + typeArguments(type) + "create");
         } else {
-            replace(raw(type), subclass.get());
-            scan(it.getClassBody(), null);
+            replace(rawType(type), subclass.get());
+            scan(tree.getClassBody(), null);
         }
-        return scan(it.getArguments(), null);
+        return scan(tree.getArguments(), null);
     }
 
     @Override
-    public @Nullable Void visitMethodInvocation(MethodInvocationTree it, @Nullable Void none) {
-        var select = it.getMethodSelect();
+    public @Nullable Void visitMethodInvocation(MethodInvocationTree tree, @Nullable Void unused) {
+        var select = tree.getMethodSelect();
         if (!(trees.getElement(new TreePath(getCurrentPath(), select))
                 instanceof ExecutableElement method)) {
-            return super.visitMethodInvocation(it, null);
+            return super.visitMethodInvocation(tree, null);
         }
         var owner = String.valueOf(method.getEnclosingElement());
         var name = method.getSimpleName().toString();
@@ -101,18 +101,19 @@ final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Null
                     select,
                     name(factory.get().owner())
                             + "."
-                            + bracketed(it.getTypeArguments())
+                            + formatTypeArguments(tree.getTypeArguments())
                             + factory.get().name());
-            return scan(it.getArguments(), null);
+            return scan(tree.getArguments(), null);
         }
         CollectionReplacements.wrapper(owner, name, count, method.isVarArgs())
                 .ifPresent(wrapper -> {
-                    file.insert(file.begin(it), name(wrapper.owner()) + "." + wrapper.name() + "(");
-                    file.insert(file.end(it) - 1, ")");
+                    writer.insert(
+                            writer.begin(tree), name(wrapper.owner()) + "." + wrapper.name() + "(");
+                    writer.insert(writer.end(tree) - 1, ")");
                 });
         if (CollectionReplacements.dropsLastArgument(owner, name, count)) {
-            file.insert(file.end(select), "(java.lang.Math.max");
-            file.insert(file.end(it) - 1, ")");
+            writer.insert(writer.end(select), "(java.lang.Math.max");
+            writer.insert(writer.end(tree) - 1, ")");
         }
         var renamed = CollectionReplacements.renamed(owner, name);
         if (select instanceof IdentifierTree
@@ -121,13 +122,13 @@ final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Null
                     select,
                     CollectionReplacements.TYPES.getOrDefault(owner, owner) + "." + renamed);
         } else if (!renamed.equals(name)) {
-            file.replace(file.end(select) - name.length(), file.end(select), renamed);
+            writer.replace(writer.end(select) - name.length(), writer.end(select), renamed);
         }
-        return super.visitMethodInvocation(it, null);
+        return super.visitMethodInvocation(tree, null);
     }
 
     @Override
-    public @Nullable Void visitMemberReference(MemberReferenceTree it, @Nullable Void none) {
+    public @Nullable Void visitMemberReference(MemberReferenceTree tree, @Nullable Void unused) {
         if (trees.getElement(getCurrentPath()) instanceof ExecutableElement method) {
             var factory =
                     CollectionReplacements.reference(
@@ -137,17 +138,19 @@ final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Null
                             method.isVarArgs());
             if (factory.isPresent()) {
                 var arguments =
-                        typeArguments(it.getQualifierExpression())
-                                + bracketed(it.getTypeArguments());
-                replace(it, name(factory.get().owner()) + "::" + arguments + factory.get().name());
+                        typeArguments(tree.getQualifierExpression())
+                                + formatTypeArguments(tree.getTypeArguments());
+                replace(
+                        tree,
+                        name(factory.get().owner()) + "::" + arguments + factory.get().name());
                 return null;
             }
         }
-        return super.visitMemberReference(it, null);
+        return super.visitMemberReference(tree, null);
     }
 
-    private Optional<String> subclass(Tree type) {
-        return Optional.ofNullable(CollectionReplacements.SUBCLASSES.get(typeName(raw(type))))
+    private Optional<String> stableSubclass(Tree type) {
+        return Optional.ofNullable(CollectionReplacements.SUBCLASSES.get(typeName(rawType(type))))
                 .map(this::name);
     }
 
@@ -157,21 +160,21 @@ final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Null
                 : "";
     }
 
-    private static Tree raw(Tree type) {
+    private static Tree rawType(Tree type) {
         return type instanceof ParameterizedTypeTree generic ? generic.getType() : type;
     }
 
     private String typeArguments(Tree type) {
         return type instanceof ParameterizedTypeTree generic
-                ? bracketed(generic.getTypeArguments())
+                ? formatTypeArguments(generic.getTypeArguments())
                 : "";
     }
 
-    private String bracketed(@Nullable List<? extends Tree> types) {
+    private String formatTypeArguments(@Nullable List<? extends Tree> types) {
         if (types == null || types.isEmpty()) {
             return "";
         }
-        var text = types.stream().map(file::text).collect(Collectors.joining(", ", "<", ">"));
+        var text = types.stream().map(writer::text).collect(Collectors.joining(", ", "<", ">"));
         for (var names : CollectionReplacements.TYPES.entrySet()) {
             var simple = names.getKey().substring(names.getKey().lastIndexOf('.') + 1);
             text = text.replaceAll("[\\w.]*\\b" + simple + "\\b", names.getValue());
@@ -184,6 +187,6 @@ final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Null
     }
 
     private void replace(Tree tree, String text) {
-        file.replace(file.begin(tree), file.end(tree), text);
+        writer.replace(writer.begin(tree), writer.end(tree), text);
     }
 }

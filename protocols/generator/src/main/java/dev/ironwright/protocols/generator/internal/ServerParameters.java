@@ -15,7 +15,7 @@ public final class ServerParameters {
 
     private static final Pattern DEFAULTS = Pattern.compile("(?s)\\bPARAMETERS\\s*=.*?\\);\\R");
     private static final Pattern DEFAULT = Pattern.compile("\"([^\"=]+)=([^\"]*)\"");
-    private static final Pattern CONFIGURED =
+    private static final Pattern CONFIGURATION_SETTING =
             Pattern.compile("(?m)^\\h*set\\.([^\\s=]+)\\h*=\\h*\"?(.*?)\"?(?:\\h+#.*)?\\h*$");
 
     private ServerParameters() {}
@@ -28,7 +28,7 @@ public final class ServerParameters {
                 .flatMap(defaults -> DEFAULT.matcher(defaults.group()).results())
                 .forEach(match -> values.put(match.group(1), match.group(2)));
         project.file("cluster.conf").stream()
-                .flatMap(file -> CONFIGURED.matcher(file.text()).results())
+                .flatMap(file -> CONFIGURATION_SETTING.matcher(file.text()).results())
                 .forEach(match -> values.replace(match.group(1), match.group(2)));
         return values;
     }

@@ -25,22 +25,22 @@ import java.util.stream.Stream;
 /// @param types the type names outside host classes
 record ActionLoops(Layout layout, Instance instance, TypeNames types) {
 
-    /// What the bounds are called where actions are called.
+    /// The name of the bounds variable in the generated code that calls actions.
     static final String BOUNDS = "bounds";
 
     /// An argument of a generated action call.
     ///
     /// @param value the loop variable, or an expression that reads the clock
     /// @param range the expression to iterate over; empty for the clock
-    private record Passed(String value, Optional<String> range) {}
+    private record Argument(String value, Optional<String> range) {}
 
-    /// Statements that give the action a turn with each value of its parameters.
+    /// Returns statements that call the action with every combination of parameter values.
     ///
-    /// @param read what it reads beside the host's state, when it does
-    String all(ActionText text, ActionType action, Optional<String> read) {
-        var passed = passed(action);
-        var statement = told("tried", text, action, read) + ";";
-        for (var parameter : passed.reversed()) {
+    /// @param input the expression for the action's inbox, if it reads one
+    String callForAllValues(ActionText text, ActionType action, Optional<String> input) {
+        var callArguments = callArguments(action);
+        var statement = wrapCall("tried", text, action, input) + ";";
+        for (var parameter : callArguments.reversed()) {
             if (parameter.range().isPresent()) {
                 statement =
                         "for (var %s : %s) %s"
@@ -53,11 +53,12 @@ record ActionLoops(Layout layout, Instance instance, TypeNames types) {
         return statement;
     }
 
-    /// An expression that is true when the action takes a packet with one value of its parameters.
-    String any(ActionText text, ActionType action, String packet) {
-        var passed = passed(action);
-        var condition = told("took", text, action, Optional.of(packet));
-        for (var parameter : passed.reversed()) {
+    /// Returns an expression that is true if the action accepts the packet for some parameter
+    /// values.
+    String callUntilAccepted(ActionText text, ActionType action, String packet) {
+        var callArguments = callArguments(action);
+        var condition = wrapCall("took", text, action, Optional.of(packet));
+        for (var parameter : callArguments.reversed()) {
             if (parameter.range().isPresent()) {
                 condition =
                         "any(%s, %s -> %s)"
@@ -68,43 +69,45 @@ record ActionLoops(Layout layout, Instance instance, TypeNames types) {
     }
 
     /// Wraps an action call in a call to the method that handles its result.
-    private String told(String method, ActionText text, ActionType action, Optional<String> read) {
-        var passed = passed(action);
+    private String wrapCall(
+            String method, ActionText text, ActionType action, Optional<String> input) {
+        var callArguments = callArguments(action);
         var arguments = new ArrayList<>(List.of("\"" + action.name() + "\""));
-        arguments.add(call(text, passed, read));
-        passed.forEach(parameter -> arguments.add(parameter.value()));
+        arguments.add(call(text, callArguments, input));
+        callArguments.forEach(parameter -> arguments.add(parameter.value()));
         return "%s(%s)".formatted(method, String.join(", ", arguments));
     }
 
-    private String call(ActionText text, List<Passed> passed, Optional<String> read) {
-        var arguments = new ArrayList<>(passed.stream().map(Passed::value).toList());
-        read.ifPresent(arguments::add);
+    private String call(ActionText text, List<Argument> callArguments, Optional<String> input) {
+        var arguments = new ArrayList<>(callArguments.stream().map(Argument::value).toList());
+        input.ifPresent(arguments::add);
         if (text.signature().matches(".*[(,] ?" + types.runtime("Choice") + " \\w+\\)")) {
             arguments.add("choice");
         }
         return "host.%s(%s)".formatted(text.name(), String.join(", ", arguments));
     }
 
-    private List<Passed> passed(ActionType action) {
+    private List<Argument> callArguments(ActionType action) {
         return action.parameters().stream()
                 .filter(parameter ->
                         !BoundsType.isPart(instance.bounds().getClass(), parameter.type()))
-                .map(parameter -> passed(action, parameter))
+                .map(parameter -> callArgument(action, parameter))
                 .toList();
     }
 
-    private Passed passed(ActionType action, Parameter parameter) {
-        var clock = clock(action, parameter);
-        return clock.map(value -> new Passed(value, Optional.empty()))
+    private Argument callArgument(ActionType action, Parameter parameter) {
+        var clock = clockExpression(action, parameter);
+        return clock.map(value -> new Argument(value, Optional.empty()))
                 .orElseGet(() -> {
                     var name =
                             Names.pick(java.util.Set.of("host", "it", "source"), parameter.name());
-                    return new Passed(name, Optional.of(range(action, parameter)));
+                    return new Argument(name, Optional.of(rangeExpression(action, parameter)));
                 });
     }
 
-    /// What the host's clock shows, for a parameter that reads it.
-    private Optional<String> clock(ActionType action, Parameter parameter) {
+    /// Returns the expression that reads the host's clock, if the parameter is a `Clock` or
+    /// is annotated with `@Now`.
+    private Optional<String> clockExpression(ActionType action, Parameter parameter) {
         if (parameter.type() == Clock.class) {
             return Optional.of("new " + types.runtime("Clock") + "(ticks())");
         }
@@ -117,9 +120,9 @@ record ActionLoops(Layout layout, Instance instance, TypeNames types) {
                 : Optional.empty();
     }
 
-    private String range(ActionType action, Parameter parameter) {
-        return ofBounds(parameter)
-                .or(() -> byType(parameter))
+    private String rangeExpression(ActionType action, Parameter parameter) {
+        return rangeFromBounds(parameter)
+                .or(() -> rangeFromType(parameter))
                 .orElseThrow(() ->
                         new Ungeneratable(
                                 ("a server cannot enumerate the values of %s.%s; define them with a"
@@ -127,7 +130,7 @@ record ActionLoops(Layout layout, Instance instance, TypeNames types) {
                                         .formatted(action.name(), parameter.name())));
     }
 
-    private Optional<String> ofBounds(Parameter parameter) {
+    private Optional<String> rangeFromBounds(Parameter parameter) {
         var methods = BoundsType.configured(instance.bounds()).getClass().getDeclaredMethods();
         return parameter.domainNames().stream()
                 .filter(name ->
@@ -139,9 +142,9 @@ record ActionLoops(Layout layout, Instance instance, TypeNames types) {
                 .map(name -> BOUNDS + "." + name + "()");
     }
 
-    private Optional<String> byType(Parameter parameter) {
+    private Optional<String> rangeFromType(Parameter parameter) {
         if (parameter.type() == HostId.class) {
-            return Optional.of(hosts(parameter));
+            return Optional.of(hostsExpression(parameter));
         }
         if (parameter.type() instanceof Class<?> type && type.isEnum()) {
             var name = layout.qualified(type).orElseThrow();
@@ -153,8 +156,9 @@ record ActionLoops(Layout layout, Instance instance, TypeNames types) {
                 : Optional.empty();
     }
 
-    /// The hosts of the role that the parameter is named after, or all.
-    private String hosts(Parameter parameter) {
+    /// Returns an expression for the hosts of the role that the parameter is named after, or
+    /// for all hosts if there is no such role.
+    private String hostsExpression(Parameter parameter) {
         var names =
                 Stream.concat(
                                 parameter.domainNames().stream(),

@@ -28,20 +28,20 @@ final class Assembly {
     private final Layout layout;
     private final Messages messages;
     private final TypeNames types;
-    private final TypeText copies;
+    private final TypeText typeText;
     private final List<HostCode> hosts;
 
     /// The code of each top-level class, without its package and imports.
     private final Map<String, String> code = new LinkedHashMap<>();
 
     private final Map<String, String> states = new TreeMap<>();
-    private final Map<String, String> shared = new LinkedHashMap<>();
+    private final Map<String, String> sharedMembers = new LinkedHashMap<>();
     private final Set<Declared> included = new LinkedHashSet<>();
 
     private final ServerFile server;
-    private final boolean runs;
+    private final boolean runsAsServer;
 
-    /// @param verbatim the actions that keep their form
+    /// @param verbatim the actions to copy instead of rewriting
     /// @param title the model's name, with its variant
     Assembly(
             ModelSource model,
@@ -53,11 +53,11 @@ final class Assembly {
         this.messages = Messages.of(model);
         this.layout = Layout.of(model, roles, messages);
         this.types = TypeNames.of(model, roles);
-        this.copies = new TypeText(layout, messages, types);
+        this.typeText = new TypeText(layout, messages, types);
         this.hosts = roles.stream().map(role -> HostCode.of(model, role, types, verbatim)).toList();
         this.server = new ServerFile(layout, messages, title, instance, types);
-        this.runs = isRunnable();
-        gather();
+        this.runsAsServer = isRunnable();
+        collectDeclarations();
     }
 
     /// Returns false if the model uses a feature that servers do not support.
@@ -66,25 +66,25 @@ final class Assembly {
             return false;
         }
         try {
-            running().forEach(RunningFile::text);
-            new CodecFile(layout, messages, running()).text();
+            serverAdapters().forEach(HostAdapterFile::text);
+            new CodecFile(layout, messages, serverAdapters()).text();
             return !server.text().isEmpty();
         } catch (Ungeneratable _) {
             return false;
         }
     }
 
-    /// The hosts that the runtime runs.
-    private List<RunningFile> running() {
+    /// Returns the runtime adapter of each role that runs as a server.
+    private List<HostAdapterFile> serverAdapters() {
         return hosts.stream()
                 .filter(host -> server.isServer(host.role()))
-                .map(host -> new RunningFile(layout, messages, host, server.instance(), types))
+                .map(host -> new HostAdapterFile(layout, messages, host, server.instance(), types))
                 .toList();
     }
 
-    /// Those of them whose state has a codec.
-    List<RunningFile> saved() {
-        return runs ? running() : List.of();
+    /// Returns the adapters of the server roles, or none if the model cannot run as a server.
+    List<HostAdapterFile> adapters() {
+        return runsAsServer ? serverAdapters() : List.of();
     }
 
     Layout layout() {
@@ -107,9 +107,9 @@ final class Assembly {
         return included;
     }
 
-    /// The names of what the class of shared helpers declares.
+    /// Returns the names of the members of the class of shared helpers.
     Set<String> sharedNames() {
-        return shared.keySet();
+        return sharedMembers.keySet();
     }
 
     /// Returns true if generated code uses the role's state record as a value.
@@ -118,30 +118,35 @@ final class Assembly {
     }
 
     /// Adds referenced declarations until a fixed point is reached.
-    private void gather() {
+    private void collectDeclarations() {
         if (!messages.isEmpty()) {
-            if (messages.ofModel().isEmpty()) {
-                code.put(messages.root(), copies.newRoot());
+            if (messages.declaredRoot().isEmpty()) {
+                code.put(messages.root(), typeText.generatedRoot());
             }
             model.types().stream()
-                    .filter(type -> messages.records().stream().anyMatch(m -> isIn(m, type)))
+                    .filter(type ->
+                            messages.records().stream().anyMatch(m -> isDeclaredIn(m, type)))
                     .forEach(this::include);
         }
         int before;
         do {
-            before = included.size() + states.size() + shared.size();
+            before = included.size() + states.size() + sharedMembers.size();
             writeHosts();
-            var words = words();
-            model.types().stream().filter(type -> isWanted(type, words)).forEach(this::include);
+            var identifiers = usedIdentifiers();
+            model.types().stream()
+                    .filter(type -> isReferenced(type, identifiers))
+                    .forEach(this::include);
             for (var role : roles()) {
                 if (types.states().contains(role.host())) {
                     states.computeIfAbsent(
                             role.host(),
-                            _ -> new TypeText(layout, messages, types.inside(role)).state(role));
+                            _ ->
+                                    new TypeText(layout, messages, types.inside(role))
+                                            .stateRecord(role));
                 }
             }
-            share(words);
-        } while (before != included.size() + states.size() + shared.size());
+            collectSharedMembers(identifiers);
+        } while (before != included.size() + states.size() + sharedMembers.size());
         writeShared();
     }
 
@@ -149,7 +154,7 @@ final class Assembly {
         return layout.roles();
     }
 
-    private static boolean isIn(Class<?> message, Declared type) {
+    private static boolean isDeclaredIn(Class<?> message, Declared type) {
         for (Class<?> each = message; each != null; each = each.getDeclaringClass()) {
             if (each == type.type()) {
                 return true;
@@ -158,13 +163,13 @@ final class Assembly {
         return false;
     }
 
-    private boolean isWanted(Declared type, Set<String> words) {
-        var isHostOfFields = layout.role(type).filter(Role::hasFields).isPresent();
+    private boolean isReferenced(Declared type, Set<String> identifiers) {
+        var isStateRecord = layout.role(type).filter(Role::hasFields).isPresent();
         var isAction = roles().stream().flatMap(r -> r.actions().stream()).anyMatch(type::equals);
-        return (words.contains(type.name())
+        return (identifiers.contains(type.name())
                         || isImplementation(type)
-                        || model.staticImports(type, words).findAny().isPresent())
-                && !isHostOfFields
+                        || model.staticImports(type, identifiers).findAny().isPresent())
+                && !isStateRecord
                 && !isAction;
     }
 
@@ -174,7 +179,7 @@ final class Assembly {
                 .map(Declared::type)
                 .anyMatch(each ->
                         each != type.type()
-                                && Wires.isSaved(each)
+                                && Encodings.isSelfSerializing(each)
                                 && each.isAssignableFrom(type.type()));
     }
 
@@ -182,7 +187,7 @@ final class Assembly {
     Map<String, List<String>> services() {
         var services = new TreeMap<String, List<String>>();
         included.stream()
-                .filter(type -> Wires.isSaved(type.type()))
+                .filter(type -> Encodings.isSelfSerializing(type.type()))
                 .forEach(type ->
                         services.put(
                                 layout.qualified(type),
@@ -199,62 +204,65 @@ final class Assembly {
         if (!included.add(type)) {
             return;
         }
-        var parent = layout.inside().get(type.name());
+        var parent = layout.sealedParents().get(type.name());
         if (parent != null) {
             model.type(parent).ifPresent(this::include);
         } else {
-            code.put(type.name(), copies.file(type));
+            code.put(type.name(), typeText.topLevelDeclaration(type));
         }
-        layout.casesOf(type.name()).forEach(this::include);
+        layout.nestedSubtypes(type.name()).forEach(this::include);
     }
 
     private void writeHosts() {
         for (var host : hosts) {
             var role = host.role();
-            var kept = HostFile.kept(role, types);
+            var copiedMembers = HostFile.copiedMembers(role, types);
             var file = new HostFile(layout, host, types);
-            code.put(role.host(), file.text(states.getOrDefault(role.host(), ""), kept));
+            code.put(role.host(), file.text(states.getOrDefault(role.host(), ""), copiedMembers));
         }
-        if (runs) {
-            running().forEach(host -> code.put(RunningFile.name(host.role()), host.text()));
+        if (runsAsServer) {
+            serverAdapters()
+                    .forEach(host -> code.put(HostAdapterFile.name(host.role()), host.text()));
             code.put(ServerFile.name(layout), server.text());
         }
     }
 
-    private Set<String> words() {
-        var words = new LinkedHashSet<String>();
-        code.values().forEach(text -> words.addAll(Tokens.of(text)));
-        shared.values().forEach(text -> words.addAll(Tokens.of(text)));
+    private Set<String> usedIdentifiers() {
+        var identifiers = new LinkedHashSet<String>();
+        code.values().forEach(text -> identifiers.addAll(Tokens.of(text)));
+        sharedMembers.values().forEach(text -> identifiers.addAll(Tokens.of(text)));
         if (code.values().stream().anyMatch(text -> text.contains(model.protocol().name() + "."))) {
-            model.methods().forEach(m -> words.add(m.getNameAsString()));
+            model.methods().forEach(m -> identifiers.add(m.getNameAsString()));
             model.homes().stream()
-                    .flatMap(home -> home.fields().stream())
-                    .forEach(field -> words.add(name(field)));
+                    .flatMap(declaringType -> declaringType.fields().stream())
+                    .forEach(field -> identifiers.add(name(field)));
         }
-        Set.copyOf(words).stream()
+        Set.copyOf(identifiers).stream()
                 .flatMap(word -> model.imported(word).stream())
                 .flatMap(type -> model.outermost(type).stream())
-                .forEach(type -> words.add(type.name()));
-        return words;
+                .forEach(type -> identifiers.add(type.name()));
+        return identifiers;
     }
 
-    private void share(Set<String> words) {
-        for (var home : model.homes()) {
-            share(home, words);
+    private void collectSharedMembers(Set<String> identifiers) {
+        for (var declaringType : model.homes()) {
+            collectSharedMembers(declaringType, identifiers);
         }
     }
 
-    private void share(Declared home, Set<String> words) {
-        for (var field : home.fields()) {
-            if (field.getVariables().stream().anyMatch(v -> words.contains(v.getNameAsString()))) {
-                shared.putIfAbsent(name(field), SharedText.of(home, field, types));
+    private void collectSharedMembers(Declared declaringType, Set<String> identifiers) {
+        for (var field : declaringType.fields()) {
+            if (field.getVariables().stream()
+                    .anyMatch(v -> identifiers.contains(v.getNameAsString()))) {
+                sharedMembers.putIfAbsent(name(field), SharedText.of(declaringType, field, types));
             }
         }
-        for (var method : home.methods()) {
-            if (words.contains(method.getNameAsString()) && !Nodes.same(method, model.setup())) {
-                shared.merge(
+        for (var method : declaringType.methods()) {
+            if (identifiers.contains(method.getNameAsString())
+                    && !Nodes.same(method, model.setup())) {
+                sharedMembers.merge(
                         method.getNameAsString(),
-                        SharedText.of(home, method, types),
+                        SharedText.of(declaringType, method, types),
                         (one, other) -> one.contains(other) ? one : one + "\n\n" + other);
             }
         }
@@ -265,12 +273,12 @@ final class Assembly {
     }
 
     private void writeShared() {
-        if (shared.isEmpty()) {
+        if (sharedMembers.isEmpty()) {
             return;
         }
         var members = new ArrayList<String>();
         members.add("private %s() {}".formatted(model.protocol().name()));
-        members.addAll(shared.values());
+        members.addAll(sharedMembers.values());
         code.put(
                 model.protocol().name(),
                 ("/// Constants and helper methods shared by the hosts.\nfinal class"
@@ -280,7 +288,7 @@ final class Assembly {
                                 Indent.by(4, String.join("\n\n", members))));
     }
 
-    /// The code of every class, by name.
+    /// Returns the code of every class, by name.
     Map<String, String> code() {
         return code;
     }

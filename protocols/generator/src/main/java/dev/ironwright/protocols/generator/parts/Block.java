@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 record Block(String head, List<String> statements, String tail) {
 
     /// Matches text that continues a statement after a closing brace.
-    private static final Pattern GOES_ON =
+    private static final Pattern CONTINUATION =
             Pattern.compile("\\s*(else|catch|finally|while)\\b.*|\\s*[).,;].*", Pattern.DOTALL);
 
     /// Matches the text before an array initializer.
@@ -22,11 +22,11 @@ record Block(String head, List<String> statements, String tail) {
         statements = List.copyOf(statements);
     }
 
-    /// The outermost block of a line.
+    /// Parses the outermost block of a line, if the line contains a complete one.
     static Optional<Block> of(String line) {
         var depths = BracketDepths.of(line);
-        int open = depths.opening(line, 0);
-        int close = open < 0 ? -1 : depths.closing(line, open);
+        int open = depths.openingBrace(line, 0);
+        int close = open < 0 ? -1 : depths.closingBrace(line, open);
         if (close < 0 || ARRAY.matcher(line.substring(0, open)).matches()) {
             return Optional.empty();
         }
@@ -42,7 +42,7 @@ record Block(String head, List<String> statements, String tail) {
         var statements = new ArrayList<String>();
         int start = 0;
         for (int i = 0; i < content.length(); i++) {
-            if (depths.at(i) == 0 && ends(content, i)) {
+            if (depths.at(i) == 0 && endsStatement(content, i)) {
                 statements.add(content.substring(start, i + 1).strip());
                 start = i + 1;
             }
@@ -54,10 +54,10 @@ record Block(String head, List<String> statements, String tail) {
         return statements;
     }
 
-    private static boolean ends(String content, int place) {
-        return switch (content.charAt(place)) {
+    private static boolean endsStatement(String content, int index) {
+        return switch (content.charAt(index)) {
             case ';' -> true;
-            case '}' -> !GOES_ON.matcher(content.substring(place + 1)).matches();
+            case '}' -> !CONTINUATION.matcher(content.substring(index + 1)).matches();
             default -> false;
         };
     }

@@ -10,7 +10,7 @@ final class BoundsText {
 
     private BoundsText() {}
 
-    /// @param type the simple name of their type
+    /// @param type the simple name of the bounds record
     static String of(String type, Record bounds) {
         return Records.components(bounds.getClass()).stream()
                 .map(component -> value(Records.get(component, bounds)))

@@ -9,10 +9,10 @@ final class BracketDepths {
 
     private static final int IN_STRING = 1000;
 
-    private final int[] at;
+    private final int[] depths;
 
-    private BracketDepths(int[] at) {
-        this.at = at;
+    private BracketDepths(int[] depths) {
+        this.depths = depths;
     }
 
     static BracketDepths of(String text) {
@@ -38,36 +38,36 @@ final class BracketDepths {
         return new BracketDepths(depths);
     }
 
-    int at(int place) {
-        return at[place];
+    int at(int index) {
+        return depths[index];
     }
 
-    /// The first brace outside of brackets from here on; negative when there is none.
-    int opening(String text, int from) {
+    /// Returns the index of the first top-level `{` at or after `from`, or -1.
+    int openingBrace(String text, int from) {
         for (int i = text.indexOf('{', from); i >= 0; i = text.indexOf('{', i + 1)) {
-            if (at[i] <= 0) {
+            if (depths[i] <= 0) {
                 return i;
             }
         }
         return -1;
     }
 
-    /// The brace that closes this one; negative when it is on another line.
-    int closing(String text, int open) {
+    /// Returns the index of the matching `}`, or -1 if it is on another line.
+    int closingBrace(String text, int open) {
         for (int i = text.indexOf('}', open); i >= 0; i = text.indexOf('}', i + 1)) {
-            if (at[i] == at[open]) {
+            if (depths[i] == depths[open]) {
                 return i;
             }
         }
         return -1;
     }
 
-    /// Pieces that end with this separator, outside of brackets.
-    List<String> after(String text, String separator) {
+    /// Splits the text after each top-level occurrence of the separator.
+    List<String> splitAfter(String text, String separator) {
         var pieces = new ArrayList<String>();
         int start = 0;
         for (int i = text.indexOf(separator); i >= 0; i = text.indexOf(separator, i + 1)) {
-            if (at[i] <= 0 && !insideAngles(text, start, i)) {
+            if (depths[i] <= 0 && !isInTypeArguments(text, start, i)) {
                 pieces.add(text.substring(start, i + separator.length()).strip());
                 start = i + separator.length();
             }
@@ -76,20 +76,21 @@ final class BracketDepths {
         return pieces;
     }
 
-    /// `Map<String, Integer>` has a comma that separates nothing.
-    private static boolean insideAngles(String text, int from, int to) {
+    /// Returns whether the index `to` is inside type arguments, as the comma in `Map<String,
+    /// Integer>` is.
+    private static boolean isInTypeArguments(String text, int from, int to) {
         var piece = text.substring(from, to);
         return piece.chars().filter(c -> c == '<').count()
                 > piece.replace("->", "").chars().filter(c -> c == '>').count();
     }
 
-    /// Pieces that begin with one of these operators, outside of brackets.
-    List<String> before(String text, List<String> operators) {
+    /// Splits the text before each top-level occurrence of one of the operators.
+    List<String> splitBefore(String text, List<String> operators) {
         var pieces = new ArrayList<String>();
         int start = 0;
         for (int i = 0; i < text.length(); i++) {
-            int place = i;
-            if (at[i] == 0 && operators.stream().anyMatch(o -> text.startsWith(o, place))) {
+            int index = i;
+            if (depths[i] == 0 && operators.stream().anyMatch(o -> text.startsWith(o, index))) {
                 pieces.add(text.substring(start, i).strip());
                 start = i + 1;
             }
@@ -98,13 +99,13 @@ final class BracketDepths {
         return pieces;
     }
 
-    /// Pieces that begin with `.call(`, outside of brackets.
-    List<String> chain(String text) {
+    /// Splits a chain of method calls before each top-level `.name(`.
+    List<String> splitCallChain(String text) {
         var pieces = new ArrayList<String>();
         int start = 0;
         for (int i = 1; i < text.length() - 1; i++) {
             var call = text.substring(i).matches("(?s)\\.\\w+\\(.*");
-            if (at[i] == 0 && call && (i > start + 8 || text.charAt(i - 1) == ')')) {
+            if (depths[i] == 0 && call && (i > start + 8 || text.charAt(i - 1) == ')')) {
                 pieces.add(text.substring(start, i));
                 start = i;
             }
@@ -113,10 +114,10 @@ final class BracketDepths {
         return pieces;
     }
 
-    /// The bracket whose contents may go to lines of their own; negative when there is none.
-    int lastOpening(String text) {
+    /// Returns the index of the `(` of the last non-empty top-level argument list, or -1.
+    int lastArgumentList(String text) {
         for (int i = text.length() - 1; i >= 0; i--) {
-            if (text.charAt(i) == '(' && at[i] == 0 && !text.startsWith("()", i)) {
+            if (text.charAt(i) == '(' && depths[i] == 0 && !text.startsWith("()", i)) {
                 return i;
             }
         }

@@ -35,8 +35,8 @@ record ClientCodecText(Layout layout, Messages messages, TypeNames types, Client
         }\
         """
                 .replace("@arguments@", arguments())
-                .replace("@Request@", values.simple(clients.request()))
-                .replace("@Reply@", values.simple(clients.reply()))
+                .replace("@Request@", values.shortName(clients.request()))
+                .replace("@Reply@", values.shortName(clients.reply()))
                 .replace("@number@", number(clients.reply()).getName())
                 .replace("@content@", content(clients.reply()).getName())
                 .replace("@Session@", session)

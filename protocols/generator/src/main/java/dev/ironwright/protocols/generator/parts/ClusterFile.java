@@ -26,8 +26,8 @@ final class ClusterFile {
         return String.join("\n", lines) + "\n";
     }
 
-    /// The name of the first server.
-    static String first(Instance instance) {
+    /// Returns the name of the first server.
+    static String firstServer(Instance instance) {
         return instance.hosts().stream()
                 .filter(host -> isServer(instance, host.role()))
                 .findFirst()

@@ -12,26 +12,26 @@ import java.util.stream.Collectors;
 /// Generates the codec class, which serializes a protocol's messages and host states.
 final class CodecFile {
 
-    /// The end of the names of the methods for the union of all messages.
+    /// The suffix of the methods that read and write any message.
     private static final String ROOT = "AnyMessage";
 
     private final Messages messages;
     private final String codec;
     private final CodecValues values;
 
-    private final List<RunningFile> saved;
+    private final List<HostAdapterFile> adapters;
 
-    /// @param saved the hosts that are saved
-    CodecFile(Layout layout, Messages messages, List<RunningFile> saved) {
+    /// @param adapters the adapters of the roles whose state is persisted
+    CodecFile(Layout layout, Messages messages, List<HostAdapterFile> adapters) {
         this.messages = messages;
         this.codec = name(layout);
         this.values = new CodecValues(layout, messages, codec, ROOT);
-        this.saved = saved;
+        this.adapters = adapters;
     }
 
     /// Returns the suffix of the methods that serialize a role's state.
-    static String saved(Role role) {
-        return RunningFile.SAVED + role.host();
+    static String stateMethodSuffix(Role role) {
+        return HostAdapterFile.SAVED + role.host();
     }
 
     static String name(Layout layout) {
@@ -40,15 +40,15 @@ final class CodecFile {
 
     String text() {
         var members = new ArrayList<String>();
-        members.add(encode());
-        members.add(decode());
-        members.add(union(ROOT, messages.root(), cases()));
+        members.add(encodeMethod());
+        members.add(decodeMethod());
+        members.add(unionWriter(ROOT, messages.root(), cases()));
         members.add(unionReader(ROOT, messages.root(), cases()));
-        saved.forEach(host -> members.addAll(ofSaved(host)));
+        adapters.forEach(adapter -> members.addAll(stateMethods(adapter)));
         // Generating the methods of one type can add more types to the list.
-        for (int i = 0; i < values.methods().size(); i++) {
-            var method = List.copyOf(values.methods().entrySet()).get(i);
-            members.addAll(named(method.getKey(), method.getValue()));
+        for (int i = 0; i < values.methodSuffixes().size(); i++) {
+            var method = List.copyOf(values.methodSuffixes().entrySet()).get(i);
+            members.addAll(typeMethods(method.getKey(), method.getValue()));
         }
         return """
         /// Encodes each message as a one-byte type tag followed by its components in order.
@@ -71,12 +71,12 @@ final class CodecFile {
     }
 
     private List<Class<?>> cases() {
-        return messages.ofModel()
+        return messages.declaredRoot()
                 .map(root -> Unions.cases(root.type()))
                 .orElseGet(messages::records);
     }
 
-    private String encode() {
+    private String encodeMethod() {
         return """
         /// Encodes a message.
         public static byte[] encode(%s message) {
@@ -88,7 +88,7 @@ final class CodecFile {
                 .formatted(messages.root(), ROOT);
     }
 
-    private String decode() {
+    private String decodeMethod() {
         return """
         /// Decodes a message.
         public static %s decode(byte[] bytes) throws MalformedMessageException {
@@ -105,7 +105,7 @@ final class CodecFile {
                 .formatted(messages.root(), ROOT);
     }
 
-    private String union(String name, String type, List<Class<?>> cases) {
+    private String unionWriter(String name, String type, List<Class<?>> cases) {
         var entries = new ArrayList<String>();
         for (int tag = 0; tag < cases.size(); tag++) {
             entries.add(writeCase(cases.get(tag), tag));
@@ -121,17 +121,17 @@ final class CodecFile {
     }
 
     private String writeCase(Class<?> type, int tag) {
-        var simple = values.simple(type);
+        var typeName = values.shortName(type);
         if (type.isEnum()) {
             return "case %s it -> {\n    to.tag(%d);\n    to.constant(it);\n}"
-                    .formatted(simple, tag);
+                    .formatted(typeName, tag);
         }
-        var parts = Unions.parts(TypeToken.of(type));
+        var parts = Unions.components(TypeToken.of(type));
         if (parts.isEmpty()) {
-            return "case %s _ -> to.tag(%d);".formatted(simple, tag);
+            return "case %s _ -> to.tag(%d);".formatted(typeName, tag);
         }
         var lines = new ArrayList<String>();
-        lines.add("case %s it -> {".formatted(simple));
+        lines.add("case %s it -> {".formatted(typeName));
         lines.add("    to.tag(%d);".formatted(tag));
         parts.forEach(part ->
                 lines.add(
@@ -148,8 +148,8 @@ final class CodecFile {
             var each = cases.get(tag);
             var value =
                     each.isEnum()
-                            ? "from.constant(" + values.simple(each) + ".class)"
-                            : creation(TypeToken.of(each));
+                            ? "from.constant(" + values.shortName(each) + ".class)"
+                            : readRecordExpression(TypeToken.of(each));
             entries.add("case %d -> %s;".formatted(tag, value));
         }
         return """
@@ -164,26 +164,28 @@ final class CodecFile {
                 .formatted(type, name, Indent.by(8, String.join("\n", entries)), type);
     }
 
-    private String creation(TypeToken<?> record) {
+    private String readRecordExpression(TypeToken<?> record) {
         var diamond = record.getRawType().getTypeParameters().length > 0 ? "<>" : "";
-        return Unions.parts(record).stream()
+        return Unions.components(record).stream()
                 .map(part -> values.read("from", part.wire()))
                 .collect(
                         Collectors.joining(
                                 ", ",
-                                "new " + values.simple(record.getRawType()) + diamond + "(",
+                                "new " + values.shortName(record.getRawType()) + diamond + "(",
                                 ")"));
     }
 
     /// Generates the methods that write and read a host's persistent state.
-    private List<String> ofSaved(RunningFile host) {
-        var role = host.role();
-        var type = RunningFile.name(role) + "." + RunningFile.SAVED;
+    private List<String> stateMethods(HostAdapterFile adapter) {
+        var role = adapter.role();
+        var type = HostAdapterFile.name(role) + "." + HostAdapterFile.SAVED;
         var state = TypeToken.of(role.state().type());
         var parts =
                 role.hasFields()
-                        ? Unions.parts(state)
-                        : List.of(new Unions.Part(role.whole(), Wires.of(state, role.host())));
+                        ? Unions.components(state)
+                        : List.of(
+                                new Unions.Component(
+                                        role.whole(), Encodings.of(state, role.host())));
         var writes =
                 parts.stream()
                         .map(p -> values.write("to", "value." + p.name() + "()", p.wire()) + ";")
@@ -198,29 +200,36 @@ final class CodecFile {
                                                         values.read("from", part.wire()),
                                                         part.name()))
                         .collect(Collectors.toCollection(ArrayList::new));
-        if (!host.readTypes().isEmpty()) {
-            var received = "value." + RunningFile.received(role);
+        if (!adapter.inboxMessageTypes().isEmpty()) {
+            var received = "value." + HostAdapterFile.receivedComponentName(role);
             writes.add("%s().write(to, %s::write%s);".formatted(received, codec, ROOT));
-            reads.add(host.keptType() + ".Kept.read(from, %s::read%s)".formatted(codec, ROOT));
+            reads.add(
+                    adapter.receivedClass()
+                            + ".Kept.read(from, %s::read%s)".formatted(codec, ROOT));
         }
         return List.of(
                 "static void write%s(ByteWriter to, %s value) %s"
-                        .formatted(saved(role), type, Indent.braced(writes)),
+                        .formatted(stateMethodSuffix(role), type, Indent.braced(writes)),
                 "static %s read%s(ByteReader from, %s initial) throws MalformedMessageException {\n    return new %s(%s);\n}"
-                        .formatted(type, saved(role), type, type, String.join(", ", reads)));
+                        .formatted(
+                                type,
+                                stateMethodSuffix(role),
+                                type,
+                                type,
+                                String.join(", ", reads)));
     }
 
-    private List<String> named(TypeToken<?> type, String name) {
+    private List<String> typeMethods(TypeToken<?> type, String name) {
         if (type.getRawType().isSealed()) {
             var cases = Unions.cases(type.getRawType());
             return List.of(
-                    union(name, values.simple(type.getRawType()), cases),
-                    unionReader(name, values.simple(type.getRawType()), cases));
+                    unionWriter(name, values.shortName(type.getRawType()), cases),
+                    unionReader(name, values.shortName(type.getRawType()), cases));
         }
         if (Unions.isExtended(type.getRawType())) {
-            return extended(type, name);
+            return extendedRecordMethods(type, name);
         }
-        var parts = Unions.parts(type);
+        var parts = Unions.components(type);
         var writes =
                 parts.isEmpty()
                         ? "    to.tag(0);"
@@ -233,7 +242,7 @@ final class CodecFile {
                                 .collect(Collectors.joining("\n"));
         var writer =
                 "private static void write%s(ByteWriter to, %s value) {\n%s\n}"
-                        .formatted(name, values.text(type), writes);
+                        .formatted(name, values.genericTypeName(type), writes);
         var check =
                 parts.isEmpty()
                         ? "    if (from.tag() != 0) {\n"
@@ -243,13 +252,18 @@ final class CodecFile {
                         : "";
         var reader =
                 "private static %s read%s(ByteReader from) throws MalformedMessageException {\n%s    return %s;\n}"
-                        .formatted(values.text(type), name, check, creation(type));
+                        .formatted(
+                                values.genericTypeName(type),
+                                name,
+                                check,
+                                readRecordExpression(type));
         return List.of(writer, reader);
     }
 
-    /// Writes a record whose last component is omitted while it is empty.
-    private List<String> extended(TypeToken<?> type, String name) {
-        var parts = Unions.parts(type);
+    /// Generates the write and read methods of a record whose last component is omitted from
+    /// the encoding while it is empty.
+    private List<String> extendedRecordMethods(TypeToken<?> type, String name) {
+        var parts = Unions.components(type);
         var writes = new ArrayList<String>();
         var reads = new ArrayList<String>();
         writes.add(
@@ -261,7 +275,7 @@ final class CodecFile {
         }
         writes.add("if (extended) " + writes.removeLast());
         reads.add("extended ? from.nonEmpty(%s) : Map.of()".formatted(reads.removeLast()));
-        var text = values.text(type);
+        var text = values.genericTypeName(type);
         var reader =
                 List.of(
                         "boolean extended = from.extended();",

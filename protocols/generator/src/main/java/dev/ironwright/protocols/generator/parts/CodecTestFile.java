@@ -22,7 +22,7 @@ record CodecTestFile(Layout layout, Messages messages) {
                 .replace("@values@", values);
     }
 
-    /// What the test uses of the JDK and of JUnit.
+    /// The JDK and JUnit classes that the test may import, by simple name.
     static final Map<String, String> IMPORTS =
             Map.ofEntries(
                     Map.entry("Arrays", "java.util.Arrays"),
@@ -37,7 +37,7 @@ record CodecTestFile(Layout layout, Messages messages) {
                     Map.entry("ParameterizedTest", "org.junit.jupiter.params.ParameterizedTest"),
                     Map.entry("MethodSource", "org.junit.jupiter.params.provider.MethodSource"));
 
-    /// The file.
+    /// Returns the complete source file, including its imports.
     String withImports(Imports imports, String origin) {
         return imports.file(name(), origin, text())
                 .replaceFirst(

@@ -22,10 +22,10 @@ final class CodecValues {
     private final Messages messages;
     private final String codec;
     private final String root;
-    private final Map<TypeToken<?>, String> methods = new LinkedHashMap<>();
+    private final Map<TypeToken<?>, String> methodSuffixes = new LinkedHashMap<>();
 
     /// @param codec the name of the codec's class
-    /// @param root the end of the names of the methods for the union of all messages
+    /// @param root the suffix of the methods that read and write any message
     CodecValues(Layout layout, Messages messages, String codec, String root) {
         this.layout = layout;
         this.messages = messages;
@@ -33,47 +33,58 @@ final class CodecValues {
         this.root = root;
     }
 
-    /// The ends of the names of the methods for each type that was met so far.
-    Map<TypeToken<?>, String> methods() {
-        return Collections.unmodifiableMap(methods);
+    /// Returns the suffix of the read and write methods of each type seen so far.
+    Map<TypeToken<?>, String> methodSuffixes() {
+        return Collections.unmodifiableMap(methodSuffixes);
     }
 
-    /// The statement that writes a value, without its semicolon.
-    String write(String to, String value, Wire wire) {
+    /// Returns the statement that writes a value, without its semicolon.
+    String write(String to, String value, Encoding wire) {
         return switch (wire) {
-            case Wire.Plain(var method, var _) -> "%s.%s(%s)".formatted(to, method, value);
-            case Wire.Constant _ -> "%s.constant(%s)".formatted(to, value);
-            case Wire.Maybe(var element) ->
+            case Encoding.Primitive(var method, var _) -> "%s.%s(%s)".formatted(to, method, value);
+            case Encoding.EnumValue _ -> "%s.constant(%s)".formatted(to, value);
+            case Encoding.OptionalValue(var element) ->
                     "%s.optional(%s, %s)".formatted(to, value, writer(to, element));
-            case Wire.Nullable(var element) ->
+            case Encoding.Nullable(var element) ->
                     "%s.optional(%s.ofNullable(%s), %s)"
-                            .formatted(to, layout.jdk("Optional"), value, writer(to, element));
-            case Wire.Many(var type, var element) ->
-                    "%s.%s(%s, %s)".formatted(to, many(type), value, writer(to, element));
-            case Wire.Table(var _, var key, var element) ->
+                            .formatted(
+                                    to,
+                                    layout.javaUtilName("Optional"),
+                                    value,
+                                    writer(to, element));
+            case Encoding.CollectionValue(var type, var element) ->
+                    "%s.%s(%s, %s)"
+                            .formatted(to, collectionMethod(type), value, writer(to, element));
+            case Encoding.MapValue(var _, var key, var element) ->
                     "%s.map(%s, %s, %s)".formatted(to, value, writer(to, key), writer(to, element));
-            case Wire.Named(var type) -> "write%s(%s, %s)".formatted(method(type), to, value);
-            case Wire.Saved _ -> "%s.string(%s.save())".formatted(to, value);
+            case Encoding.ModelType(var type) ->
+                    "write%s(%s, %s)".formatted(methodSuffix(type), to, value);
+            case Encoding.SelfSerializing _ -> "%s.string(%s.save())".formatted(to, value);
         };
     }
 
-    private String writer(String to, Wire wire) {
+    private String writer(String to, Encoding wire) {
         return switch (wire) {
-            case Wire.Plain(var method, var _) -> "ByteWriter::" + method;
-            case Wire.Constant _ -> "ByteWriter::constant";
-            case Wire.Named(var type) -> codec + "::write" + method(type);
-            case Wire.Maybe _, Wire.Nullable _, Wire.Many _, Wire.Table _, Wire.Saved _ ->
-                    lambda(inner(to, "out"), wire);
+            case Encoding.Primitive(var method, var _) -> "ByteWriter::" + method;
+            case Encoding.EnumValue _ -> "ByteWriter::constant";
+            case Encoding.ModelType(var type) -> codec + "::write" + methodSuffix(type);
+            case Encoding.OptionalValue _,
+                    Encoding.Nullable _,
+                    Encoding.CollectionValue _,
+                    Encoding.MapValue _,
+                    Encoding.SelfSerializing _ ->
+                    writerLambda(nestedParameterName(to, "out"), wire);
         };
     }
 
-    private String lambda(String out, Wire wire) {
+    private String writerLambda(String out, Encoding wire) {
         var each = out.replace("out", "each");
         return "(%s, %s) -> %s".formatted(out, each, write(out, each, wire));
     }
 
-    /// The name of the parameter of a lambda inside of a method or lambda whose parameter is `outer`.
-    private static String inner(String outer, String name) {
+    /// Returns a lambda parameter name that does not shadow `outer`, such as `in2` inside
+    /// `in`.
+    private static String nestedParameterName(String outer, String name) {
         if (!outer.startsWith(name)) {
             return name;
         }
@@ -81,107 +92,118 @@ final class CodecValues {
         return name + (number.isEmpty() ? 2 : Integer.parseInt(number) + 1);
     }
 
-    /// The expression that reads a value.
-    String read(String from, Wire wire) {
+    /// Returns the expression that reads a value.
+    String read(String from, Encoding wire) {
         return switch (wire) {
-            case Wire.Plain(var method, var _) -> "%s.%s()".formatted(from, method);
-            case Wire.Constant(var type) -> "%s.constant(%s.class)".formatted(from, simple(type));
-            case Wire.Maybe(var element) ->
+            case Encoding.Primitive(var method, var _) -> "%s.%s()".formatted(from, method);
+            case Encoding.EnumValue(var type) ->
+                    "%s.constant(%s.class)".formatted(from, shortName(type));
+            case Encoding.OptionalValue(var element) ->
                     "%s.optional(%s)".formatted(from, reader(from, element));
-            case Wire.Nullable(var element) ->
+            case Encoding.Nullable(var element) ->
                     "%s.optional(%s).orElse(null)".formatted(from, reader(from, element));
-            case Wire.Many(var type, var element) -> readMany(from, type, element);
-            case Wire.Table(var type, var key, var value) ->
-                    wrapped(
+            case Encoding.CollectionValue(var type, var element) ->
+                    readCollection(from, type, element);
+            case Encoding.MapValue(var type, var key, var value) ->
+                    convertCollection(
                             type,
                             "%s.map(%d, %s, %s)"
                                     .formatted(
                                             from,
-                                            key.least() + value.least(),
+                                            key.minSize() + value.minSize(),
                                             reader(from, key),
                                             reader(from, value)));
-            case Wire.Named(var type) ->
+            case Encoding.ModelType(var type) ->
                     Unions.isRecursive(type)
-                            ? "%s.nested(%s::read%s)".formatted(from, codec, method(type))
-                            : "read%s(%s)".formatted(method(type), from);
-            case Wire.Saved(var type) -> "%s.restored(%s.string())".formatted(simple(type), from);
+                            ? "%s.nested(%s::read%s)".formatted(from, codec, methodSuffix(type))
+                            : "read%s(%s)".formatted(methodSuffix(type), from);
+            case Encoding.SelfSerializing(var type) ->
+                    "%s.restored(%s.string())".formatted(shortName(type), from);
         };
     }
 
-    private String readMany(String from, Class<?> type, Wire element) {
-        return wrapped(
+    private String readCollection(String from, Class<?> type, Encoding element) {
+        return convertCollection(
                 type,
                 "%s.%s(%d, %s)"
-                        .formatted(from, many(type), element.least(), reader(from, element)));
+                        .formatted(
+                                from,
+                                collectionMethod(type),
+                                element.minSize(),
+                                reader(from, element)));
     }
 
-    private static String many(Class<?> type) {
-        return Wire.isSet(type) ? "set" : "list";
+    private static String collectionMethod(Class<?> type) {
+        return Encoding.isSet(type) ? "set" : "list";
     }
 
-    private String wrapped(Class<?> type, String value) {
+    private String convertCollection(Class<?> type, String value) {
         if (type.getName().startsWith("com.google.common.collect.")) {
             return type.getSimpleName() + ".copyOf(" + value + ")";
         }
         if (SortedSet.class.isAssignableFrom(type)) {
-            return "new " + layout.jdk("TreeSet") + "<>(" + value + ")";
+            return "new " + layout.javaUtilName("TreeSet") + "<>(" + value + ")";
         }
         return SortedMap.class.isAssignableFrom(type)
-                ? "new " + layout.jdk("TreeMap") + "<>(" + value + ")"
+                ? "new " + layout.javaUtilName("TreeMap") + "<>(" + value + ")"
                 : value;
     }
 
-    private String reader(String from, Wire wire) {
+    private String reader(String from, Encoding wire) {
         return switch (wire) {
-            case Wire.Plain(var method, var _) -> "ByteReader::" + method;
-            case Wire.Named(var type) when !Unions.isRecursive(type) ->
-                    codec + "::read" + method(type);
-            case Wire.Constant _,
-                    Wire.Maybe _,
-                    Wire.Nullable _,
-                    Wire.Many _,
-                    Wire.Table _,
-                    Wire.Saved _,
-                    Wire.Named _ ->
-                    inner(from, "in") + " -> " + read(inner(from, "in"), wire);
+            case Encoding.Primitive(var method, var _) -> "ByteReader::" + method;
+            case Encoding.ModelType(var type) when !Unions.isRecursive(type) ->
+                    codec + "::read" + methodSuffix(type);
+            case Encoding.EnumValue _,
+                    Encoding.OptionalValue _,
+                    Encoding.Nullable _,
+                    Encoding.CollectionValue _,
+                    Encoding.MapValue _,
+                    Encoding.SelfSerializing _,
+                    Encoding.ModelType _ ->
+                    nestedParameterName(from, "in")
+                            + " -> "
+                            + read(nestedParameterName(from, "in"), wire);
         };
     }
 
-    /// The end of the names of the methods for a type, which are written later.
-    private String method(TypeToken<?> type) {
-        var simple = simple(type.getRawType());
-        if (simple.equals(messages.root())) {
+    /// Returns the suffix of a type's read and write methods, and registers the type so that
+    /// those methods are generated later.
+    private String methodSuffix(TypeToken<?> type) {
+        var typeName = shortName(type.getRawType());
+        if (typeName.equals(messages.root())) {
             return root;
         }
-        return methods.computeIfAbsent(type, _ -> free(simple.replace(".", ""), type));
+        return methodSuffixes.computeIfAbsent(
+                type, _ -> unusedSuffix(typeName.replace(".", ""), type));
     }
 
-    private String free(String name, TypeToken<?> type) {
+    private String unusedSuffix(String name, TypeToken<?> type) {
         var arguments =
-                arguments(type).stream()
+                typeArguments(type).stream()
                         .map(each -> each.getRawType().getSimpleName())
                         .collect(Collectors.joining());
-        return Names.pick(Set.copyOf(methods.values()), name + arguments);
+        return Names.pick(Set.copyOf(methodSuffixes.values()), name + arguments);
     }
 
-    private static List<? extends TypeToken<?>> arguments(TypeToken<?> type) {
+    private static List<? extends TypeToken<?>> typeArguments(TypeToken<?> type) {
         return type.getType() instanceof ParameterizedType generic
                 ? Arrays.stream(generic.getActualTypeArguments()).map(TypeToken::of).toList()
                 : List.of();
     }
 
-    String text(TypeToken<?> type) {
-        var arguments = arguments(type);
-        return simple(type.getRawType())
+    String genericTypeName(TypeToken<?> type) {
+        var arguments = typeArguments(type);
+        return shortName(type.getRawType())
                 + (arguments.isEmpty()
                         ? ""
                         : arguments.stream()
-                                .map(this::text)
+                                .map(this::genericTypeName)
                                 .collect(Collectors.joining(", ", "<", ">")));
     }
 
-    /// The name of a class in the codec's file: without the package, and without what is imported.
-    String simple(Class<?> type) {
+    /// Returns the shortest name by which the codec's file can refer to the class.
+    String shortName(Class<?> type) {
         return layout.qualified(type)
                 .map(name -> name.substring(layout.base().length() + 1))
                 .map(name ->

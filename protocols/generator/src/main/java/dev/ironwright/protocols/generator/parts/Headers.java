@@ -13,7 +13,7 @@ final class Headers {
 
     private Headers() {}
 
-    static String joined(String declaration) {
+    static String joinRecordHeader(String declaration) {
         var header = HEADER.matcher(declaration);
         if (!header.find() || header.group().contains("//")) {
             return declaration;

@@ -52,15 +52,15 @@ final class HostFile {
     /// Returns the source of the class.
     ///
     /// @param state the declaration of the state record, or "" if it is not needed
-    /// @param kept the members copied from the state record
-    String text(String state, List<String> kept) {
+    /// @param copiedMembers the members copied from the state record
+    String text(String state, List<String> copiedMembers) {
         var members = new ArrayList<String>();
         members.addAll(code.constants());
-        members.addAll(kept);
-        members.add(declarations());
+        members.addAll(copiedMembers);
+        members.add(fieldDeclarations());
         members.add(constructor());
         if (code.start().takesState() && role.hasFields()) {
-            members.add(fromState());
+            members.add(stateConstructor());
         }
         members.add(code.start().text());
         for (var action : code.actions()) {
@@ -70,29 +70,29 @@ final class HostFile {
             }
         }
         members.addAll(code.helpers());
-        var performing = new StateConversion(code, types, layout.model().bounds());
-        members.addAll(performing.ofOutcomes());
+        var conversion = new StateConversion(code, types, layout.model().bounds());
+        members.addAll(conversion.outcomeMethods());
         if (role.hasFields()) {
-            members.addAll(performing.ofState());
+            members.addAll(conversion.stateMethods());
         }
         if (!state.isEmpty()) {
             members.add(state);
         }
         members.addAll(accessors());
-        members.add(toText());
-        return head()
+        members.add(toStringMethod());
+        return classHeader()
                 + members.stream()
                         .map(member -> Indent.by(4, member))
                         .collect(Collectors.joining("\n\n", "\n", "\n}"));
     }
 
-    private String head() {
+    private String classHeader() {
         var doc = role.state().doc().or("A host of the role `" + role.state().name() + "`.");
         return String.join("\n", doc.comment()) + "\npublic final class " + role.host() + " {\n";
     }
 
     /// Returns the constructor parameters that precede the state.
-    private List<Field> infrastructure() {
+    private List<Field> dependencies() {
         var all = new ArrayList<Field>();
         all.add(new Field("Local", role.at(), List.of()));
         if (code.sends()) {
@@ -104,31 +104,31 @@ final class HostFile {
         return all;
     }
 
-    private String declarations() {
+    private String fieldDeclarations() {
         var lines = new ArrayList<String>();
-        for (var field : infrastructure()) {
+        for (var field : dependencies()) {
             lines.add("private final %s %s;".formatted(field.type(), field.name()));
         }
-        var gap = fields.stream().anyMatch(field -> !field.doc().isEmpty());
+        var hasFieldDocs = fields.stream().anyMatch(field -> !field.doc().isEmpty());
         lines.add("");
         for (var field : fields) {
-            if (gap && !lines.getLast().isEmpty()) {
+            if (hasFieldDocs && !lines.getLast().isEmpty()) {
                 lines.add("");
             }
             lines.addAll(field.doc());
-            var kind = isAssigned(field) ? "private" : "private final";
-            lines.add("%s %s %s;".formatted(kind, field.type(), field.name()));
+            var modifiers = isAssigned(field) ? "private" : "private final";
+            lines.add("%s %s %s;".formatted(modifiers, field.type(), field.name()));
         }
         return String.join("\n", lines).stripTrailing();
     }
 
-    /// True when some method but the constructor gives the field a value.
+    /// Returns whether the field is assigned outside the constructor.
     private boolean isAssigned(Field field) {
         return !role.hasFields() || code.replacesState() || code.assigned().contains(field.name());
     }
 
     private String constructor() {
-        var all = new ArrayList<>(infrastructure());
+        var all = new ArrayList<>(dependencies());
         all.addAll(fields);
         var copies = Copies.of(role.state()).orElse(Copies.NONE);
         var assignments =
@@ -151,15 +151,15 @@ final class HostFile {
                 .collect(Collectors.joining(", "));
     }
 
-    /// Makes a host out of its whole state.
-    private String fromState() {
-        var name = Names.pick(names(infrastructure()), "state", "whole");
-        var arguments = new ArrayList<>(infrastructure().stream().map(Field::name).toList());
+    /// Generates the private constructor that takes the state as a record.
+    private String stateConstructor() {
+        var name = Names.pick(names(dependencies()), "state", "whole");
+        var arguments = new ArrayList<>(dependencies().stream().map(Field::name).toList());
         fields.forEach(field -> arguments.add(name + "." + field.name() + "()"));
         return "private %s(%s, %s %s) {\n    this(%s);\n}"
                 .formatted(
                         role.host(),
-                        parameters(infrastructure()),
+                        parameters(dependencies()),
                         role.stateType(),
                         name,
                         String.join(", ", arguments));
@@ -178,7 +178,7 @@ final class HostFile {
                 .toList();
     }
 
-    /// The method that gives a field.
+    /// Returns the name of a field's accessor, avoiding the names of action methods.
     static String accessor(HostCode code, String field) {
         var taken = new HashSet<String>();
         code.actions().forEach(action -> taken.add(action.name()));
@@ -186,16 +186,16 @@ final class HostFile {
         return Names.pick(taken, field, field + "Now");
     }
 
-    private String toText() {
+    private String toStringMethod() {
         var values =
                 Stream.concat(Stream.of(role.at() + ".self()"), fields.stream().map(Field::name))
                         .collect(Collectors.joining(", "));
         return "@Override\npublic String toString() {\n    return %s.formatted(%s);\n}"
-                .formatted(format(), values);
+                .formatted(toStringFormat(), values);
     }
 
     /// Returns the format string of `toString`, split to fit the line width.
-    private String format() {
+    private String toStringFormat() {
         var lines = new ArrayList<String>();
         var line = "%s[";
         for (var field : fields) {
@@ -212,7 +212,7 @@ final class HostFile {
     }
 
     /// Returns the members that are copied from the state record to the host class.
-    static List<String> kept(Role role, TypeNames types) {
+    static List<String> copiedMembers(Role role, TypeNames types) {
         return HostMembers.of(role).stream()
                 .map(member -> HostCode.copied(role.state().text(), member, types.inside(role)))
                 .toList();

@@ -20,30 +20,35 @@ final class Imports {
     private final Layout layout;
     private final Set<String> runtime;
     private final Set<String> shared;
-    private final Map<String, String> others;
+    private final Map<String, String> otherImports;
 
-    /// Those of the model's files that have a counterpart.
-    private final List<ImportDeclaration> carried;
+    /// The model's imports that also apply to generated code.
+    private final List<ImportDeclaration> modelImports;
 
-    /// What they import by name, by its last word.
-    private final Map<String, String> named = new HashMap<>();
+    /// The qualified names of the single-type imports among them, by simple name.
+    private final Map<String, String> singleTypeImports = new HashMap<>();
 
     /// @param runtime the simple names of the runtime's types
     /// @param shared the names of the methods and constants in the class of shared helpers
-    /// @param others further names that generated code uses
-    Imports(Layout layout, Set<String> runtime, Set<String> shared, Map<String, String> others) {
+    /// @param otherImports further names that generated code uses
+    Imports(
+            Layout layout,
+            Set<String> runtime,
+            Set<String> shared,
+            Map<String, String> otherImports) {
         this.layout = layout;
         this.runtime = runtime;
         this.shared = shared;
-        this.others = others;
-        this.carried = carried(layout.model());
-        carried.stream()
+        this.otherImports = otherImports;
+        this.modelImports = applicableImports(layout.model());
+        modelImports.stream()
                 .filter(each -> !each.isStatic() && !each.isAsterisk() && !each.isModule())
-                .forEach(each -> named.putIfAbsent(last(each), each.getNameAsString()));
+                .forEach(each ->
+                        singleTypeImports.putIfAbsent(simpleName(each), each.getNameAsString()));
     }
 
-    /// Imports of the modelling language and of annotations have no counterpart.
-    private static List<ImportDeclaration> carried(ModelSource model) {
+    /// Returns the model's imports, except those of its own classes, Ironwright and JSpecify.
+    private static List<ImportDeclaration> applicableImports(ModelSource model) {
         return model.imports().stream()
                 .filter(each -> !model.isOwn(each))
                 .filter(each -> !each.getNameAsString().startsWith("dev.ironwright."))
@@ -51,24 +56,24 @@ final class Imports {
                 .toList();
     }
 
-    /// The file of a top-level type: its package and imports, then this code.
+    /// Returns the source file of a top-level type: its package, its imports and the code.
     String file(String type, String origin, String code) {
-        var words = Tokens.of(code);
+        var identifiers = Tokens.of(code);
         var imports = new TreeSet<String>();
-        for (var word : words) {
-            qualified(word, type).filter(name -> !name.isEmpty()).ifPresent(imports::add);
+        for (var identifier : identifiers) {
+            qualified(identifier, type).filter(name -> !name.isEmpty()).ifPresent(imports::add);
         }
         return "%s\npackage %s;\n\n%s%s%s%s\n"
                 .formatted(
                         origin,
                         layout.base(),
-                        block(modules(), "module "),
-                        block(statics(words, type), "static "),
-                        block(imports, ""),
+                        importBlock(modules(), "module "),
+                        importBlock(staticImports(identifiers, type), "static "),
+                        importBlock(imports, ""),
                         code);
     }
 
-    private static String block(Set<String> names, String kind) {
+    private static String importBlock(Set<String> names, String kind) {
         return names.isEmpty()
                 ? ""
                 : names.stream()
@@ -76,81 +81,89 @@ final class Imports {
                         .collect(Collectors.joining("", "", "\n"));
     }
 
-    /// What a simple name stands for; empty when it needs no import.
-    private Optional<String> qualified(String word, String file) {
-        return ofModel(word, file)
-                .or(() -> Optional.ofNullable(named.get(word)))
+    /// Returns the qualified name to import for an identifier. The result is empty or "" if
+    /// no import is needed.
+    private Optional<String> qualified(String identifier, String file) {
+        return importOfModelType(identifier, file)
+                .or(() -> Optional.ofNullable(singleTypeImports.get(identifier)))
                 .or(() ->
-                        runtime.contains(word)
-                                ? Optional.of(layout.runtime() + "." + word)
+                        runtime.contains(identifier)
+                                ? Optional.of(layout.runtime() + "." + identifier)
                                 : Optional.empty())
-                .or(() -> fromWholePackage(word))
-                .or(() -> Optional.ofNullable(others.get(word)));
+                .or(() -> resolveWildcardImport(identifier))
+                .or(() -> Optional.ofNullable(otherImports.get(identifier)));
     }
 
-    private Optional<String> ofModel(String word, String file) {
+    private Optional<String> importOfModelType(String identifier, String file) {
         return layout.model()
-                .type(word)
+                .type(identifier)
                 .map(type -> {
                     var qualified = layout.qualified(type);
                     var isState = layout.role(type).filter(Role::hasFields).isPresent();
-                    var isNear =
-                            qualified.equals(layout.base() + "." + word)
+                    var isInScope =
+                            qualified.equals(layout.base() + "." + identifier)
                                     || layout.topLevel(type).equals(file);
-                    return isState || isNear ? "" : qualified;
+                    return isState || isInScope ? "" : qualified;
                 })
-                .or(() -> layout.model().imported(word).flatMap(type -> ofNested(type, file)));
+                .or(() ->
+                        layout.model()
+                                .imported(identifier)
+                                .flatMap(type -> importOfNestedType(type, file)));
     }
 
-    private Optional<String> ofNested(Class<?> type, String file) {
+    private Optional<String> importOfNestedType(Class<?> type, String file) {
         return layout.qualified(type)
                 .map(name -> name.startsWith(layout.base() + "." + file + ".") ? "" : name);
     }
 
     private Set<String> modules() {
-        return carried.stream()
+        return modelImports.stream()
                 .filter(ImportDeclaration::isModule)
                 .map(ImportDeclaration::getNameAsString)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private Optional<String> fromWholePackage(String word) {
-        return Character.isUpperCase(word.charAt(0))
-                ? carried.stream()
+    private Optional<String> resolveWildcardImport(String identifier) {
+        return Character.isUpperCase(identifier.charAt(0))
+                ? modelImports.stream()
                         .filter(each -> !each.isStatic() && each.isAsterisk())
-                        .map(each -> each.getNameAsString() + "." + word)
+                        .map(each -> each.getNameAsString() + "." + identifier)
                         .filter(this::exists)
                         .findFirst()
                 : Optional.empty();
     }
 
-    private Set<String> statics(Set<String> words, String file) {
+    private Set<String> staticImports(Set<String> identifiers, String file) {
         var model = layout.model().protocol().name();
-        var ofModel =
-                carried.stream()
+        var fromModel =
+                modelImports.stream()
                         .filter(ImportDeclaration::isStatic)
-                        .filter(each -> each.isAsterisk() || words.contains(last(each)))
+                        .filter(each -> each.isAsterisk() || identifiers.contains(simpleName(each)))
                         .map(each -> each.getNameAsString() + (each.isAsterisk() ? ".*" : ""));
-        var ofShared =
-                words.stream()
-                        .filter(word -> shared.contains(word) && !file.equals(model))
-                        .map(word -> layout.base() + "." + model + "." + word);
-        return Stream.of(ofModel, ofShared, staticsOfOtherPackages(words, file))
+        var fromSharedHelpers =
+                identifiers.stream()
+                        .filter(identifier -> shared.contains(identifier) && !file.equals(model))
+                        .map(identifier -> layout.base() + "." + model + "." + identifier);
+        return Stream.of(
+                        fromModel,
+                        fromSharedHelpers,
+                        staticImportsFromOtherPackages(identifiers, file))
                 .flatMap(each -> each)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /// Static imports from the model's classes in other packages, under their generated names.
-    private Stream<String> staticsOfOtherPackages(Set<String> words, String file) {
+    /// Returns the static imports from model classes in other packages, using the classes'
+    /// generated names.
+    private Stream<String> staticImportsFromOtherPackages(Set<String> identifiers, String file) {
         return layout.model().types().stream()
                 .filter(type -> !layout.topLevel(type).equals(file))
                 .flatMap(type ->
                         layout.model()
-                                .staticImports(type, words)
+                                .staticImports(type, identifiers)
                                 .map(name -> layout.qualified(type) + "." + name));
     }
 
-    private static String last(ImportDeclaration declaration) {
+    private static String simpleName(ImportDeclaration declaration) {
         return declaration.getName().getIdentifier();
     }
 

@@ -19,18 +19,19 @@ import javax.lang.model.SourceVersion;
 /// class become top-level types, except that subtypes of a sealed interface are nested in it.
 ///
 /// @param base the package of the generated project
-/// @param inside the sealed parent of each such subtype, by simple name
-record Layout(ModelSource model, List<Role> roles, String base, Map<String, String> inside) {
+/// @param sealedParents the sealed parent of each such subtype, by simple name
+record Layout(ModelSource model, List<Role> roles, String base, Map<String, String> sealedParents) {
 
     static Layout of(ModelSource model, List<Role> roles, Messages messages) {
-        var inside = new HashMap<String, String>();
+        var sealedParents = new HashMap<String, String>();
         for (var type : model.types()) {
-            sealedParent(model, type).ifPresent(parent -> inside.put(type.name(), parent.name()));
-            if (messages.isUnderNewRoot(type) && !type.type().isInterface()) {
-                inside.put(type.name(), messages.root());
+            sealedParent(model, type)
+                    .ifPresent(parent -> sealedParents.put(type.name(), parent.name()));
+            if (messages.extendsGeneratedRoot(type) && !type.type().isInterface()) {
+                sealedParents.put(type.name(), messages.root());
             }
         }
-        return new Layout(model, roles, packageName(model), Map.copyOf(inside));
+        return new Layout(model, roles, packageName(model), Map.copyOf(sealedParents));
     }
 
     private static String packageName(ModelSource model) {
@@ -44,12 +45,12 @@ record Layout(ModelSource model, List<Role> roles, String base, Map<String, Stri
                                 Arrays.stream(type.type().getInterfaces()),
                                 Stream.ofNullable(type.type().getSuperclass()))
                         .filter(Class::isSealed)
-                        .flatMap(parent -> first(model, parent).stream())
+                        .flatMap(parent -> findDeclaration(model, parent).stream())
                         .toList();
         return parents.size() == 1 ? Optional.of(parents.getFirst()) : Optional.empty();
     }
 
-    private static Optional<Declared> first(ModelSource model, Class<?> type) {
+    private static Optional<Declared> findDeclaration(ModelSource model, Class<?> type) {
         return model.types().stream().filter(each -> each.type() == type).findFirst();
     }
 
@@ -57,60 +58,64 @@ record Layout(ModelSource model, List<Role> roles, String base, Map<String, Stri
         return base + ".runtime";
     }
 
-    /// The name of a class of `java.util`, which the model may have given to another.
-    String jdk(String name) {
+    /// Returns the name of a `java.util` class, qualified if a model type has the same name.
+    String javaUtilName(String name) {
         return model.type(name).isPresent() ? "java.util." + name : name;
     }
 
-    /// The path of a top-level type's file.
+    /// Returns the path of a top-level type's file.
     String path(String qualified) {
         return "src/main/java/" + qualified.replace('.', '/') + ".java";
     }
 
-    /// The role whose state this type is.
+    /// Returns the role that has this state type, if any.
     Optional<Role> role(Declared type) {
         return roles.stream().filter(role -> role.state().type() == type.type()).findFirst();
     }
 
-    /// The generated type's full name, with dots only.
+    /// Returns the canonical name of the generated type.
     String qualified(Declared type) {
         var role = role(type).filter(Role::hasFields);
         if (role.isPresent()) {
             return base + "." + role.get().stateTypeOutside();
         }
-        var parent = inside.get(type.name());
-        return (parent == null ? base : ofParent(parent)) + "." + type.name();
+        var parent = sealedParents.get(type.name());
+        return (parent == null ? base : qualifiedParent(parent)) + "." + type.name();
     }
 
-    /// The interface over all messages may be one that the model does not have.
-    private String ofParent(String name) {
+    /// Returns the canonical name of a sealed parent, which may be the generated message
+    /// interface instead of a model type.
+    private String qualifiedParent(String name) {
         return model.type(name).map(this::qualified).orElse(base + "." + name);
     }
 
-    /// The top-level type in whose file this one is.
+    /// Returns the name of the top-level type whose file contains this type.
     String topLevel(Declared type) {
         return qualified(type).substring(base.length() + 1).split("\\.", 2)[0];
     }
 
-    /// The types that are cases of the one with this name and lie inside it.
-    List<Declared> casesOf(String type) {
+    /// Returns the subtypes that are nested in the named sealed interface.
+    List<Declared> nestedSubtypes(String type) {
         return model.types().stream()
-                .filter(each -> Objects.equals(inside.get(each.name()), type))
+                .filter(each -> Objects.equals(sealedParents.get(each.name()), type))
                 .toList();
     }
 
-    /// The full name, with dots only, of any class that the model declares.
+    /// Returns the canonical generated name of a model class at any nesting depth.
     Optional<String> qualified(Class<?> type) {
-        var first = first(model, type);
-        if (first.isPresent()) {
-            return Optional.of(qualified(first.get()));
+        var declaration = findDeclaration(model, type);
+        if (declaration.isPresent()) {
+            return Optional.of(qualified(declaration.get()));
         }
         return Optional.ofNullable(type.getDeclaringClass())
-                .flatMap(outer -> inOuter(outer).map(name -> name + "." + type.getSimpleName()));
+                .flatMap(outer ->
+                        generatedEnclosingType(outer)
+                                .map(name -> name + "." + type.getSimpleName()));
     }
 
-    /// The name of the type that what is nested in this class is nested in.
-    private Optional<String> inOuter(Class<?> outer) {
+    /// Returns the generated type that contains the nested types of a model class. For a
+    /// state record, this is the host class.
+    private Optional<String> generatedEnclosingType(Class<?> outer) {
         return roles.stream()
                 .filter(role -> role.state().type() == outer && role.hasFields())
                 .findFirst()

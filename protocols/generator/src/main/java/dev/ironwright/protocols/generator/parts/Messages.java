@@ -14,29 +14,35 @@ import java.util.stream.Stream;
 /// A model's message types and their common sealed interface.
 ///
 /// @param root the simple name of the interface
-/// @param ofModel the model's declaration of the interface, or empty if it must be generated
-/// @param direct the direct subtypes of `Message`
+/// @param declaredRoot the model's declaration of the interface, or empty if it must be generated
+/// @param directSubtypes the direct subtypes of `Message`
 /// @param records all concrete message types, in source order
 record Messages(
-        String root, Optional<Declared> ofModel, List<Declared> direct, List<Class<?>> records) {
+        String root,
+        Optional<Declared> declaredRoot,
+        List<Declared> directSubtypes,
+        List<Class<?>> records) {
 
     static Messages of(ModelSource model) {
         var records = new ArrayList<Class<?>>();
         model.types().forEach(type -> collect(type.type(), records));
-        var direct =
+        var directSubtypes =
                 model.types().stream()
                         .filter(type -> Message.class.isAssignableFrom(type.type()))
                         .filter(type ->
                                 List.of(type.type().getInterfaces()).contains(Message.class))
                         .toList();
-        var sealed = direct.size() == 1 && direct.getFirst().type().isSealed();
+        var sealed = directSubtypes.size() == 1 && directSubtypes.getFirst().type().isSealed();
         return sealed
                 ? new Messages(
-                        direct.getFirst().name(), Optional.of(direct.getFirst()), direct, records)
-                : new Messages(free(model), Optional.empty(), direct, records);
+                        directSubtypes.getFirst().name(),
+                        Optional.of(directSubtypes.getFirst()),
+                        directSubtypes,
+                        records)
+                : new Messages(unusedRootName(model), Optional.empty(), directSubtypes, records);
     }
 
-    private static String free(ModelSource model) {
+    private static String unusedRootName(ModelSource model) {
         var name = model.protocol().name();
         return Stream.of(name + "Message", name + "Packet", name + "AnyMessage")
                 .filter(each -> model.type(each).isEmpty())
@@ -57,8 +63,9 @@ record Messages(
         return records.isEmpty();
     }
 
-    /// True when the type is declared under an interface that has to be written.
-    boolean isUnderNewRoot(Declared type) {
-        return ofModel.isEmpty() && direct.contains(type);
+    /// Returns whether the type is a direct subtype of a message interface that must be
+    /// generated.
+    boolean extendsGeneratedRoot(Declared type) {
+        return declaredRoot.isEmpty() && directSubtypes.contains(type);
     }
 }

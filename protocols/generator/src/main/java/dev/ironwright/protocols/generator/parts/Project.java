@@ -23,7 +23,7 @@ public record Project(
     /// @param type the fully qualified class name
     public record Method(String type, String name, String path, int firstLine, int lastLine) {}
 
-    /// The paths of all Java files but tests.
+    /// Returns the paths of all Java files except tests.
     public List<String> sources() {
         return files.keySet().stream().filter(path -> path.startsWith("src/main/java/")).toList();
     }

@@ -40,11 +40,11 @@ public final class Projects {
         this.instance = instance;
     }
 
-    /// The project of a model.
+    /// Assembles the project of a model.
     ///
     /// @param title the model's name, with its variant
     /// @param instance the model within its default bounds
-    /// @param verbatim the actions that keep their form
+    /// @param verbatim the actions to copy instead of rewriting
     public static Project of(
             ModelSource model,
             List<Role> roles,
@@ -53,17 +53,17 @@ public final class Projects {
             Set<String> verbatim) {
         var assembly = new Assembly(model, roles, verbatim, instance, title);
         var bounds = BoundsText.of(model.bounds(), BoundsType.configured(instance.bounds()));
-        return new Projects(model, assembly, title, bounds, instance).made();
+        return new Projects(model, assembly, title, bounds, instance).assemble();
     }
 
-    private Project made() {
+    private Project assemble() {
         var readme = readme(instance.setup().network());
         files.put("README.md", "");
         var code = new LinkedHashMap<String, String>();
-        assembly.hosts().forEach(host -> take(host.role().host(), code));
-        assembly.code().keySet().forEach(name -> take(name, code));
+        assembly.hosts().forEach(host -> copyClass(host.role().host(), code));
+        assembly.code().keySet().forEach(name -> copyClass(name, code));
         if (!assembly.messages().isEmpty()) {
-            var codec = new CodecFile(layout, assembly.messages(), assembly.saved());
+            var codec = new CodecFile(layout, assembly.messages(), assembly.adapters());
             code.put(CodecFile.name(layout), codec.text());
         }
         var imports =
@@ -72,79 +72,80 @@ public final class Projects {
         code.forEach((name, text) ->
                 files.put(
                         layout.path(layout.base() + "." + name),
-                        Wrap.lines(imports.file(name, origin(), text))));
-        files.putAll(neededRuntime(code));
-        tests();
+                        Wrap.lines(imports.file(name, generatedByComment(), text))));
+        files.putAll(requiredSupportFiles(code));
+        addTests();
         assembly.services()
                 .forEach((type, classes) ->
                         files.put(
                                 "src/main/resources/META-INF/services/" + type,
                                 String.join("\n", classes) + "\n"));
-        server().ifPresent(_ -> files.put("cluster.conf", ClusterFile.text(instance)));
+        serverClass().ifPresent(_ -> files.put("cluster.conf", ClusterFile.text(instance)));
         files.put(
                 "pom.xml",
-                new PomFile(title.replace(':', '-'), List.copyOf(files.values()), server()).text());
+                new PomFile(title.replace(':', '-'), List.copyOf(files.values()), serverClass())
+                        .text());
         return new Project(layout.base(), files, methods(), hosts(), types(), readme);
     }
 
-    /// The class that starts a host.
-    private Optional<String> server() {
-        return assembly.saved().isEmpty()
+    /// Returns the name of the server's main class, if the project has one.
+    private Optional<String> serverClass() {
+        return assembly.adapters().isEmpty()
                 ? Optional.empty()
                 : Optional.of(layout.base() + "." + ServerFile.name(layout));
     }
 
     /// Makes generated arithmetic throw on overflow, as it does during model checking.
     private void makeExact(Map<String, String> code, Imports imports) {
-        var whole = new LinkedHashMap<String, String>();
+        var completeFiles = new LinkedHashMap<String, String>();
         code.forEach((name, text) ->
-                whole.put(
+                completeFiles.put(
                         layout.path(layout.base() + "." + name),
-                        imports.file(name, origin(), text)));
-        var sources = new LinkedHashMap<>(whole);
-        sources.putAll(neededRuntime(code));
+                        imports.file(name, generatedByComment(), text)));
+        var sources = new LinkedHashMap<>(completeFiles);
+        sources.putAll(requiredSupportFiles(code));
         var exact = ExactText.of(sources, assembly.types()::runtime);
         code.replaceAll((name, text) -> {
             var path = layout.path(layout.base() + "." + name);
             // Drop the header, because the imports are computed again.
-            int head = whole.getOrDefault(path, "").length() - text.length() - 1;
+            int headerLength = completeFiles.getOrDefault(path, "").length() - text.length() - 1;
             return assembly.code().containsKey(name)
-                    ? exact.getOrDefault(path, "").substring(head).stripTrailing()
+                    ? exact.getOrDefault(path, "").substring(headerLength).stripTrailing()
                     : text;
         });
     }
 
-    private void take(String name, Map<String, String> code) {
+    private void copyClass(String name, Map<String, String> code) {
         code.put(name, assembly.code().get(name));
     }
 
-    private String origin() {
+    private String generatedByComment() {
         return "// Generated by Ironwright from %s.".formatted(model.protocol().text().file());
     }
 
-    private Map<String, String> neededRuntime(Map<String, String> code) {
-        var words = new LinkedHashSet<String>();
-        code.values().forEach(text -> words.addAll(Tokens.of(text)));
-        words.add("Outbox");
+    private Map<String, String> requiredSupportFiles(Map<String, String> code) {
+        var identifiers = new LinkedHashSet<String>();
+        code.values().forEach(text -> identifiers.addAll(Tokens.of(text)));
+        identifiers.add("Outbox");
         if (!assembly.services().isEmpty()) {
             // A custom class may need any of them.
-            words.addAll(List.of("StableSet", "StableMap", "StableHashSet", "StableHashMap"));
+            identifiers.addAll(List.of("StableSet", "StableMap", "StableHashSet", "StableHashMap"));
         }
         var needed = new LinkedHashMap<String, String>();
-        runtime.needed(words)
+        runtime.referencedBy(identifiers)
                 .forEach((name, text) ->
                         needed.put(layout.path(layout.runtime() + "." + name), text));
         return needed;
     }
 
-    private void tests() {
+    private void addTests() {
         if (assembly.messages().isEmpty()) {
             return;
         }
         var test = new CodecTestFile(layout, assembly.messages());
         var imports = new Imports(layout, runtime.names(), Set.of(), CodecTestFile.IMPORTS);
         var path = "src/test/java/" + layout.base() + "/" + test.name() + ".java";
-        files.put(path, Wrap.lines(test.withImports(imports, origin())));
+        files.put(path, Wrap.lines(test.withImports(imports, generatedByComment())));
     }
 
     private Map<String, Project.Method> methods() {
@@ -153,32 +154,32 @@ public final class Projects {
             var type = layout.base() + "." + host.role().host();
             var path = layout.path(type);
             for (var action : host.actions()) {
-                methods.put(action.action(), method(type, path, action));
+                methods.put(action.action(), locateMethod(type, path, action));
             }
         }
         return methods;
     }
 
-    private Project.Method method(String type, String path, ActionText action) {
+    private Project.Method locateMethod(String type, String path, ActionText action) {
         var lines = files.getOrDefault(path, "").lines().toList();
-        int head = 0;
-        while (!isHead(lines.get(head), action)) {
-            head++;
+        int signatureLine = 0;
+        while (!isSignatureLine(lines.get(signatureLine), action)) {
+            signatureLine++;
         }
-        int first = head;
+        int first = signatureLine;
         while (lines.get(first - 1).strip().startsWith("///")) {
             first--;
         }
         // A verbatim action consists of a method and a record.
-        int ends = action.rule().isEmpty() ? 1 : 2;
-        int last = head;
-        while (!lines.get(last).equals("    }") || --ends > 0) {
+        int remainingBraces = action.rule().isEmpty() ? 1 : 2;
+        int last = signatureLine;
+        while (!lines.get(last).equals("    }") || --remainingBraces > 0) {
             last++;
         }
         return new Project.Method(type, action.name(), path, first + 1, last + 1);
     }
 
-    private static boolean isHead(String line, ActionText action) {
+    private static boolean isSignatureLine(String line, ActionText action) {
         return line.matches("    public \\w+ " + Pattern.quote(action.name()) + "\\(.*");
     }
 
@@ -190,15 +191,15 @@ public final class Projects {
         return hosts;
     }
 
-    /// The generated class of every class that was carried over.
+    /// Returns the generated counterpart of each copied model class, both as binary names.
     private Map<String, String> types() {
         var types = new LinkedHashMap<String, String>();
         for (var type : assembly.included()) {
-            put(type.type(), types);
+            addTypeMapping(type.type(), types);
         }
         for (var role : layout.roles()) {
             var name = role.state().type().getName();
-            put(role.state().type(), types);
+            addTypeMapping(role.state().type(), types);
             types.remove(name);
             if (!role.hasFields()) {
                 types.put(name, layout.base() + "." + role.state().name());
@@ -209,12 +210,12 @@ public final class Projects {
         return types;
     }
 
-    private void put(Class<?> type, Map<String, String> types) {
+    private void addTypeMapping(Class<?> type, Map<String, String> types) {
         layout.qualified(type)
                 .map(name -> name.substring(layout.base().length() + 1).replace('.', '$'))
                 .ifPresent(name -> types.put(type.getName(), layout.base() + "." + name));
         for (var nested : type.getDeclaredClasses()) {
-            put(nested, types);
+            addTypeMapping(nested, types);
         }
     }
 
@@ -229,11 +230,13 @@ public final class Projects {
                 Optional.of(CodecFile.name(layout)).filter(_ -> !assembly.messages().isEmpty()),
                 assembly.types().runtime("Step"),
                 assembly.types().runtime("Choice"),
-                server().isPresent() ? Optional.of(ClusterFile.first(instance)) : Optional.empty(),
-                open());
+                serverClass().isPresent()
+                        ? Optional.of(ClusterFile.firstServer(instance))
+                        : Optional.empty(),
+                extensionInterfaces());
     }
 
-    private List<Readme.Open> open() {
+    private List<Readme.Open> extensionInterfaces() {
         return assembly.services().entrySet().stream()
                 .map(service -> {
                     var name = service.getKey().substring(layout.base().length() + 1);

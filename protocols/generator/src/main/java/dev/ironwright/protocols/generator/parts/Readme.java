@@ -78,10 +78,10 @@ public record Readme(
     /// @param example the path of an example implementation
     public record Open(String name, List<String> story, String example) {}
 
-    /// The text.
+    /// Returns the README's text.
     ///
-    /// @param account how the code was checked, in Markdown
-    public String text(String account) {
+    /// @param evidence how the code was checked, in Markdown
+    public String text(String evidence) {
         var blocks = new ArrayList<String>();
         blocks.add("# " + title);
         blocks.add(String.join("\n", story));
@@ -93,19 +93,19 @@ public record Readme(
                 """
                         .formatted(source));
         blocks.add("## Contents");
-        blocks.add(contents());
-        server.ifPresent(name -> blocks.add(running(name)));
-        open.forEach(each -> blocks.add(opening(each)));
-        blocks.add(CHECKED + account + AFTER_CHECKED);
-        blocks.add(driving());
+        blocks.add(contentsSection());
+        server.ifPresent(name -> blocks.add(runningSection(name)));
+        open.forEach(each -> blocks.add(extensionSection(each)));
+        blocks.add(CHECKED + evidence + AFTER_CHECKED);
+        blocks.add(drivingSection());
         blocks.add("## Assumptions and limits");
-        blocks.add(limits());
+        blocks.add(limitsSection());
         return blocks.stream()
                 .filter(block -> !block.isEmpty())
                 .collect(Collectors.joining("\n\n", "", "\n"));
     }
 
-    private String contents() {
+    private String contentsSection() {
         var lines = new ArrayList<>(List.of("| class | methods |", "|---|---|"));
         for (var host : hosts) {
             var methods =
@@ -125,7 +125,7 @@ public record Readme(
         return String.join("\n", lines);
     }
 
-    private String running(String name) {
+    private String runningSection(String name) {
         return """
         ## Running the servers
 
@@ -141,7 +141,7 @@ public record Readme(
                 .formatted(title.replace(':', '-'), name);
     }
 
-    private static String opening(Open open) {
+    private static String extensionSection(Open open) {
         return """
         ## Your own `%s`
 
@@ -152,7 +152,7 @@ public record Readme(
                 .formatted(open.name(), String.join("\n", open.story()), open.example());
     }
 
-    private String driving() {
+    private String drivingSection() {
         return """
         Hosts are passive: call their methods one at a time. A method returns `%s.taken()`, or
         `%s.skipped(reason)` if the action is disabled. Afterwards, the host's outbox contains
@@ -164,29 +164,29 @@ public record Readme(
 
         %s\
         """
-                .formatted(step, step, example(), rules());
+                .formatted(step, step, example(), callingConventions());
     }
 
     /// Lists the calling conventions that apply to this project's methods.
-    private String rules() {
+    private String callingConventions() {
         var rules = new ArrayList<String>();
         rules.add(
                 "- A method without a packet may be called at any time, with any value of its"
                         + " parameters.");
-        if (takes("Packet<")) {
+        if (hasParameterOfType("Packet<")) {
             rules.add(
                     """
                     - Call a method with a `Packet` parameter when a matching packet arrives. If the action
                       is skipped, you may deliver the packet again later.\
                     """);
         }
-        if (takes("Inbox<")) {
+        if (hasParameterOfType("Inbox<")) {
             rules.add(
                     """
                     - An `Inbox` argument must contain every matching packet that the host has received.\
                     """);
         }
-        if (takes(choice + " ")) {
+        if (hasParameterOfType(choice + " ")) {
             rules.add(
                     "- A `%s` resolves nondeterministic choices, for example `%s.random(…)`."
                             .formatted(choice, choice));
@@ -194,17 +194,17 @@ public record Readme(
         return String.join("\n", rules);
     }
 
-    private boolean takes(String type) {
+    private boolean hasParameterOfType(String type) {
         return hosts.stream()
                 .flatMap(host -> host.methods().stream())
                 .anyMatch(method -> method.matches(".*[( ]" + type + ".*"));
     }
 
-    /// Code that makes a host and lets it act.
+    /// Returns example code that creates a host and calls one of its actions.
     private String example() {
         var host =
                 hosts.stream()
-                        .filter(each -> method(each).isPresent())
+                        .filter(each -> parameterlessAction(each).isPresent())
                         .findFirst()
                         .orElseGet(hosts::getFirst);
         var lines = new ArrayList<String>();
@@ -214,8 +214,13 @@ public record Readme(
                         .collect(Collectors.joining(", "));
         lines.add("var hosts = List.of(%s);".formatted(ids));
         lines.add("var self = new HostId(\"%s\", 0);".formatted(id(host)));
-        for (var given : host.start().parameters()) {
-            lines.add("%s %s = %s;".formatted(given.type(), given.name(), value(given.type())));
+        for (var parameter : host.start().parameters()) {
+            lines.add(
+                    "%s %s = %s;"
+                            .formatted(
+                                    parameter.type(),
+                                    parameter.name(),
+                                    exampleValue(parameter.type())));
         }
         var arguments =
                 host.start().parameters().stream()
@@ -224,8 +229,9 @@ public record Readme(
         var name = Names.pick(names(host), id(host), "host");
         lines.add(
                 "var %s = %s.%s(%s);".formatted(name, host.name(), host.start().name(), arguments));
-        method(host).ifPresent(method -> lines.add("var step = %s.%s;".formatted(name, method)));
-        lines.addAll(sending(host));
+        parameterlessAction(host)
+                .ifPresent(method -> lines.add("var step = %s.%s;".formatted(name, method)));
+        lines.addAll(deliveryExample(host));
         return String.join("\n", lines);
     }
 
@@ -235,10 +241,10 @@ public record Readme(
                 .collect(Collectors.toSet());
     }
 
-    private List<String> sending(Host host) {
+    private List<String> deliveryExample(Host host) {
         var outbox =
                 host.start().parameters().stream()
-                        .filter(given -> given.type().endsWith("Outbox"))
+                        .filter(parameter -> parameter.type().endsWith("Outbox"))
                         .map(StartText.Given::name)
                         .findFirst();
         return outbox.map(name ->
@@ -249,8 +255,8 @@ public record Readme(
                 .orElse(List.of());
     }
 
-    /// An action that needs nothing.
-    private static Optional<String> method(Host host) {
+    /// Returns the signature of the host's first action method without parameters, if any.
+    private static Optional<String> parameterlessAction(Host host) {
         return host.methods().stream().filter(method -> method.endsWith("()")).findFirst();
     }
 
@@ -258,7 +264,7 @@ public record Readme(
         return Names.decapitalized(host.role());
     }
 
-    private String value(String type) {
+    private String exampleValue(String type) {
         return switch (type) {
             case "Local" -> "new Local(self, hosts)";
             case "Outbox", "HostOutbox" -> "new " + type + "(self)";
@@ -267,7 +273,7 @@ public record Readme(
         };
     }
 
-    private String limits() {
+    private String limitsSection() {
         return """
         - The protocol assumes a network that
           %s.
@@ -276,10 +282,10 @@ public record Readme(
         - Hosts are not thread-safe.
         - The check covers only the explored bounds.\
         """
-                .formatted(networkInWords());
+                .formatted(describeNetwork());
     }
 
-    private String networkInWords() {
+    private String describeNetwork() {
         return switch (network) {
             case UNORDERED_DUPLICATING -> "may lose, duplicate, delay and reorder packets";
             case UNORDERED -> "may delay and reorder packets, but never loses or duplicates them";

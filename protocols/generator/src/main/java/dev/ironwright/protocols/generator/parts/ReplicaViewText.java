@@ -50,7 +50,7 @@ final class ReplicaViewText {
 
     private ReplicaViewText() {}
 
-    static Optional<String> of(RunningFile file) {
+    static Optional<String> of(HostAdapterFile file) {
         var replicated = file.instance().model().type().getAnnotation(Replicated.class);
         var role = file.role();
         if (replicated == null
@@ -60,7 +60,7 @@ final class ReplicaViewText {
         var rules = replicated.value();
         var methods = Arrays.stream(rules.getDeclaredMethods()).map(Method::getName).toList();
         if (!role.hasFields()
-                || !file.readTypes().isEmpty()
+                || !file.inboxMessageTypes().isEmpty()
                 || !methods.containsAll(List.of("isLeader", "rebuild"))) {
             throw new Ungeneratable(
                     "@Replicated needs a state record, no ReadInbox actions, and the methods"

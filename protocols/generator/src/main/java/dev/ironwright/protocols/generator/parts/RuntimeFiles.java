@@ -63,8 +63,8 @@ final class RuntimeFiles {
                     text = text.replaceAll("\\b" + other + "\\b", "Host" + other);
                 }
             }
-            var own = layout.model().type(name).isPresent() ? "Host" + name : name;
-            sources.put(own, "package " + layout.runtime() + ";\n\n" + text);
+            var generatedName = layout.model().type(name).isPresent() ? "Host" + name : name;
+            sources.put(generatedName, "package " + layout.runtime() + ";\n\n" + text);
         }
     }
 
@@ -95,16 +95,16 @@ final class RuntimeFiles {
     }
 
     /// Returns the support classes that the identifiers refer to, directly or transitively.
-    Map<String, String> needed(Set<String> words) {
+    Map<String, String> referencedBy(Set<String> identifiers) {
         var needed = new LinkedHashMap<String, String>();
-        var wanted = new TreeSet<>(words);
+        var referenced = new TreeSet<>(identifiers);
         boolean grew = true;
         while (grew) {
             grew = false;
             for (var each : sources.entrySet()) {
-                if (wanted.contains(each.getKey()) && !needed.containsKey(each.getKey())) {
+                if (referenced.contains(each.getKey()) && !needed.containsKey(each.getKey())) {
                     needed.put(each.getKey(), each.getValue());
-                    wanted.addAll(Tokens.of(each.getValue()));
+                    referenced.addAll(Tokens.of(each.getValue()));
                     grew = true;
                 }
             }

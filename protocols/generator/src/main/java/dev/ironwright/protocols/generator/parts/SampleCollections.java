@@ -28,7 +28,7 @@ final class SampleCollections {
         this.layout = layout;
     }
 
-    Sample many(Class<?> type, List<Sample> elements) {
+    Sample sampleCollection(Class<?> type, List<Sample> elements) {
         var isSet = Set.class.isAssignableFrom(type);
         var texts = new LinkedHashSet<String>();
         var values = new ArrayList<Object>();
@@ -38,18 +38,21 @@ final class SampleCollections {
                 texts.add(element.text());
             }
         }
-        var all = String.join(", ", texts);
+        var arguments = String.join(", ", texts);
         if (SortedSet.class.isAssignableFrom(type) && !isGuava(type)) {
             return new Sample(
                     new TreeSet<>(values),
                     "new %s<>(%s.of(%s))"
-                            .formatted(layout.jdk("TreeSet"), layout.jdk("List"), all));
+                            .formatted(
+                                    layout.javaUtilName("TreeSet"),
+                                    layout.javaUtilName("List"),
+                                    arguments));
         }
         return new Sample(
-                collection(type, values), factory(type, isSet ? "Set" : "List") + all + ")");
+                collection(type, values), factory(type, isSet ? "Set" : "List") + arguments + ")");
     }
 
-    Sample table(Class<?> type, List<Sample> keys, List<Sample> values) {
+    Sample sampleMap(Class<?> type, List<Sample> keys, List<Sample> values) {
         var map = new LinkedHashMap<Object, Object>();
         var texts = new ArrayList<String>();
         for (int i = 0; i < Math.min(keys.size(), values.size()); i++) {
@@ -57,21 +60,27 @@ final class SampleCollections {
                 texts.add(keys.get(i).text() + ", " + values.get(i).text());
             }
         }
-        var all = String.join(", ", texts);
+        var arguments = String.join(", ", texts);
         if (SortedMap.class.isAssignableFrom(type) && !isGuava(type)) {
             return new Sample(
                     new TreeMap<>(map),
-                    "new %s<>(%s.of(%s))".formatted(layout.jdk("TreeMap"), layout.jdk("Map"), all));
+                    "new %s<>(%s.of(%s))"
+                            .formatted(
+                                    layout.javaUtilName("TreeMap"),
+                                    layout.javaUtilName("Map"),
+                                    arguments));
         }
-        return new Sample(map(type, map), factory(type, "Map") + all + ")");
+        return new Sample(map(type, map), factory(type, "Map") + arguments + ")");
     }
 
     private static boolean isGuava(Class<?> type) {
         return type.getName().startsWith("com.google.common.collect.");
     }
 
-    private String factory(Class<?> type, String plain) {
-        return isGuava(type) ? type.getSimpleName() + ".of(" : layout.jdk(plain) + ".of(";
+    private String factory(Class<?> type, String jdkType) {
+        return isGuava(type)
+                ? type.getSimpleName() + ".of("
+                : layout.javaUtilName(jdkType) + ".of(";
     }
 
     private static Object collection(Class<?> type, List<Object> values) {

@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 /// instantiated, so that values rejected by the model's constructors are omitted.
 final class SampleValues {
 
-    private static final int DEPTH = 5;
-    private static final int TRIES = 6;
+    private static final int MAX_DEPTH = 5;
+    private static final int MAX_ATTEMPTS = 6;
 
     private final Layout layout;
 
@@ -28,40 +28,40 @@ final class SampleValues {
     /// A sample value and the Java expression that creates it.
     record Sample(Object value, String text) {}
 
-    /// Up to two expressions for values of a message.
+    /// Returns up to two different expressions that create a message of the given type.
     List<String> of(Class<?> message) {
-        var found = new ArrayList<String>();
-        for (int seed = 0; seed < TRIES && found.size() < 2; seed++) {
-            named(TypeToken.of(message), seed, 0)
+        var expressions = new ArrayList<String>();
+        for (int seed = 0; seed < MAX_ATTEMPTS && expressions.size() < 2; seed++) {
+            sampleModelType(TypeToken.of(message), seed, 0)
                     .map(Sample::text)
-                    .filter(text -> !found.contains(text))
-                    .ifPresent(found::add);
+                    .filter(text -> !expressions.contains(text))
+                    .ifPresent(expressions::add);
         }
-        return found;
+        return expressions;
     }
 
-    private Optional<Sample> named(TypeToken<?> type, int seed, int depth) {
+    private Optional<Sample> sampleModelType(TypeToken<?> type, int seed, int depth) {
         var raw = type.getRawType();
         if (raw.isEnum()) {
-            return constant(raw, seed);
+            return sampleEnum(raw, seed);
         }
-        if (depth > DEPTH) {
+        if (depth > MAX_DEPTH) {
             return Optional.empty();
         }
         if (!raw.isRecord()) {
             var cases = Unions.cases(raw);
-            return named(TypeToken.of(cases.get(seed % cases.size())), seed, depth + 1);
+            return sampleModelType(TypeToken.of(cases.get(seed % cases.size())), seed, depth + 1);
         }
         var parts = new ArrayList<Sample>();
-        for (var part : Unions.parts(type)) {
+        for (var part : Unions.components(type)) {
             sample(part.wire(), seed, depth + 1).ifPresent(parts::add);
         }
         return parts.size() == Records.components(raw).size()
-                ? record(raw, parts)
+                ? sampleRecord(raw, parts)
                 : Optional.empty();
     }
 
-    private Optional<Sample> record(Class<?> type, List<Sample> parts) {
+    private Optional<Sample> sampleRecord(Class<?> type, List<Sample> parts) {
         var diamond = type.getTypeParameters().length > 0 ? "<>" : "";
         try {
             var value =
@@ -80,7 +80,7 @@ final class SampleValues {
         return samples.stream().map(Sample::text).collect(Collectors.joining(", "));
     }
 
-    private Optional<Sample> constant(Class<?> type, int seed) {
+    private Optional<Sample> sampleEnum(Class<?> type, int seed) {
         var constants = type.getEnumConstants();
         if (constants.length == 0) {
             return Optional.empty();
@@ -89,47 +89,50 @@ final class SampleValues {
         return Optional.of(new Sample(value, name(type) + "." + value.name()));
     }
 
-    private Optional<Sample> sample(Wire wire, int seed, int depth) {
+    private Optional<Sample> sample(Encoding wire, int seed, int depth) {
         return switch (wire) {
-            case Wire.Plain(var method, var _) -> Optional.of(plain(method, seed));
-            case Wire.Constant(var type) -> constant(type, seed);
-            case Wire.Maybe(var element) ->
+            case Encoding.Primitive(var method, var _) ->
+                    Optional.of(samplePrimitive(method, seed));
+            case Encoding.EnumValue(var type) -> sampleEnum(type, seed);
+            case Encoding.OptionalValue(var element) ->
                     seed % 2 == 0
                             ? Optional.of(
                                     new Sample(
-                                            Optional.empty(), layout.jdk("Optional") + ".empty()"))
-                            : sample(element, seed, depth).map(this::present);
-            case Wire.Nullable(var element) -> sample(element, seed, depth);
-            case Wire.Named(var type) -> named(type, seed, depth);
-            case Wire.Saved _ -> Optional.empty();
-            case Wire.Many(var type, var element) ->
+                                            Optional.empty(),
+                                            layout.javaUtilName("Optional") + ".empty()"))
+                            : sample(element, seed, depth).map(this::wrapInOptional);
+            case Encoding.Nullable(var element) -> sample(element, seed, depth);
+            case Encoding.ModelType(var type) -> sampleModelType(type, seed, depth);
+            case Encoding.SelfSerializing _ -> Optional.empty();
+            case Encoding.CollectionValue(var type, var element) ->
                     Optional.of(
                             new SampleCollections(layout)
-                                    .many(type, elements(element, seed, depth)));
-            case Wire.Table(var type, var key, var element) ->
+                                    .sampleCollection(type, elements(element, seed, depth)));
+            case Encoding.MapValue(var type, var key, var element) ->
                     Optional.of(
                             new SampleCollections(layout)
-                                    .table(
+                                    .sampleMap(
                                             type,
                                             elements(key, seed, depth),
                                             elements(element, seed, depth)));
         };
     }
 
-    /// None, one or two different elements.
-    private List<Sample> elements(Wire element, int seed, int depth) {
+    /// Returns zero, one or two sample elements, depending on the seed.
+    private List<Sample> elements(Encoding element, int seed, int depth) {
         return IntStream.range(0, seed % 3)
                 .mapToObj(i -> sample(element, seed + i, depth))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    private Sample present(Sample sample) {
+    private Sample wrapInOptional(Sample sample) {
         return new Sample(
-                Optional.of(sample.value()), layout.jdk("Optional") + ".of(" + sample.text() + ")");
+                Optional.of(sample.value()),
+                layout.javaUtilName("Optional") + ".of(" + sample.text() + ")");
     }
 
-    private static Sample plain(String method, int seed) {
+    private static Sample samplePrimitive(String method, int seed) {
         return switch (method) {
             case "bool" -> new Sample(seed % 2 == 1, String.valueOf(seed % 2 == 1));
             case "int8" -> new Sample((byte) seed, "(byte) " + seed);

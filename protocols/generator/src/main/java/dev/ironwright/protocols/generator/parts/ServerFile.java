@@ -28,7 +28,7 @@ record ServerFile(
 
     private static final String RUNTIME = "dev.ironwright.runtime.";
 
-    /// What the class uses of the JDK and of the runtime where the model has no such names.
+    /// The JDK and runtime classes that the server class may import, by simple name.
     static final Map<String, String> IMPORTS =
             Map.ofEntries(
                     Map.entry("IOException", "java.io.IOException"),
@@ -50,7 +50,7 @@ record ServerFile(
 
     String text() {
         var members = new ArrayList<String>();
-        members.add(parameters());
+        members.add(parametersField());
         members.add(
                 """
                 /// Runs one host: `--host NAME --config FILE`.
@@ -58,15 +58,15 @@ record ServerFile(
                     %s.main(new %s(), arguments);
                 }\
                 """
-                        .formatted(runtime("Server"), name(layout)));
-        members.add(facts());
+                        .formatted(runtimeClass("Server"), name(layout)));
+        members.add(metadataMethods());
         members.add(ParameterMethods.text(layout.model().model().bounds()));
         Optional.ofNullable(layout.model().model().type().getAnnotation(KeyValueService.class))
-                .ifPresent(service -> members.add(keyValues(service)));
-        members.addAll(new ClientFacts(instance.setup(), settable()).methods());
-        members.add(hosts());
-        members.add(bounds());
-        members.add(session());
+                .ifPresent(service -> members.add(keyValueSettingMethod(service)));
+        members.addAll(new ClientPolicyText(instance.setup(), settableBounds()).methods());
+        members.add(hostFactoryMethods());
+        members.add(boundsMethod());
+        members.add(sessionMethod());
         return """
         /// The server's entry point. Creates and restores the protocol's hosts.
         public final class %s implements %s {
@@ -76,14 +76,14 @@ record ServerFile(
         """
                 .formatted(
                         name(layout),
-                        runtime("HostCode"),
+                        runtimeClass("HostCode"),
                         members.stream()
                                 .map(each -> Indent.by(4, each))
                                 .collect(Collectors.joining("\n\n")));
     }
 
-    /// A type of the runtime, by its full name where the model has another one of that name.
-    private String runtime(String name) {
+    /// Returns the name of a runtime class, qualified if a model type has the same name.
+    private String runtimeClass(String name) {
         return layout.model().type(name).isPresent() ? RUNTIME + name : name;
     }
 
@@ -103,8 +103,8 @@ record ServerFile(
         return Names.decapitalized(role.state().name());
     }
 
-    /// The components of the bounds that say how many hosts a role has.
-    private Map<String, Role> counts() {
+    /// Maps each bound that specifies a role's number of hosts to that role.
+    private Map<String, Role> hostCountBounds() {
         var counts = new HashMap<String, Role>();
         var bounds = layout.model().setup().getParameter(0).getNameAsString();
         for (var call : layout.model().setup().findAll(MethodCallExpr.class)) {
@@ -121,24 +121,24 @@ record ServerFile(
         return counts;
     }
 
-    private List<BoundsType.Bound> settable() {
-        var counts = counts();
+    private List<BoundsType.Bound> settableBounds() {
+        var counts = hostCountBounds();
         return layout.model().model().bounds().configuration().stream()
                 .filter(bound -> !counts.containsKey(bound.name()))
                 .toList();
     }
 
-    private String parameters() {
+    private String parametersField() {
         var values = layout.model().model().bounds().values(instance.bounds());
-        var running = layout.model().model().bounds().running();
+        var serverDefaults = layout.model().model().bounds().running();
         var texts =
-                settable().stream()
+                settableBounds().stream()
                         .map(bound ->
                                 "\"%s=%s\""
                                         .formatted(
                                                 bound.name(),
-                                                running.containsKey(bound.name())
-                                                        ? running.get(bound.name())
+                                                serverDefaults.containsKey(bound.name())
+                                                        ? serverDefaults.get(bound.name())
                                                         : setting(values, bound.name())))
                         .collect(Collectors.joining(", "));
         return "private static final %s PARAMETERS = %s.of(%s);"
@@ -149,7 +149,7 @@ record ServerFile(
         return BoundsType.setting(Objects.requireNonNull(values.get(name)));
     }
 
-    private String facts() {
+    private String metadataMethods() {
         var network = instance.setup().network();
         var isReliable = network == Network.UNORDERED || network == Network.ORDERED;
         return """
@@ -187,7 +187,7 @@ record ServerFile(
                         network == Network.ORDERED || network == Network.ORDERED_LOSSY);
     }
 
-    private static String keyValues(KeyValueService service) {
+    private static String keyValueSettingMethod(KeyValueService service) {
         return """
         @Override
         public Optional<String> keyValueSetting() {
@@ -197,7 +197,7 @@ record ServerFile(
                 .formatted(service.when());
     }
 
-    private String hosts() {
+    private String hostFactoryMethods() {
         return """
         @Override
         public @Host@ start(@HostName@ self, List<@HostName@> hosts, Map<String, String> parameters) {
@@ -245,35 +245,36 @@ record ServerFile(
             return new @HostId@(name.role(), name.index());
         }\
         """
-                .replace("@starts@", Indent.by(8, made("at, bounds")))
-                .replace("@restores@", Indent.by(12, made("at, bounds, from")))
+                .replace("@starts@", Indent.by(8, constructorCases("at, bounds")))
+                .replace("@restores@", Indent.by(12, constructorCases("at, bounds, from")))
                 .replace("@Server@", name(layout))
                 .replace("@HostId@", types.runtime("HostId"))
                 .replace("@ByteReader@", types.runtime("ByteReader"))
                 .replace("@MalformedMessageException@", types.runtime("MalformedMessageException"))
-                .replace("@HostName@", runtime("HostName"))
-                .replace("@Host@", runtime("Host"));
+                .replace("@HostName@", runtimeClass("HostName"))
+                .replace("@Host@", runtimeClass("Host"));
     }
 
-    private String made(String arguments) {
+    private String constructorCases(String arguments) {
         return servers().stream()
                 .map(role ->
                         "case \"%s\" -> new %s(%s);"
-                                .formatted(id(role), RunningFile.name(role), arguments))
+                                .formatted(id(role), HostAdapterFile.name(role), arguments))
                 .collect(Collectors.joining("\n"));
     }
 
-    private String bounds() {
-        var counts = counts();
+    private String boundsMethod() {
+        var counts = hostCountBounds();
         var values = layout.model().model().bounds().values(instance.bounds());
         var arguments = new ArrayList<String>();
         for (var bound : layout.model().model().bounds().configuration()) {
             var role = Optional.ofNullable(counts.get(bound.name()));
             arguments.add(
                     role.filter(this::isServer)
-                            .map(it -> "%s.count(hosts, \"%s\")".formatted(parser(), id(it)))
+                            .map(it ->
+                                    "%s.count(hosts, \"%s\")".formatted(parametersClass(), id(it)))
                             .or(() -> role.map(_ -> String.valueOf(values.get(bound.name()))))
-                            .orElseGet(() -> read(bound)));
+                            .orElseGet(() -> readParameter(bound)));
         }
         return """
         private static %s bounds(List<%s> hosts, Map<String, String> parameters) {
@@ -283,24 +284,24 @@ record ServerFile(
         """
                 .formatted(
                         layout.model().bounds(),
-                        runtime("HostName"),
+                        runtimeClass("HostName"),
                         layout.model().bounds(),
                         String.join(", ", arguments));
     }
 
-    private String parser() {
+    private String parametersClass() {
         return types.runtime("Parameters");
     }
 
-    private String read(BoundsType.Bound bound) {
+    private String readParameter(BoundsType.Bound bound) {
         return "given.%s(\"%s\", %s)"
-                .formatted(bound.list() ? "list" : "one", bound.name(), reader(bound));
+                .formatted(bound.list() ? "list" : "one", bound.name(), parameterParser(bound));
     }
 
-    private String reader(BoundsType.Bound bound) {
+    private String parameterParser(BoundsType.Bound bound) {
         var type = bound.element();
         if (type == boolean.class || type == Boolean.class) {
-            return parser() + "::bool";
+            return parametersClass() + "::bool";
         }
         if (type == String.class) {
             return "text -> text";
@@ -308,14 +309,22 @@ record ServerFile(
         if (type.isEnum()) {
             var name = layout.qualified(type).orElseThrow();
             return "%s.constant(%s.class)"
-                    .formatted(parser(), name.substring(layout.base().length() + 1));
+                    .formatted(parametersClass(), name.substring(layout.base().length() + 1));
         }
         return type == int.class || type == Integer.class
-                ? "%s.int32(%s, %s)".formatted(parser(), limit(bound.min()), limit(bound.max()))
-                : "%s.int64(%s, %s)".formatted(parser(), limit(bound.min()), limit(bound.max()));
+                ? "%s.int32(%s, %s)"
+                        .formatted(
+                                parametersClass(),
+                                limitLiteral(bound.min()),
+                                limitLiteral(bound.max()))
+                : "%s.int64(%s, %s)"
+                        .formatted(
+                                parametersClass(),
+                                limitLiteral(bound.min()),
+                                limitLiteral(bound.max()));
     }
 
-    private static String limit(long value) {
+    private static String limitLiteral(long value) {
         if (value == Integer.MAX_VALUE || value == Integer.MIN_VALUE) {
             return value > 0 ? "Integer.MAX_VALUE" : "Integer.MIN_VALUE";
         }
@@ -325,27 +334,27 @@ record ServerFile(
         return (int) value == value ? "" + value : value + "L";
     }
 
-    private String session() {
+    private String sessionMethod() {
         return clients()
-                .map(this::session)
-                .or(() -> instance.setup().programs().map(this::session))
+                .map(this::sessionMethod)
+                .or(() -> instance.setup().programs().map(this::sessionMethod))
                 .orElseGet(() ->
-                        session(
+                        sessionMethod(
                                 "throw new UnsupportedOperationException(\"the protocol serves no"
                                         + " clients\");"));
     }
 
-    private String session(Clients clients) {
-        return session(
+    private String sessionMethod(Clients clients) {
+        return sessionMethod(
                         "return new %s(hosts, new %s());"
-                                .formatted(runtime("NumberedSession"), "Wording"))
+                                .formatted(runtimeClass("NumberedSession"), "Wording"))
                 + "\n\n"
                 + new ClientCodecText(layout, messages, types, clients)
-                        .text(runtime("NumberedSession"));
+                        .text(runtimeClass("NumberedSession"));
     }
 
-    private String session(Programs programs) {
-        return session(
+    private String sessionMethod(Programs programs) {
+        return sessionMethod(
                 """
                 var servers = hosts.stream().map(@Server@::id).toList();
                     return new @ConversationSession@<>(
@@ -359,7 +368,7 @@ record ServerFile(
                         .replace("@Codec@", CodecFile.name(layout)));
     }
 
-    private String session(String statement) {
+    private String sessionMethod(String statement) {
         return """
         @Override
         public %s session(%s self, List<%s> hosts, Map<String, String> parameters) {
@@ -367,9 +376,9 @@ record ServerFile(
         }\
         """
                 .formatted(
-                        runtime("ClientSession"),
-                        runtime("HostName"),
-                        runtime("HostName"),
+                        runtimeClass("ClientSession"),
+                        runtimeClass("HostName"),
+                        runtimeClass("HostName"),
                         statement);
     }
 }

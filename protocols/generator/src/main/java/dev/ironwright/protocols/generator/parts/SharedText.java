@@ -20,7 +20,7 @@ import java.util.Set;
 /// members.
 final class SharedText {
 
-    private static final Set<Modifier.Keyword> LEFT_OUT =
+    private static final Set<Modifier.Keyword> OMITTED_MODIFIERS =
             Set.of(
                     Modifier.Keyword.PUBLIC,
                     Modifier.Keyword.PRIVATE,
@@ -30,21 +30,22 @@ final class SharedText {
 
     private SharedText() {}
 
-    /// @param home the protocol class, or an interface that it implements
-    static String of(Declared home, BodyDeclaration<?> member, TypeNames types) {
-        var copied = Edits.apply(home.text(), member, node -> replace(member, node, types));
+    /// @param declaringType the protocol class, or an interface that it implements
+    static String of(Declared declaringType, BodyDeclaration<?> member, TypeNames types) {
+        var copied =
+                Edits.apply(declaringType.text(), member, node -> replace(member, node, types));
         var lines = new ArrayList<>(Doc.of(member).whole());
-        var isConstant = home.type().isInterface() && member instanceof FieldDeclaration;
+        var isConstant = declaringType.type().isInterface() && member instanceof FieldDeclaration;
         lines.add(
                 (isConstant ? "static final " : "static ")
-                        + Indent.cut(copied, home.text().indent(member)));
+                        + Indent.cut(copied, declaringType.text().indent(member)));
         return String.join("\n", lines);
     }
 
     private static Optional<String> replace(BodyDeclaration<?> member, Node node, TypeNames types) {
         return node instanceof Modifier modifier
                         && Nodes.same(modifier.getParentNode().orElseThrow(), member)
-                        && LEFT_OUT.contains(modifier.getKeyword())
+                        && OMITTED_MODIFIERS.contains(modifier.getKeyword())
                 ? Optional.of("")
                 : types.replace(node);
     }

@@ -14,19 +14,19 @@ import java.util.stream.Collectors;
 /// @param bounds the name of the bounds type
 record StateConversion(HostCode code, TypeNames types, String bounds) {
 
-    /// The methods that run an outcome.
-    List<String> ofOutcomes() {
+    /// Returns the `perform` and `startOf` methods, each only if the host calls it.
+    List<String> outcomeMethods() {
         var methods = new ArrayList<String>();
         if (code.performs()) {
-            methods.add(perform());
+            methods.add(performMethod());
         }
         if (code.start().performs()) {
-            methods.add(starting());
+            methods.add(startOfMethod());
         }
         return methods;
     }
 
-    private String perform() {
+    private String performMethod() {
         var role = code.role();
         return """
         /// Applies an action's outcome to this host.
@@ -53,35 +53,36 @@ record StateConversion(HostCode code, TypeNames types, String bounds) {
                 .replace("@out@", role.out());
     }
 
-    private String starting() {
+    private String startOfMethod() {
         var role = code.role();
-        var given = new ArrayList<>(List.of("Local " + role.at()));
-        var passed = new ArrayList<>(List.of(role.at()));
+        var parameters = new ArrayList<>(List.of("Local " + role.at()));
+        var constructorArguments = new ArrayList<>(List.of(role.at()));
         if (code.sends()) {
-            given.add(outbox());
-            passed.add(role.out());
+            parameters.add(outboxParameter());
+            constructorArguments.add(role.out());
         }
         if (role.looksAtBounds(bounds)) {
-            given.add(bounds + " " + role.bounds());
-            passed.add(role.bounds());
+            parameters.add(bounds + " " + role.bounds());
+            constructorArguments.add(role.bounds());
         }
-        var again = new ArrayList<>(passed);
+        var recursiveArguments = new ArrayList<>(constructorArguments);
         if (!code.sends()) {
-            given.add(outbox());
-            again.add(role.out());
+            parameters.add(outboxParameter());
+            recursiveArguments.add(role.out());
         }
-        return starting(
-                String.join(", ", given), String.join(", ", passed), String.join(", ", again));
+        return startOfMethod(
+                String.join(", ", parameters),
+                String.join(", ", constructorArguments),
+                String.join(", ", recursiveArguments));
     }
 
-    private String outbox() {
+    private String outboxParameter() {
         return types.runtime("Outbox") + " " + code.role().out();
     }
 
-    /// @param given the parameters
-    /// @param passed what the host is made with
-    /// @param again the parameters' names
-    private String starting(String given, String passed, String again) {
+    /// Generates the `startOf` method from three comma-separated lists.
+    private String startOfMethod(
+            String parameters, String constructorArguments, String recursiveArguments) {
         var role = code.role();
         return """
         /// Creates a host from the outcome that defines its initial state.
@@ -102,33 +103,33 @@ record StateConversion(HostCode code, TypeNames types, String bounds) {
         }\
         """
                 .replace("@Host@", role.host())
-                .replace("@given@", given)
-                .replace("@again@", again)
-                .replace("@passed@", passed)
+                .replace("@given@", parameters)
+                .replace("@again@", recursiveArguments)
+                .replace("@passed@", constructorArguments)
                 .replace("@Choice@", types.runtime("Choice"))
                 .replace("@State@", role.stateType())
                 .replace("@out@", role.out());
     }
 
     /// Returns `snapshot` and `become`, each only if the host calls it.
-    List<String> ofState() {
+    List<String> stateMethods() {
         var methods = new ArrayList<String>();
         if (code.takesSnapshot()) {
-            methods.add(snapshot());
+            methods.add(snapshotMethod());
         }
         if (code.replacesState()) {
-            methods.add(become());
+            methods.add(becomeMethod());
         }
         return methods;
     }
 
-    private String snapshot() {
+    private String snapshotMethod() {
         var role = code.role();
         return "private %s snapshot() {\n    return new %s(%s);\n}"
                 .formatted(role.stateType(), role.stateType(), String.join(", ", role.fields()));
     }
 
-    private String become() {
+    private String becomeMethod() {
         var role = code.role();
         var assignments =
                 role.fields().stream()

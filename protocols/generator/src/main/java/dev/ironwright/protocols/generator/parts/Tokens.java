@@ -16,14 +16,15 @@ final class Tokens {
 
     private Tokens() {}
 
-    /// All identifiers and keywords outside of comments and strings that are not members of something.
+    /// Returns the identifiers and keywords, except those in comments and literals or after a
+    /// dot.
     static Set<String> of(String code) {
-        var words = new HashSet<String>();
+        var identifiers = new HashSet<String>();
         TOKEN.matcher(code)
                 .results()
                 .map(match -> match.group())
                 .filter(token -> Character.isJavaIdentifierStart(token.charAt(0)))
-                .forEach(words::add);
-        return words;
+                .forEach(identifiers::add);
+        return identifiers;
     }
 }

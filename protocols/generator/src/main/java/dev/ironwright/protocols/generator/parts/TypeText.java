@@ -31,35 +31,36 @@ import java.util.stream.Stream;
 /// Copies model type declarations into generated code, adjusting their modifiers and nesting.
 record TypeText(Layout layout, Messages messages, TypeNames types) {
 
-    private static final Set<Modifier.Keyword> LEFT_OUT =
+    private static final Set<Modifier.Keyword> OMITTED_MODIFIERS =
             Set.of(
                     Modifier.Keyword.PUBLIC,
                     Modifier.Keyword.PRIVATE,
                     Modifier.Keyword.PROTECTED,
                     Modifier.Keyword.STATIC);
 
-    /// A type that is public, with its cases inside.
-    String file(Declared type) {
+    /// Returns a public top-level declaration of the type, with its subtypes nested in it.
+    String topLevelDeclaration(Declared type) {
         return doc(type) + "public " + declaration(type);
     }
 
-    /// The interface over all messages, where the model has none.
-    String newRoot() {
-        var cases = layout.casesOf(messages.root());
-        var others = messages.direct().stream().filter(type -> !cases.contains(type)).toList();
+    /// Generates the sealed interface of all messages, for a model that declares none.
+    String generatedRoot() {
+        var cases = layout.nestedSubtypes(messages.root());
+        var others =
+                messages.directSubtypes().stream().filter(type -> !cases.contains(type)).toList();
         var permits =
                 others.isEmpty()
                         ? ""
-                        : messages.direct().stream()
+                        : messages.directSubtypes().stream()
                                 .map(layout::qualified)
                                 .map(name -> name.substring(layout.base().length() + 1))
                                 .collect(Collectors.joining(", ", " permits ", ""));
         return "/// The messages of the protocol.\npublic sealed interface "
-                + withCases(messages.root() + " extends Message" + permits + " {}", cases);
+                + withNestedSubtypes(messages.root() + " extends Message" + permits + " {}", cases);
     }
 
-    /// A type inside of an interface.
-    private String inside(Declared type) {
+    /// Returns the declaration of a subtype, for nesting in its sealed interface.
+    private String nestedDeclaration(Declared type) {
         return doc(type) + declaration(type);
     }
 
@@ -67,14 +68,18 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
         return type.doc().whole().stream().map(line -> line + "\n").collect(Collectors.joining());
     }
 
-    /// The state record of a role, under its new name and without what the host has.
-    String state(Role role) {
-        var left = HostMembers.of(role);
+    /// Returns a role's renamed state record, without the members that move to the host
+    /// class.
+    String stateRecord(Role role) {
+        var movedMembers = HostMembers.of(role);
         var text =
                 Edits.apply(
                         role.state().text(),
                         role.state().node(),
-                        node -> isOneOf(node, left) ? Optional.of("") : stateName(role, node));
+                        node ->
+                                isOneOf(node, movedMembers)
+                                        ? Optional.of("")
+                                        : stateName(role, node));
         return "/// An immutable copy of this host's state.\n"
                 + Indent.cut(text, role.state().text().indent(role.state().node()));
     }
@@ -87,12 +92,12 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
                                 && name.getIdentifier().equals(role.state().name())
                                 && name.getParentNode().orElseThrow()
                                         instanceof CallableDeclaration;
-        return named || isCompact(role, node)
+        return named || isCompactConstructorName(role, node)
                 ? Optional.of(role.stateType())
                 : replace(role.state(), node);
     }
 
-    private static boolean isCompact(Role role, Node node) {
+    private static boolean isCompactConstructorName(Role role, Node node) {
         return node instanceof SimpleName name
                 && name.getIdentifier().equals(role.state().name())
                 && name.getParentNode().orElseThrow() instanceof CompactConstructorDeclaration;
@@ -111,25 +116,25 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
                 Indent.cut(
                         Edits.apply(type.text(), type.node(), node -> replace(type, node)),
                         type.text().indent(type.node()));
-        text = Headers.joined(text);
-        var cases = layout.casesOf(type.name());
-        return withCases(withPermits(text, type, cases), cases);
+        text = Headers.joinRecordHeader(text);
+        var cases = layout.nestedSubtypes(type.name());
+        return withNestedSubtypes(withPermits(text, type, cases), cases);
     }
 
     private Optional<String> replace(Declared type, Node node) {
-        if (node instanceof Modifier modifier && isPrivateInVain(type, modifier)) {
+        if (node instanceof Modifier modifier && isPrivateButUsedOutside(type, modifier)) {
             return Optional.of("");
         }
         if (node instanceof SimpleName name && isConstructor(type, name)) {
             return Optional.of("public " + name.getIdentifier());
         }
-        if (node instanceof Modifier modifier && isAccessOfConstructor(type, modifier)) {
+        if (node instanceof Modifier modifier && isConstructorAccessModifier(type, modifier)) {
             return Optional.of("");
         }
         if (node instanceof Modifier modifier
                 && Nodes.same(modifier.getParentNode().orElseThrow(), type.node())) {
             return Optional.of(
-                    LEFT_OUT.contains(modifier.getKeyword())
+                    OMITTED_MODIFIERS.contains(modifier.getKeyword())
                             ? ""
                             : modifier.getKeyword().asString());
         }
@@ -137,12 +142,13 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
                 node instanceof ClassOrInterfaceType named
                         && named.getNameAsString().equals("Message")
                         && Nodes.same(named.getParentNode().orElseThrow(), type.node());
-        return isMarker && messages.isUnderNewRoot(type)
+        return isMarker && messages.extendsGeneratedRoot(type)
                 ? Optional.of(messages.root())
                 : types.replace(node);
     }
 
-    /// A record's constructor must be as accessible as the record, which is public now.
+    /// Returns whether the name is that of a record's constructor, which must become public
+    /// together with the record.
     private static boolean isConstructor(Declared type, SimpleName name) {
         return type.type().isRecord() && isConstructor(type, name.getParentNode().orElseThrow());
     }
@@ -153,14 +159,14 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
                 && Nodes.same(node.getParentNode().orElseThrow(), type.node());
     }
 
-    private static boolean isAccessOfConstructor(Declared type, Modifier modifier) {
+    private static boolean isConstructorAccessModifier(Declared type, Modifier modifier) {
         return type.type().isRecord()
-                && LEFT_OUT.contains(modifier.getKeyword())
+                && OMITTED_MODIFIERS.contains(modifier.getKeyword())
                 && isConstructor(type, modifier.getParentNode().orElseThrow());
     }
 
     /// Returns true for a private member used by another type, which is now in a separate file.
-    private boolean isPrivateInVain(Declared type, Modifier modifier) {
+    private boolean isPrivateButUsedOutside(Declared type, Modifier modifier) {
         return modifier.getKeyword() == Modifier.Keyword.PRIVATE
                 && modifier.getParentNode().orElseThrow() instanceof BodyDeclaration<?> member
                 && names(member).anyMatch(n -> layout.model().isUsedOutside(type.node(), n));
@@ -182,15 +188,15 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
         if (!type.type().isSealed() || type.type().isEnum()) {
             return text;
         }
-        var silent = text.replaceFirst("\\s*\\bpermits\\b[^{]*", " ");
-        var inside =
+        var withoutPermits = text.replaceFirst("\\s*\\bpermits\\b[^{]*", " ");
+        var nestedTypes =
                 Stream.concat(
                                 Arrays.stream(type.type().getDeclaredClasses()),
                                 cases.stream().map(Declared::type))
                         .collect(Collectors.toSet());
         var permitted = Arrays.asList(type.type().getPermittedSubclasses());
-        if (inside.containsAll(permitted)) {
-            return silent;
+        if (nestedTypes.containsAll(permitted)) {
+            return withoutPermits;
         }
         var names =
                 permitted.stream()
@@ -198,17 +204,17 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
                         .flatMap(Optional::stream)
                         .map(name -> name.substring(layout.base().length() + 1))
                         .collect(Collectors.joining(", "));
-        return silent.replaceFirst("\\s*\\{", " permits " + names + " {");
+        return withoutPermits.replaceFirst("\\s*\\{", " permits " + names + " {");
     }
 
-    private String withCases(String text, List<Declared> cases) {
+    private String withNestedSubtypes(String text, List<Declared> cases) {
         if (cases.isEmpty()) {
             return text;
         }
         int brace = text.lastIndexOf('}');
         var all =
                 cases.stream()
-                        .map(each -> Indent.by(4, inside(each)))
+                        .map(each -> Indent.by(4, nestedDeclaration(each)))
                         .collect(Collectors.joining("\n\n"));
         return text.substring(0, brace).stripTrailing() + "\n\n" + all + "\n}";
     }

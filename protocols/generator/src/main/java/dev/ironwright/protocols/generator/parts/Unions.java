@@ -19,14 +19,14 @@ import java.util.Set;
 /// Lists the subtypes of sealed types and the components of records, for codec generation.
 final class Unions {
 
-    private static final int TAGS = 256;
+    private static final int MAX_TAGS = 256;
 
     private Unions() {}
 
     /// A record component and its binary encoding.
-    record Part(String name, Wire wire) {}
+    record Component(String name, Encoding wire) {}
 
-    /// The records and enums that a sealed type stands for, at whatever depth.
+    /// Returns the records and enums that are direct or indirect subtypes of a sealed type.
     static List<Class<?>> cases(Class<?> sealed) {
         var cases = new ArrayList<Class<?>>();
         for (var each : sealed.getPermittedSubclasses()) {
@@ -41,20 +41,20 @@ final class Unions {
                                 .formatted(sealed.getSimpleName(), each.getSimpleName()));
             }
         }
-        if (cases.size() > TAGS) {
+        if (cases.size() > MAX_TAGS) {
             throw new Ungeneratable(
                     ("cannot serialize the sealed type %s, which has %d subtypes;"
                                     + " reduce them to at most %d")
-                            .formatted(sealed.getSimpleName(), cases.size(), TAGS));
+                            .formatted(sealed.getSimpleName(), cases.size(), MAX_TAGS));
         }
         return cases;
     }
 
-    /// The components of a record, with the types that its own type gives them.
-    static List<Part> parts(TypeToken<?> record) {
+    /// Returns the components of a record, with its type arguments substituted.
+    static List<Component> components(TypeToken<?> record) {
         checkAdded(record.getRawType());
         return Records.components(record.getRawType()).stream()
-                .map(component -> part(record, component))
+                .map(component -> component(record, component))
                 .toList();
     }
 
@@ -86,36 +86,36 @@ final class Unions {
         }
     }
 
-    private static Part part(TypeToken<?> record, RecordComponent component) {
+    private static Component component(TypeToken<?> record, RecordComponent component) {
         var where = record.getRawType().getSimpleName() + "." + component.getName();
-        var wire = Wires.of(record.resolveType(component.getGenericType()), where);
+        var wire = Encodings.of(record.resolveType(component.getGenericType()), where);
         var mayBeNull =
                 Arrays.stream(component.getAnnotatedType().getAnnotations())
                         .anyMatch(a -> a.annotationType().getSimpleName().equals("Nullable"));
-        return new Part(component.getName(), mayBeNull ? new Wire.Nullable(wire) : wire);
+        return new Component(component.getName(), mayBeNull ? new Encoding.Nullable(wire) : wire);
     }
 
-    /// True when a value of this type may hold values of the same type.
+    /// Returns whether a value of this type can contain values of the same type.
     static boolean isRecursive(TypeToken<?> type) {
-        return reaches(new Wire.Named(type), type, new HashSet<>());
+        return reaches(new Encoding.ModelType(type), type, new HashSet<>());
     }
 
-    private static boolean reaches(Wire from, TypeToken<?> wanted, Set<TypeToken<?>> seen) {
-        var next = new ArrayList<>(from.parts());
-        if (from instanceof Wire.Named(var type) && seen.add(type)) {
+    private static boolean reaches(Encoding from, TypeToken<?> target, Set<TypeToken<?>> seen) {
+        var next = new ArrayList<>(from.children());
+        if (from instanceof Encoding.ModelType(var type) && seen.add(type)) {
             next.addAll(contents(type));
         }
         return next.stream()
-                .anyMatch(
-                        each -> each.equals(new Wire.Named(wanted)) || reaches(each, wanted, seen));
+                .anyMatch(each ->
+                        each.equals(new Encoding.ModelType(target)) || reaches(each, target, seen));
     }
 
-    private static List<Wire> contents(TypeToken<?> type) {
+    private static List<Encoding> contents(TypeToken<?> type) {
         return type.getRawType().isRecord()
-                ? parts(type).stream().map(Part::wire).toList()
+                ? components(type).stream().map(Component::wire).toList()
                 : cases(type.getRawType()).stream()
                         .filter(Class::isRecord)
-                        .<Wire>map(each -> new Wire.Named(TypeToken.of(each)))
+                        .<Encoding>map(each -> new Encoding.ModelType(TypeToken.of(each)))
                         .toList();
     }
 }

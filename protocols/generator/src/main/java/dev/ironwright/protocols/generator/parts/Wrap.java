@@ -8,15 +8,15 @@ import java.util.stream.Collectors;
 final class Wrap {
 
     private static final int WIDTH = 100;
-    private static final int CONTINUED = 8;
+    private static final int CONTINUATION_INDENT = 8;
 
     private Wrap() {}
 
     static String lines(String code) {
-        return code.lines().map(Wrap::line).collect(Collectors.joining("\n", "", "\n"));
+        return code.lines().map(Wrap::wrapLine).collect(Collectors.joining("\n", "", "\n"));
     }
 
-    private static String line(String line) {
+    private static String wrapLine(String line) {
         var text = line.strip();
         if (line.length() <= WIDTH || text.startsWith("//") || text.contains("\"\"\"")) {
             return line;
@@ -24,66 +24,68 @@ final class Wrap {
         int indent = line.length() - line.stripLeading().length();
         var block = Block.of(text);
         if (block.isPresent()) {
-            return unfolded(block.get(), " ".repeat(indent));
+            return expandBlock(block.get(), " ".repeat(indent));
         }
-        return broken(text, indent);
+        return breakLine(text, indent);
     }
 
-    /// The block on lines of its own, each of which may be too long in turn.
-    private static String unfolded(Block block, String indent) {
+    /// Puts each statement of the block on its own line, and wraps those lines recursively.
+    private static String expandBlock(Block block, String indent) {
         var lines = new ArrayList<String>();
-        lines.add(line(indent + block.head()));
-        block.statements().forEach(each -> lines.add(line(indent + "    " + each)));
-        lines.add(line(indent + block.tail()));
+        lines.add(wrapLine(indent + block.head()));
+        block.statements().forEach(each -> lines.add(wrapLine(indent + "    " + each)));
+        lines.add(wrapLine(indent + block.tail()));
         return String.join("\n", lines);
     }
 
-    private static String broken(String text, int indent) {
-        var parts = parts(text, WIDTH - indent - CONTINUED);
+    private static String breakLine(String text, int indent) {
+        var parts = split(text, WIDTH - indent - CONTINUATION_INDENT);
         if (parts.size() == 1) {
-            var items = BracketDepths.of(text).after(text, ", ");
+            var items = BracketDepths.of(text).splitAfter(text, ", ");
             return " ".repeat(indent) + String.join("\n" + " ".repeat(indent), items);
         }
         var lines = new ArrayList<String>();
         lines.add(" ".repeat(indent) + parts.getFirst());
         for (var part : parts.subList(1, parts.size())) {
-            var line = " ".repeat(indent + CONTINUED) + part;
-            lines.add(line.length() > WIDTH ? broken(part, indent + CONTINUED) : line);
+            var line = " ".repeat(indent + CONTINUATION_INDENT) + part;
+            lines.add(line.length() > WIDTH ? breakLine(part, indent + CONTINUATION_INDENT) : line);
         }
         return String.join("\n", lines);
     }
 
-    /// The text in pieces, the first for its line and the others for one line each.
-    private static List<String> parts(String text, int width) {
-        var shape = BracketDepths.of(text);
+    /// Splits the text at the best kind of break point. Each piece goes on its own line.
+    private static List<String> split(String text, int width) {
+        var depths = BracketDepths.of(text);
         if (text.matches("(public )?((sealed|final|static) )*(interface|record|class|enum) .*")) {
-            var header = shape.before(text, List.of(" extends ", " implements ", " permits "));
+            var header =
+                    depths.splitBefore(text, List.of(" extends ", " implements ", " permits "));
             if (header.size() > 1) {
                 return header;
             }
         }
-        var thrown = shape.before(text, List.of(" throws "));
-        if (thrown.size() == 2 && thrown.getFirst().length() <= width + CONTINUED) {
-            return thrown;
+        var atThrows = depths.splitBefore(text, List.of(" throws "));
+        if (atThrows.size() == 2 && atThrows.getFirst().length() <= width + CONTINUATION_INDENT) {
+            return atThrows;
         }
-        var atEquals = shape.after(text, " = ");
+        var atEquals = depths.splitAfter(text, " = ");
         if (atEquals.size() == 2 && atEquals.getLast().length() <= width) {
             return atEquals;
         }
         for (var operators :
                 List.of(List.of(" ? ", " : "), List.of(" || "), List.of(" && "), List.of(" + "))) {
-            var pieces = shape.before(text, operators);
+            var pieces = depths.splitBefore(text, operators);
             if (pieces.size() > 1) {
                 return pieces;
             }
         }
-        var chain = shape.chain(text);
-        return chain.size() > 2 ? chain : arguments(text, shape, width);
+        var chain = depths.splitCallChain(text);
+        return chain.size() > 2 ? chain : splitArguments(text, depths, width);
     }
 
-    /// `call(` and then the arguments, on one line when they fit.
-    private static List<String> arguments(String text, BracketDepths shape, int width) {
-        int open = shape.lastOpening(text);
+    /// Splits a call after its `(`, and also between its arguments unless they fit on one
+    /// line.
+    private static List<String> splitArguments(String text, BracketDepths depths, int width) {
+        int open = depths.lastArgumentList(text);
         if (open < 0) {
             return List.of(text);
         }
@@ -94,7 +96,7 @@ final class Wrap {
         }
         var pieces = new ArrayList<String>();
         pieces.add(head);
-        pieces.addAll(BracketDepths.of(rest).after(rest, ", "));
+        pieces.addAll(BracketDepths.of(rest).splitAfter(rest, ", "));
         return pieces;
     }
 }

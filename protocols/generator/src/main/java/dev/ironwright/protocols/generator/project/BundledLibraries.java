@@ -43,7 +43,7 @@ record BundledLibraries(String version, Map<String, byte[]> files) {
         var app = installation.app();
         var jars = new TreeMap<String, byte[]>();
         var poms = new TreeMap<String, String>();
-        poms.put(PARENT, Files.readString(existing(app.resolve("maven/pom.xml"))));
+        poms.put(PARENT, Files.readString(requireFile(app.resolve("maven/pom.xml"))));
         collect("ironwright-junit", app, release, jars, poms);
         var digest = Hashing.sha256().newHasher();
         jars.values().forEach(digest::putBytes);
@@ -54,7 +54,9 @@ record BundledLibraries(String version, Map<String, byte[]> files) {
         libraries.files.put(FOLDER + ".gitattributes", "* -text\n".getBytes(UTF_8));
         jars.forEach((artifact, jar) -> libraries.add(artifact, "jar", jar));
         poms.forEach((artifact, pom) -> {
-            var text = pom.replaceFirst(Pattern.quote(tag(release)), tag(version));
+            var text =
+                    pom.replaceFirst(
+                            Pattern.quote(versionElement(release)), versionElement(version));
             libraries.add(artifact, "pom", text.getBytes(UTF_8));
         });
         return libraries;
@@ -68,8 +70,11 @@ record BundledLibraries(String version, Map<String, byte[]> files) {
             SortedMap<String, String> poms)
             throws IOException {
         var name = artifact + "-" + release + ".jar";
-        var inProgram = app.resolve("lib").resolve(name);
-        var jar = Files.exists(inProgram) ? inProgram : existing(app.resolve("maven/" + name));
+        var installedJar = app.resolve("lib").resolve(name);
+        var jar =
+                Files.exists(installedJar)
+                        ? installedJar
+                        : requireFile(app.resolve("maven/" + name));
         var pom = pom(jar, artifact);
         jars.put(artifact, Files.readAllBytes(jar));
         poms.put(artifact, pom);
@@ -88,25 +93,25 @@ record BundledLibraries(String version, Map<String, byte[]> files) {
         try (var zip = new ZipFile(jar.toFile())) {
             var entry = zip.getEntry("META-INF/maven/dev.ironwright/" + artifact + "/pom.xml");
             if (entry == null) {
-                throw missing("the POM in " + jar);
+                throw missingLibraryError("the POM in " + jar);
             }
             return new String(zip.getInputStream(entry).readAllBytes(), UTF_8);
         }
     }
 
-    private static Path existing(Path file) throws IOException {
+    private static Path requireFile(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
-            throw missing(file.toString());
+            throw missingLibraryError(file.toString());
         }
         return file;
     }
 
-    private static IOException missing(String file) {
+    private static IOException missingLibraryError(String file) {
         return new FileNotFoundException(
                 "a library for new projects is missing; reinstall Ironwright to restore " + file);
     }
 
-    private static String tag(String version) {
+    private static String versionElement(String version) {
         return "<version>" + version + "</version>";
     }
 
@@ -119,7 +124,7 @@ record BundledLibraries(String version, Map<String, byte[]> files) {
         files.put(path + ".sha1", sha1(content).getBytes(UTF_8));
     }
 
-    /// Maven warns about artifacts without this checksum.
+    /// Returns the SHA-1 checksum, without which Maven warns about an artifact.
     private static String sha1(byte[] content) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(content));

@@ -42,16 +42,16 @@ public final class NewProject {
                         : new BundledLibraries(version, Map.of());
         var protocol = read(template.label() + "/" + template.type() + ".java");
         var test = read("TicketTest.java");
-        type = free(name.type(), protocol + test);
+        type = avoidNameClash(name.type(), protocol + test);
         var bug = "." + template.bug() + ".variant";
         var variant = read(template.label() + "/" + template.type() + bug);
         texts = new LinkedHashMap<>();
-        texts.put("pom.xml", filled("pom.xml", name));
-        texts.put("README.md", filled("README.md", name));
+        texts.put("pom.xml", fillTemplate("pom.xml", name));
+        texts.put("README.md", fillTemplate("README.md", name));
         texts.put(".mvn/maven.config", read("maven.config"));
         texts.put(".gitignore", read("gitignore"));
-        texts.put(source(), renamed(protocol));
-        texts.put(MAIN + type + bug, renamed(variant));
+        texts.put(source(), renameProtocol(protocol));
+        texts.put(MAIN + type + bug, renameProtocol(variant));
         texts.put(
                 TEST + type + "Test.java",
                 test.replace("Ticket", type).replace(Template.MESSAGES.bug(), template.bug()));
@@ -90,21 +90,21 @@ public final class NewProject {
     }
 
     /// Prefixes the class name if it clashes with a name in the template, such as `Message`.
-    private String free(String name, String code) {
-        return !name.equals(template.type()) && word(name).matcher(code).find()
+    private String avoidNameClash(String name, String code) {
+        return !name.equals(template.type()) && wholeWordPattern(name).matcher(code).find()
                 ? "My" + name
                 : name;
     }
 
-    private String renamed(String text) {
-        return word(template.type()).matcher(text).replaceAll(type);
+    private String renameProtocol(String text) {
+        return wholeWordPattern(template.type()).matcher(text).replaceAll(type);
     }
 
-    private static Pattern word(String name) {
+    private static Pattern wholeWordPattern(String name) {
         return Pattern.compile("\\b" + name + "\\b");
     }
 
-    private String filled(String file, ProjectName name) throws IOException {
+    private String fillTemplate(String file, ProjectName name) throws IOException {
         return read(file)
                 .replace("{{version}}", libraries.version())
                 .replace("{{class}}", type)

@@ -13,20 +13,21 @@ import java.util.stream.Collectors;
 /// @param words ASCII letters and digits; the first word begins with a letter
 public record ProjectName(List<String> words) {
 
-    private static final Pattern MARKS = Pattern.compile("\\p{M}+");
-    private static final Pattern FOREIGN = Pattern.compile("[\\p{L}\\p{N}&&[^a-zA-Z0-9]]");
+    private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
+    private static final Pattern NON_ASCII = Pattern.compile("[\\p{L}\\p{N}&&[^a-zA-Z0-9]]");
 
     /// Parses a folder name, dropping accents and punctuation.
     ///
     /// @throws IllegalArgumentException if no Java class name can be derived from it
     public static ProjectName of(String name) {
-        var plain = MARKS.matcher(Normalizer.normalize(name, Normalizer.Form.NFD)).replaceAll("");
+        var unaccented =
+                ACCENTS.matcher(Normalizer.normalize(name, Normalizer.Form.NFD)).replaceAll("");
         var words =
-                Arrays.stream(plain.split("[^\\p{L}\\p{N}]+"))
+                Arrays.stream(unaccented.split("[^\\p{L}\\p{N}]+"))
                         .filter(word -> !word.isEmpty())
                         .toList();
         if (words.isEmpty()
-                || FOREIGN.matcher(plain).find()
+                || NON_ASCII.matcher(unaccented).find()
                 || !Character.isLetter(words.getFirst().charAt(0))) {
             throw new IllegalArgumentException(
                     "cannot derive a Java class name from '"

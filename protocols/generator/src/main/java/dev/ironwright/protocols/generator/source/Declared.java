@@ -23,7 +23,7 @@ public record Declared(TypeDeclaration<?> node, Text text, Class<?> type) {
         return Doc.of(node);
     }
 
-    /// The components of a record, in order; none when it is no record.
+    /// Returns the record's components in order, or none if this is not a record.
     public List<Parameter> components() {
         return node instanceof RecordDeclaration declaration
                 ? declaration.getParameters()
@@ -53,7 +53,7 @@ public record Declared(TypeDeclaration<?> node, Text text, Class<?> type) {
         return node.getFields();
     }
 
-    /// The method with this name, when there is just one.
+    /// Returns the method with this name, if there is exactly one.
     public Optional<MethodDeclaration> method(String name) {
         var named = node.getMethodsByName(name);
         return named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty();

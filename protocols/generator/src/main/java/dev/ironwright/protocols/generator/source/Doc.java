@@ -16,7 +16,7 @@ public record Doc(List<String> prose, Map<String, List<String>> parameters) {
 
     public static final Doc NONE = new Doc(List.of(), Map.of());
 
-    /// The doc comment of a declaration; without lines when it has none.
+    /// Returns a declaration's doc comment, or [#NONE] if it has none.
     public static Doc of(Node declaration) {
         return declaration
                 .getComment()
@@ -25,7 +25,7 @@ public record Doc(List<String> prose, Map<String, List<String>> parameters) {
                 .orElse(NONE);
     }
 
-    /// A doc comment with this prose.
+    /// Creates a doc comment with the given description.
     public static Doc of(String... prose) {
         return new Doc(List.of(prose), Map.of());
     }
@@ -39,24 +39,24 @@ public record Doc(List<String> prose, Map<String, List<String>> parameters) {
         var lines = new ArrayList<>(comment());
         var gap = parameters.isEmpty() || lines.isEmpty() ? List.<String>of() : List.of("///");
         lines.addAll(gap);
-        parameters.forEach((name, said) -> {
-            lines.add("/// @param %s %s".formatted(name, said.getFirst()));
-            said.stream().skip(1).forEach(line -> lines.add("///     " + line));
+        parameters.forEach((name, description) -> {
+            lines.add("/// @param %s %s".formatted(name, description.getFirst()));
+            description.stream().skip(1).forEach(line -> lines.add("///     " + line));
         });
         return lines;
     }
 
-    /// This doc comment, or another one when there is none.
+    /// Returns this doc comment, or one with the given description if this one is empty.
     public Doc or(String... prose) {
         return isEmpty() ? of(prose) : this;
     }
 
-    /// The prose as a comment.
+    /// Returns the description as `///` lines.
     public List<String> comment() {
         return prose.stream().map(line -> line.isEmpty() ? "///" : "/// " + line).toList();
     }
 
-    /// The prose as a sentence of its own.
+    /// Returns the description capitalized and with final punctuation.
     public Doc sentence() {
         if (isEmpty()) {
             return this;
@@ -89,8 +89,8 @@ public record Doc(List<String> prose, Map<String, List<String>> parameters) {
             }
             current.add(parameters.isEmpty() ? line : line.strip());
         }
-        parameters.replaceAll((_, lines) -> trimmed(lines));
-        return new Doc(trimmed(prose), parameters);
+        parameters.replaceAll((_, lines) -> trimBlankLines(lines));
+        return new Doc(trimBlankLines(prose), parameters);
     }
 
     private static List<String> lines(Comment comment) {
@@ -101,7 +101,7 @@ public record Doc(List<String> prose, Map<String, List<String>> parameters) {
                 .toList();
     }
 
-    private static List<String> trimmed(List<String> lines) {
+    private static List<String> trimBlankLines(List<String> lines) {
         int first = 0;
         int last = lines.size();
         while (first < last && lines.get(first).isEmpty()) {

@@ -12,7 +12,7 @@ public final class Edits {
 
     private final Text text;
     private final Rule rule;
-    private final Map<Span, String> found =
+    private final Map<Span, String> replacements =
             new TreeMap<>(Comparator.comparingInt(Span::begin).thenComparingInt(Span::end));
 
     private Edits(Text text, Rule rule) {
@@ -33,35 +33,37 @@ public final class Edits {
     /// Returns the node's source text with the rule applied.
     public static String apply(Text text, Node node, Rule rule) {
         var edits = new Edits(text, rule);
-        edits.look(node);
-        return edits.spliced(text.begin(node), text.end(node));
+        edits.collectReplacements(node);
+        return edits.splice(text.begin(node), text.end(node));
     }
 
-    private void look(Node node) {
-        var other = rule.replace(node);
-        if (other.isPresent()) {
-            found.put(new Span(text.begin(node), text.end(node)), other.get());
+    private void collectReplacements(Node node) {
+        var replacement = rule.replace(node);
+        if (replacement.isPresent()) {
+            replacements.put(new Span(text.begin(node), text.end(node)), replacement.get());
         } else {
-            node.getComment().ifPresent(this::look);
-            node.getChildNodes().stream().filter(n -> n.getRange().isPresent()).forEach(this::look);
+            node.getComment().ifPresent(this::collectReplacements);
+            node.getChildNodes().stream()
+                    .filter(n -> n.getRange().isPresent())
+                    .forEach(this::collectReplacements);
         }
     }
 
-    private String spliced(int begin, int end) {
+    private String splice(int begin, int end) {
         var result = new StringBuilder();
         int position = begin;
-        for (var edit : found.entrySet()) {
+        for (var edit : replacements.entrySet()) {
             var span = edit.getKey();
             if (span.begin() >= position && span.end() <= end) {
                 result.append(text.content(), position, span.begin()).append(edit.getValue());
-                position = edit.getValue().isEmpty() ? afterGap(span.end(), end) : span.end();
+                position = edit.getValue().isEmpty() ? skipSeparator(span.end(), end) : span.end();
             }
         }
         return result.append(text.content(), position, end).toString();
     }
 
     /// Skips the whitespace after a deleted node, and the dot after a deleted qualifier.
-    private int afterGap(int offset, int end) {
+    private int skipSeparator(int offset, int end) {
         int next = offset;
         while (next < end && Character.isWhitespace(text.content().charAt(next))) {
             next++;

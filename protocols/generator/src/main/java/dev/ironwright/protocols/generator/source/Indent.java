@@ -7,35 +7,35 @@ public final class Indent {
 
     private Indent() {}
 
-    /// The text with all lines but the first moved left by up to this many blanks.
+    /// Removes up to `blanks` leading spaces from every line but the first.
     public static String cut(String text, int blanks) {
         var lines = text.split("\n", -1);
         for (int i = 1; i < lines.length; i++) {
-            lines[i] = cutLine(lines[i], blanks);
+            lines[i] = unindentLine(lines[i], blanks);
         }
         return String.join("\n", lines);
     }
 
-    /// The text with all lines but the first moved right by this many blanks.
+    /// Indents every line but the first by `blanks` spaces.
     public static String hang(String text, int blanks) {
         return text.replaceAll("\n(?=[^\n])", "\n" + " ".repeat(blanks));
     }
 
-    /// The text with all lines moved right by this many blanks.
+    /// Indents every line by `blanks` spaces.
     public static String by(int blanks, String text) {
         return text.isEmpty() ? text : (" ".repeat(blanks) + hang(text, blanks));
     }
 
-    /// These statements in braces.
+    /// Returns a block that contains the statements.
     public static String braced(List<String> statements) {
         return "{\n" + by(4, String.join("\n", statements)) + "\n}";
     }
 
-    private static String cutLine(String line, int blanks) {
-        int cut = 0;
-        while (cut < blanks && cut < line.length() && line.charAt(cut) == ' ') {
-            cut++;
+    private static String unindentLine(String line, int blanks) {
+        int removed = 0;
+        while (removed < blanks && removed < line.length() && line.charAt(removed) == ' ') {
+            removed++;
         }
-        return line.substring(cut);
+        return line.substring(removed);
     }
 }

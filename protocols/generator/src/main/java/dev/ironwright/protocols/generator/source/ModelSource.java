@@ -42,38 +42,47 @@ public record ModelSource(
 
     /// Parses the files of a model.
     ///
-    /// @throws Ungeneratable when the protocol class is in none of them, or one does not parse
+    /// @throws Ungeneratable if no file declares the protocol class, or a file does not parse
     public static ModelSource read(Model model, List<SourceFile> files) {
         var parser =
                 new JavaParser(
                         new ParserConfiguration()
                                 .setLanguageLevel(ParserConfiguration.LanguageLevel.JAVA_25));
-        var top = new ArrayList<Declared>();
+        var topLevelTypes = new ArrayList<Declared>();
         var imports = new ArrayList<ImportDeclaration>();
         for (var file : files) {
             var unit = parse(parser, file);
             imports.addAll(unit.getImports());
             for (var node : unit.getTypes()) {
-                classOf(model, unit, node).ifPresent(type -> top.add(declared(node, file, type)));
+                classOf(model, unit, node)
+                        .ifPresent(type -> topLevelTypes.add(declared(node, file, type)));
             }
         }
-        var protocol = top.stream().map(t -> find(t, model.type())).flatMap(Optional::stream);
+        var protocol =
+                topLevelTypes.stream().map(t -> find(t, model.type())).flatMap(Optional::stream);
         return of(
-                model, protocol.findFirst().orElseThrow(() -> missing(model, files)), top, imports);
+                model,
+                protocol.findFirst().orElseThrow(() -> missingSourceError(model, files)),
+                topLevelTypes,
+                imports);
     }
 
     private static ModelSource of(
-            Model model, Declared protocol, List<Declared> top, List<ImportDeclaration> imports) {
-        var beside = top.stream().filter(each -> find(each, model.type()).isEmpty()).toList();
+            Model model,
+            Declared protocol,
+            List<Declared> topLevelTypes,
+            List<ImportDeclaration> imports) {
+        var otherTypes =
+                topLevelTypes.stream().filter(each -> find(each, model.type()).isEmpty()).toList();
         var homes =
                 Stream.concat(
                                 Stream.of(protocol),
-                                beside.stream().filter(each -> isHome(each.type(), model)))
+                                otherTypes.stream().filter(each -> isHome(each.type(), model)))
                         .toList();
         var types =
                 Stream.concat(
                                 homes.stream().flatMap(home -> nested(home).stream()),
-                                beside.stream().filter(each -> !isHome(each.type(), model)))
+                                otherTypes.stream().filter(each -> !isHome(each.type(), model)))
                         .toList();
         return new ModelSource(model, homes, types, distinct(imports));
     }
@@ -92,13 +101,13 @@ public record ModelSource(
         var result = parser.parse(file.text());
         return result.getResult()
                 .filter(_ -> result.isSuccessful())
-                .orElseThrow(() -> unparsed(file, result.getProblems()));
+                .orElseThrow(() -> parseError(file, result.getProblems()));
     }
 
-    private static Ungeneratable unparsed(SourceFile file, List<Problem> problems) {
-        var what = problems.getFirst().getVerboseMessage().lines().findFirst().orElse("");
+    private static Ungeneratable parseError(SourceFile file, List<Problem> problems) {
+        var problem = problems.getFirst().getVerboseMessage().lines().findFirst().orElse("");
         return new Ungeneratable(
-                "the code generator cannot parse %s: %s; if an enum".formatted(file.name(), what)
+                "the code generator cannot parse %s: %s; if an enum".formatted(file.name(), problem)
                         + " is declared inside a method, move it out");
     }
 
@@ -117,29 +126,29 @@ public record ModelSource(
         }
     }
 
-    /// This type, or one nested in it, that declares the class.
-    private static Optional<Declared> find(Declared in, Class<?> type) {
-        return in.type() == type
-                ? Optional.of(in)
-                : nested(in).stream().flatMap(each -> find(each, type).stream()).findFirst();
+    /// Searches a declaration and its nested types for the declaration of the class.
+    private static Optional<Declared> find(Declared outer, Class<?> type) {
+        return outer.type() == type
+                ? Optional.of(outer)
+                : nested(outer).stream().flatMap(each -> find(each, type).stream()).findFirst();
     }
 
-    /// The types that are declared in this one.
-    public static List<Declared> nested(Declared in) {
-        return in.node().getMembers().stream()
+    /// Returns the types that are declared directly in the given type.
+    public static List<Declared> nested(Declared outer) {
+        return outer.node().getMembers().stream()
                 .filter(TypeDeclaration.class::isInstance)
-                .flatMap(member -> nested(in, (TypeDeclaration<?>) member).stream())
+                .flatMap(member -> nested(outer, (TypeDeclaration<?>) member).stream())
                 .toList();
     }
 
-    private static Optional<Declared> nested(Declared in, TypeDeclaration<?> member) {
-        return Arrays.stream(in.type().getDeclaredClasses())
+    private static Optional<Declared> nested(Declared outer, TypeDeclaration<?> member) {
+        return Arrays.stream(outer.type().getDeclaredClasses())
                 .filter(type -> type.getSimpleName().equals(member.getNameAsString()))
                 .findFirst()
-                .map(type -> new Declared(member, in.text(), type));
+                .map(type -> new Declared(member, outer.text(), type));
     }
 
-    private static Ungeneratable missing(Model model, List<SourceFile> files) {
+    private static Ungeneratable missingSourceError(Model model, List<SourceFile> files) {
         return new Ungeneratable(
                 "cannot find the source of %s in %s; load the model from its .java"
                                 .formatted(
@@ -148,12 +157,12 @@ public record ModelSource(
                         + " file, or from a jar that includes the source");
     }
 
-    /// The declaration of a class, at any depth.
+    /// Returns the declaration of a class at any nesting depth.
     public Optional<Declared> find(Class<?> type) {
         return types.stream().flatMap(each -> find(each, type).stream()).findFirst();
     }
 
-    /// The type with this simple name at the first level.
+    /// Returns the element of [#types] with this simple name, if any.
     public Optional<Declared> type(String name) {
         return types.stream().filter(each -> each.name().equals(name)).findFirst();
     }
@@ -171,12 +180,14 @@ public record ModelSource(
         return homes.getFirst();
     }
 
-    /// True of the declaration of the protocol class or of an interface that it implements.
+    /// Returns whether the node declares the protocol class or an interface that it
+    /// implements.
     public boolean isHome(Node type) {
         return homes.stream().anyMatch(home -> Nodes.same(home.node(), type));
     }
 
-    /// True when this names the protocol class or an interface that it implements.
+    /// Returns whether this is the name of the protocol class or an interface that it
+    /// implements.
     public boolean isHome(String name) {
         return homes.stream()
                 .map(Declared::type)
@@ -188,7 +199,7 @@ public record ModelSource(
         return homes.stream().flatMap(home -> home.methods().stream()).toList();
     }
 
-    /// Where an action stands among all: by its file, then by its place in it.
+    /// Returns the source order of actions: by file, then by position in the file.
     public Comparator<Declared> order() {
         var files = homes.stream().map(home -> home.text().file()).distinct().toList();
         return Comparator.<Declared>comparingInt(each -> files.indexOf(each.text().file()))
@@ -211,7 +222,7 @@ public record ModelSource(
         return each.getName().getIdentifier().equals(name);
     }
 
-    /// The class of the model with this name, when it is nested in one at the first level.
+    /// Returns the class with this canonical name, if it is nested in one of [#types].
     private Optional<Class<?>> nested(String qualified) {
         return types.stream()
                 .map(Declared::type)
@@ -225,13 +236,14 @@ public record ModelSource(
                 .flatMap(each -> Stream.concat(Stream.of(each), nested(each)));
     }
 
-    /// The type at the first level in which this class is declared.
+    /// Returns the element of [#types] that is or encloses the class.
     public Optional<Declared> outermost(Class<?> type) {
         return types.stream().filter(each -> find(each, type).isPresent()).findFirst();
     }
 
-    /// Those of these words that the model imports statically from a class in another package.
-    public Stream<String> staticImports(Declared from, Set<String> words) {
+    /// Returns the given identifiers that the model imports statically from a class in
+    /// another package.
+    public Stream<String> staticImports(Declared from, Set<String> identifiers) {
         var type = from.type();
         if (type.getPackageName().equals(protocol().type().getPackageName())) {
             return Stream.empty();
@@ -240,7 +252,7 @@ public record ModelSource(
                         Arrays.stream(type.getMethods()), Arrays.stream(type.getFields()))
                 .filter(member -> Modifier.isStatic(member.getModifiers()))
                 .map(Member::getName)
-                .filter(words::contains)
+                .filter(identifiers::contains)
                 .filter(name -> imports.stream().anyMatch(each -> importsMember(each, type, name)));
     }
 
@@ -250,13 +262,14 @@ public record ModelSource(
                         .equals(type.getName() + (each.isAsterisk() ? "" : "." + name));
     }
 
-    /// True when what is imported belongs to the model.
+    /// Returns whether the import refers to one of the model's packages.
     public boolean isOwn(ImportDeclaration each) {
         var name = each.getNameAsString();
         return types.stream()
                 .map(type -> type.type().getPackageName())
                 .distinct()
-                .anyMatch(in -> !in.isEmpty() && name.startsWith(in + "."));
+                .anyMatch(packageName ->
+                        !packageName.isEmpty() && name.startsWith(packageName + "."));
     }
 
     /// Returns the protocol's `setup` method.
@@ -274,7 +287,7 @@ public record ModelSource(
 
     /// The names of the components of all records.
     public Set<String> componentNames() {
-        return everything()
+        return compilationUnits()
                 .flatMap(node -> node.findAll(RecordDeclaration.class).stream())
                 .flatMap(record -> record.getParameters().stream())
                 .map(Parameter::getNameAsString)
@@ -283,20 +296,21 @@ public record ModelSource(
 
     /// Returns true if the member's name occurs outside its declaring type.
     public boolean isUsedOutside(TypeDeclaration<?> type, String member) {
-        return everything().anyMatch(node -> speaksOf(node, member, type));
+        return compilationUnits().anyMatch(node -> mentions(node, member, type));
     }
 
-    private static boolean speaksOf(Node node, String member, Node without) {
-        if (Nodes.same(node, without)) {
+    private static boolean mentions(Node node, String member, Node excluded) {
+        if (Nodes.same(node, excluded)) {
             return false;
         }
         var isName = node instanceof SimpleName name && name.getIdentifier().equals(member);
         return isName
-                || node.getChildNodes().stream().anyMatch(each -> speaksOf(each, member, without));
+                || node.getChildNodes().stream().anyMatch(each -> mentions(each, member, excluded));
     }
 
-    /// Returns each file once, by identity, because node equality is structural.
-    private Stream<Node> everything() {
+    /// Returns the syntax tree of each file once. Trees are compared by identity, because
+    /// node equality is structural.
+    private Stream<Node> compilationUnits() {
         Set<Node> files = Collections.newSetFromMap(new IdentityHashMap<>());
         Stream.concat(homes.stream(), types.stream())
                 .map(Declared::node)

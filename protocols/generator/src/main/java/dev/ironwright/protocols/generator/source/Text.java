@@ -33,7 +33,7 @@ public record Text(String file, String content, List<Integer> lineStarts) {
         return offset(node.getEnd().orElseThrow()) + 1;
     }
 
-    /// The node as it was written.
+    /// Returns the node's source text.
     public String of(Node node) {
         return content.substring(begin(node), end(node));
     }
@@ -48,7 +48,7 @@ public record Text(String file, String content, List<Integer> lineStarts) {
         return first - start;
     }
 
-    /// How far the line in which the node begins is indented.
+    /// Returns the indentation of the line in which the node begins.
     public int indent(Node node) {
         return indent(begin(node));
     }

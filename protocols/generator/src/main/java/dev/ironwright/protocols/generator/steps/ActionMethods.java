@@ -29,35 +29,36 @@ final class ActionMethods {
     }
 
     /// @param name the method's name
-    ActionText written(String name) {
+    ActionText generate(String name) {
         helpers.beginMethod();
-        refuseWhatCannotMove();
+        requireConvertible();
         var scope = scope();
         var rewriter = new Rewriter(scope, helpers);
         var choices = new Choices(helpers);
         var choice = choices.parameter(action, step);
         var reads = new Reads(scope, helpers, step);
-        var ending = new StepEnding(rewriter, reads, choice.orElse(choices.none()));
+        var ending = new StepEnding(rewriter, reads, choice.orElse(choices.noChoice()));
         var body = ReturnRewriter.body(step, rewriter, ending);
         var parameters = new ArrayList<String>();
         for (var component : action.components()) {
-            if (scope.given().contains(component.getNameAsString())) {
+            if (scope.actionParameters().contains(component.getNameAsString())) {
                 parameters.add(rewriter.parameter(component));
             }
         }
         var filter = filter(rewriter);
-        var filtered = inboxName();
-        read().ifPresent(read ->
-                parameters.add(
-                        rewriter.text(read.getType())
-                                + " "
-                                + (filter.isPresent() ? filtered : readName(read))));
+        var inboxName = inboxName();
+        inputParameter()
+                .ifPresent(input ->
+                        parameters.add(
+                                rewriter.text(input.getType())
+                                        + " "
+                                        + (filter.isPresent() ? inboxName : inputName(input))));
         choice.ifPresent(it -> parameters.add(choices.type() + " " + it));
         var signature = "%s(%s)".formatted(name, String.join(", ", parameters));
         var step = helpers.types().runtime("Step");
         var text = "%spublic %s %s ".formatted(doc(action), step, signature);
         return new ActionText(
-                action.name(), name, signature, text + withFilter(body, filter, filtered), "");
+                action.name(), name, signature, text + withFilter(body, filter, inboxName), "");
     }
 
     /// The doc comment of an action's method.
@@ -66,8 +67,9 @@ final class ActionMethods {
         return String.join("\n", doc.whole()) + "\n";
     }
 
-    /// Nested types and a constructor of its own keep an action in its form.
-    private void refuseWhatCannotMove() {
+    /// Throws [Unconvertible] if the action has nested types or a constructor, or if a local
+    /// variable shadows one of its parameters.
+    private void requireConvertible() {
         for (BodyDeclaration<?> member : action.node().getMembers()) {
             if (!(member instanceof MethodDeclaration)
                     && !(member instanceof FieldDeclaration field && field.isStatic())) {
@@ -81,7 +83,7 @@ final class ActionMethods {
     }
 
     private Scope scope() {
-        return Scope.action(
+        return Scope.ofActionMethod(
                 action,
                 helpers.role(),
                 Optional.of(step.getParameter(0).getNameAsString()),
@@ -90,15 +92,15 @@ final class ActionMethods {
                 step);
     }
 
-    /// What the step reads beside its host's state: a packet or an inbox.
-    private Optional<Parameter> read() {
+    /// Returns the packet or inbox parameter of the `step` method, if it has one.
+    private Optional<Parameter> inputParameter() {
         return step.getParameters().size() == 3
                 ? Optional.of(step.getParameter(1))
                 : Optional.empty();
     }
 
-    private static String readName(Parameter read) {
-        return read.getNameAsString().matches("_+") ? "packet" : read.getNameAsString();
+    private static String inputName(Parameter input) {
+        return input.getNameAsString().matches("_+") ? "packet" : input.getNameAsString();
     }
 
     private String inboxName() {
@@ -108,19 +110,22 @@ final class ActionMethods {
         return Names.pick(taken, "inbox", "received");
     }
 
-    /// What lets a message through to an action that reads an inbox.
+    /// Returns the action's `reads` method as a lambda that filters its inbox, if it declares
+    /// one.
     private Optional<String> filter(Rewriter rewriter) {
         return action.method("reads")
                 .filter(method -> method.getParameters().size() == 1)
-                .filter(_ -> read().isPresent() && !readName(read().get()).equals("packet"))
+                .filter(_ ->
+                        inputParameter().isPresent()
+                                && !inputName(inputParameter().get()).equals("packet"))
                 .map(method -> filter(method, rewriter));
     }
 
     private String filter(MethodDeclaration reads, Rewriter rewriter) {
         var message = reads.getParameter(0).getNameAsString();
         var statements = reads.getBody().orElseThrow().getStatements();
-        var free = !message.equals("_") && !action.componentNames().contains(message);
-        if (free
+        var isNameUsable = !message.equals("_") && !action.componentNames().contains(message);
+        if (isNameUsable
                 && statements.size() == 1
                 && statements.getFirst().get() instanceof ReturnStmt only) {
             return message + " -> " + rewriter.text(only.getExpression().orElseThrow());
@@ -129,11 +134,14 @@ final class ActionMethods {
         return name + " -> " + helpers.filter(reads, action).call(List.of(name));
     }
 
-    private String withFilter(String body, Optional<String> filter, String filtered) {
+    private String withFilter(String body, Optional<String> filter, String inboxName) {
         return filter.map(condition ->
                         "var %s = %s.where(%s);"
-                                .formatted(readName(read().orElseThrow()), filtered, condition))
-                .map(statement -> Bodies.prepended(List.of(statement), body))
+                                .formatted(
+                                        inputName(inputParameter().orElseThrow()),
+                                        inboxName,
+                                        condition))
+                .map(statement -> Bodies.prepend(List.of(statement), body))
                 .orElse(body);
     }
 }

@@ -8,12 +8,12 @@ import java.util.Set;
 /// Converts a simultaneous update of several fields into sequential assignment statements.
 final class Assignments {
 
-    private final List<Assignment> waiting;
-    private final List<String> early = new ArrayList<>();
+    private final List<Assignment> pending;
+    private final List<String> temporaries = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
 
     private Assignments(List<Assignment> assignments) {
-        waiting = new ArrayList<>(assignments);
+        pending = new ArrayList<>(assignments);
     }
 
     /// An assignment to one field of a generated host.
@@ -25,38 +25,38 @@ final class Assignments {
     /// Orders the assignments so that no field is overwritten before it is read. Temporary
     /// variables break cycles.
     static List<String> inOrder(List<Assignment> assignments) {
-        return new Assignments(assignments).ordered();
+        return new Assignments(assignments).toStatements();
     }
 
-    private List<String> ordered() {
-        while (!waiting.isEmpty()) {
-            var next = waiting.stream().filter(this::isReadByNoOther).findFirst();
+    private List<String> toStatements() {
+        while (!pending.isEmpty()) {
+            var next = pending.stream().filter(this::isReadByNoOther).findFirst();
             if (next.isPresent()) {
-                waiting.remove(next.get());
+                pending.remove(next.get());
                 lines.add(next.get().target() + " = " + next.get().value() + ";");
             } else {
-                putAside(waiting.getFirst());
+                moveToTemporary(pending.getFirst());
             }
         }
-        early.addAll(lines);
-        return early;
+        temporaries.addAll(lines);
+        return temporaries;
     }
 
     private boolean isReadByNoOther(Assignment assignment) {
-        return waiting.stream()
+        return pending.stream()
                 .filter(other -> !other.field().equals(assignment.field()))
                 .noneMatch(other -> other.reads().contains(assignment.field()));
     }
 
-    private void putAside(Assignment first) {
+    private void moveToTemporary(Assignment first) {
         var name = Names.pick(names(), "next" + Names.capitalized(first.field()));
-        early.add("%s %s = %s;".formatted(first.type(), name, first.value()));
-        waiting.set(0, new Assignment(first.field(), first.target(), first.type(), name, Set.of()));
+        temporaries.add("%s %s = %s;".formatted(first.type(), name, first.value()));
+        pending.set(0, new Assignment(first.field(), first.target(), first.type(), name, Set.of()));
     }
 
     private Set<String> names() {
         var names = new HashSet<String>();
-        waiting.forEach(each -> names.add(each.field()));
+        pending.forEach(each -> names.add(each.field()));
         return names;
     }
 }

@@ -9,8 +9,8 @@ final class Bodies {
 
     private Bodies() {}
 
-    /// The body with these statements before its own.
-    static String prepended(List<String> statements, String body) {
+    /// Returns the body with the statements inserted at its start.
+    static String prepend(List<String> statements, String body) {
         if (statements.isEmpty()) {
             return body;
         }

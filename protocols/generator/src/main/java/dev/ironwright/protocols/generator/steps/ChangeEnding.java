@@ -17,22 +17,22 @@ final class ChangeEnding implements ReturnRewriter.Ending {
         this.changes = changes;
     }
 
-    /// All fields that some way out may change.
+    /// Returns the fields that any return statement of the method may modify.
     Set<String> fields() {
         return Set.copyOf(fields);
     }
 
     @Override
-    public List<String> statements(Expression result, Exit exit, ReturnRewriter tails) {
-        var change = changes.into(result);
+    public List<String> statements(Expression result, Exit exit, ReturnRewriter returnRewriter) {
+        var change = changes.toFieldUpdates(result);
         fields.addAll(change.fields());
         var lines = new ArrayList<>(change.lines());
-        lines.addAll(exit.with(""));
+        lines.addAll(exit.statements(""));
         return lines.isEmpty() ? List.of("// Nothing changes.") : lines;
     }
 
     @Override
     public Exit exit(boolean last) {
-        return last ? Exit.FALL : Exit.LEAVE;
+        return last ? Exit.FALL_THROUGH : Exit.RETURN_VOID;
     }
 }

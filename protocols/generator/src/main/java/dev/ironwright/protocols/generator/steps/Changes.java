@@ -34,8 +34,8 @@ final class Changes {
 
         static final Change NONE = new Change(List.of(), Set.of());
 
-        boolean touches(Set<String> some) {
-            return !Collections.disjoint(fields, some);
+        boolean modifiesAny(Set<String> candidates) {
+            return !Collections.disjoint(fields, candidates);
         }
 
         Change then(Change next) {
@@ -47,8 +47,8 @@ final class Changes {
         }
     }
 
-    Change into(Expression next) {
-        var state = SyntaxPatterns.bare(next);
+    Change toFieldUpdates(Expression next) {
+        var state = SyntaxPatterns.stripParentheses(next);
         if (isSelf(state)) {
             return Change.NONE;
         }
@@ -57,19 +57,21 @@ final class Changes {
             return change(field + " = " + rewriter.text(state) + ";", scope.role().fields());
         }
         return switch (state) {
-            case ConditionalExpr choice -> either(choice);
+            case ConditionalExpr conditional -> convertConditional(conditional);
             case ObjectCreationExpr creation ->
-                    assignments(creation).orElseGet(() -> become(state));
+                    assignments(creation).orElseGet(() -> replaceWholeState(state));
             case NameExpr name
-                    when !scope.inState() && StateVariableInliner.value(name).isPresent() ->
-                    into(StateVariableInliner.value(name).get());
-            case MethodCallExpr call -> calls(call).orElseGet(() -> become(state));
-            default -> become(state);
+                    when !scope.isStateMethod()
+                            && StateVariableInliner.inlinedValue(name).isPresent() ->
+                    toFieldUpdates(StateVariableInliner.inlinedValue(name).get());
+            case MethodCallExpr call ->
+                    mutatorCalls(call).orElseGet(() -> replaceWholeState(state));
+            default -> replaceWholeState(state);
         };
     }
 
     private boolean isSelf(Expression state) {
-        return scope.inState()
+        return scope.isStateMethod()
                 ? state instanceof ThisExpr
                 : SyntaxPatterns.isName(state, scope.self());
     }
@@ -78,16 +80,16 @@ final class Changes {
         return new Change(List.of(line), Set.copyOf(fields));
     }
 
-    private Change become(Expression state) {
-        rewriter.helpers().needWhole();
+    private Change replaceWholeState(Expression state) {
+        rewriter.helpers().requireStateRecord();
         rewriter.helpers().emitted().replacesState = true;
         return change("become(" + rewriter.text(state) + ");", scope.role().fields());
     }
 
-    private Change either(ConditionalExpr choice) {
-        var then = into(choice.getThenExpr());
-        var otherwise = into(choice.getElseExpr());
-        var condition = rewriter.text(choice.getCondition());
+    private Change convertConditional(ConditionalExpr conditional) {
+        var then = toFieldUpdates(conditional.getThenExpr());
+        var otherwise = toFieldUpdates(conditional.getElseExpr());
+        var condition = rewriter.text(conditional.getCondition());
         var lines =
                 then.lines().isEmpty()
                         ? "if (!(%s)) %s".formatted(condition, Indent.braced(otherwise.lines()))
@@ -98,7 +100,8 @@ final class Changes {
         return new Change(List.of(lines), then.then(otherwise).fields());
     }
 
-    /// `new Acceptor(ballot, self.vote)`, where only what changes is assigned.
+    /// Converts a constructor call such as `new Acceptor(ballot, self.vote)` to assignments
+    /// of the fields that change.
     private Optional<Change> assignments(ObjectCreationExpr creation) {
         var components = scope.role().state().components();
         if (!SyntaxPatterns.isType(creation.getType(), scope.role().state().name())
@@ -116,8 +119,8 @@ final class Changes {
             var name = component.getNameAsString();
             var argument = creation.getArgument(i);
             var value = rewriter.text(argument);
-            if (!isField(argument, value, name)) {
-                var type = rewriter.helpers().stateText(component.getType());
+            if (!isUnchangedField(argument, value, name)) {
+                var type = rewriter.helpers().stateTypeText(component.getType());
                 var copied = copies.of(name, value);
                 var target = scope.field(name);
                 changed.add(
@@ -129,33 +132,36 @@ final class Changes {
         return new Change(Assignments.inOrder(changed), fields);
     }
 
-    private boolean isField(Expression argument, String value, String field) {
+    private boolean isUnchangedField(Expression argument, String value, String field) {
         return value.equals(scope.field(field)) && reads.of(argument).equals(Set.of(field));
     }
 
-    /// `self.in(PUT)`, where the state's own method has become one that changes the host.
-    private Optional<Change> calls(MethodCallExpr call) {
-        var first = receiver(call);
-        var helper = rewriter.helpers().changing(call, scope);
-        if (first.isEmpty() || helper.isEmpty() || first.get().touches(readBy(call))) {
+    /// Converts a call such as `self.in(PUT)`, which returns the next state, to a call of the
+    /// corresponding mutator of the host.
+    private Optional<Change> mutatorCalls(MethodCallExpr call) {
+        var first = receiverUpdates(call);
+        var helper = rewriter.helpers().mutator(call, scope);
+        if (first.isEmpty()
+                || helper.isEmpty()
+                || first.get().modifiesAny(fieldsReadByArguments(call))) {
             return Optional.empty();
         }
         var line = helper.get().call(rewriter.arguments(call.getArguments())) + ";";
         return Optional.of(first.get().then(new Change(List.of(line), helper.get().changes())));
     }
 
-    private Optional<Change> receiver(MethodCallExpr call) {
+    private Optional<Change> receiverUpdates(MethodCallExpr call) {
         if (call.getScope().isEmpty()) {
-            return scope.inState() ? Optional.of(Change.NONE) : Optional.empty();
+            return scope.isStateMethod() ? Optional.of(Change.NONE) : Optional.empty();
         }
-        var receiver = SyntaxPatterns.bare(call.getScope().get());
+        var receiver = SyntaxPatterns.stripParentheses(call.getScope().get());
         if (isSelf(receiver)) {
             return Optional.of(Change.NONE);
         }
-        return receiver instanceof MethodCallExpr before ? calls(before) : Optional.empty();
+        return receiver instanceof MethodCallExpr before ? mutatorCalls(before) : Optional.empty();
     }
 
-    private Set<String> readBy(MethodCallExpr call) {
+    private Set<String> fieldsReadByArguments(MethodCallExpr call) {
         var all = new HashSet<String>();
         call.getArguments().forEach(argument -> all.addAll(reads.of(argument)));
         return all;

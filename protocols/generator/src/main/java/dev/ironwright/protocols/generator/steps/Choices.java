@@ -13,10 +13,10 @@ import java.util.Set;
 /// Detects nondeterministic actions, whose generated methods need a `Choice` parameter.
 record Choices(Helpers helpers) {
 
-    private static final Set<String> OPEN = Set.of("oneOf", "OneOf");
+    private static final Set<String> CHOICE_NAMES = Set.of("oneOf", "OneOf");
 
     /// Returns the `Choice` expression for a deterministic action.
-    String none() {
+    String noChoice() {
         return type() + ".NONE";
     }
 
@@ -24,32 +24,33 @@ record Choices(Helpers helpers) {
         return helpers.types().runtime("Choice");
     }
 
-    /// The name of the choosing parameter in a method of this action, when it leaves anything open.
+    /// Returns a name for the method's `Choice` parameter, or empty if the action is
+    /// deterministic.
     Optional<String> parameter(Declared action, Node method) {
-        return isOpen(action)
-                ? Optional.of(Names.pick(taken(action, method), "choice", "chooser"))
+        return isNondeterministic(action)
+                ? Optional.of(Names.pick(usedNames(action, method), "choice", "chooser"))
                 : Optional.empty();
     }
 
-    private boolean isOpen(Declared action) {
+    private boolean isNondeterministic(Declared action) {
         var called = new HashSet<String>();
         action.node().walk(MethodCallExpr.class, call -> called.add(call.getNameAsString()));
-        return isOpen(action.node())
+        return isNondeterministic(action.node())
                 || helpers.types().model().methods().stream()
-                        .filter(HelperMethods::isOutcome)
+                        .filter(HelperMethods::returnsOutcome)
                         .filter(method -> called.contains(method.getNameAsString()))
-                        .anyMatch(Choices::isOpen);
+                        .anyMatch(Choices::isNondeterministic);
     }
 
-    private static boolean isOpen(Node code) {
-        return code.findFirst(SimpleName.class, name -> OPEN.contains(name.getIdentifier()))
+    private static boolean isNondeterministic(Node code) {
+        return code.findFirst(SimpleName.class, name -> CHOICE_NAMES.contains(name.getIdentifier()))
                 .isPresent();
     }
 
-    private Set<String> taken(Declared action, Node method) {
-        var taken = new HashSet<>(helpers.role().fields());
-        taken.addAll(action.componentNames());
-        taken.addAll(Names.declaredIn(method));
-        return taken;
+    private Set<String> usedNames(Declared action, Node method) {
+        var usedNames = new HashSet<>(helpers.role().fields());
+        usedNames.addAll(action.componentNames());
+        usedNames.addAll(Names.declaredIn(method));
+        return usedNames;
     }
 }

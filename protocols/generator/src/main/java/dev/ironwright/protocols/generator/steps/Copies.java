@@ -23,8 +23,8 @@ public record Copies(Map<String, String> by) {
 
     public static final Copies NONE = new Copies(Map.of());
 
-    /// Values that cannot be changed by anybody; they need no copy.
-    private static final Pattern FIXED =
+    /// Matches expressions that create immutable collections, which need no copy.
+    private static final Pattern IMMUTABLE =
             Pattern.compile("(List|Set|Map|Immutable\\w+)\\.(of|copyOf)\\(.*", Pattern.DOTALL);
 
     /// Analyzes the constructor. Returns empty if it does anything other than copy collections.
@@ -35,24 +35,25 @@ public record Copies(Map<String, String> by) {
         }
         return constructor
                 .filter(CompactConstructorDeclaration.class::isInstance)
-                .flatMap(Copies::ofCompact);
+                .flatMap(Copies::ofCompactConstructor);
     }
 
-    private static Optional<Copies> ofCompact(BodyDeclaration<?> constructor) {
-        var by = new HashMap<String, String>();
+    private static Optional<Copies> ofCompactConstructor(BodyDeclaration<?> constructor) {
+        var copyingTypes = new HashMap<String, String>();
         for (var statement :
                 ((CompactConstructorDeclaration) constructor).getBody().getStatements()) {
-            var copy = copy(statement);
+            var copy = parseCopy(statement);
             if (copy.isEmpty()) {
                 return Optional.empty();
             }
-            by.putAll(copy.get());
+            copyingTypes.putAll(copy.get());
         }
-        return Optional.of(new Copies(Map.copyOf(by)));
+        return Optional.of(new Copies(Map.copyOf(copyingTypes)));
     }
 
-    /// `hosts = Set.copyOf(hosts);`
-    private static Optional<Map<String, String>> copy(Statement statement) {
+    /// Parses a statement such as `hosts = Set.copyOf(hosts);` into the component's name and
+    /// the copying type.
+    private static Optional<Map<String, String>> parseCopy(Statement statement) {
         return statement instanceof ExpressionStmt expression
                         && expression.getExpression() instanceof AssignExpr assign
                         && assign.getOperator() == AssignExpr.Operator.ASSIGN
@@ -66,10 +67,10 @@ public record Copies(Map<String, String> by) {
                 : Optional.empty();
     }
 
-    /// The value that the component has when its record is given this one.
+    /// Wraps an expression in the defensive copy that the constructor makes of the component.
     public String of(String component, String value) {
-        var by = this.by.get(component);
-        var fixed = FIXED.matcher(value).matches() || value.endsWith(".toList()");
-        return by == null || fixed ? value : by + ".copyOf(" + value + ")";
+        var copyingType = this.by.get(component);
+        var isImmutable = IMMUTABLE.matcher(value).matches() || value.endsWith(".toList()");
+        return copyingType == null || isImmutable ? value : copyingType + ".copyOf(" + value + ")";
     }
 }

@@ -10,14 +10,14 @@ final class Emitted {
     final Set<String> assigned = new HashSet<>();
     boolean takesSnapshot;
     boolean replacesState;
-    boolean performs;
+    boolean appliesOutcome;
     boolean sends;
 
     void add(Emitted other) {
         assigned.addAll(other.assigned);
         takesSnapshot |= other.takesSnapshot;
         replacesState |= other.replacesState;
-        performs |= other.performs;
+        appliesOutcome |= other.appliesOutcome;
         sends |= other.sends;
     }
 }

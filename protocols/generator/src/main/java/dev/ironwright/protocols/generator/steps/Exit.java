@@ -6,17 +6,17 @@ import java.util.List;
 enum Exit {
     RETURN,
     YIELD,
-    /// From a method without a value, before its end.
-    LEAVE,
-    /// From a method without a value, at its end.
-    FALL;
+    /// A `return;` before the end of a void method.
+    RETURN_VOID,
+    /// No statement, at the end of a void method.
+    FALL_THROUGH;
 
-    List<String> with(String value) {
+    List<String> statements(String value) {
         return switch (this) {
             case RETURN -> List.of("return " + value + ";");
             case YIELD -> List.of("yield " + value + ";");
-            case LEAVE -> List.of("return;");
-            case FALL -> List.of();
+            case RETURN_VOID -> List.of("return;");
+            case FALL_THROUGH -> List.of();
         };
     }
 

@@ -6,44 +6,45 @@ import java.util.Set;
 
 /// A private host method generated from a helper method of a state record or action.
 ///
-/// @param given the action components that are passed as leading arguments
-/// @param dropped the indexes of parameters replaced by the host's fields
+/// @param actionComponents the action components that are passed as leading arguments
+/// @param droppedParameters the indexes of parameters replaced by the host's fields
 /// @param text the method's source
 /// @param reads the fields that it reads
 /// @param changes the fields that it may modify
 record Helper(
         Kind kind,
         String name,
-        List<String> given,
-        Set<Integer> dropped,
+        List<String> actionComponents,
+        Set<Integer> droppedParameters,
         String text,
         Set<String> reads,
         Set<String> changes) {
 
     enum Kind {
         /// Computes a value.
-        ANSWERS,
-        /// Brings the host into another state.
-        CHANGES,
-        /// Takes a step.
-        STEPS
+        QUERY,
+        /// Modifies the host's fields.
+        MUTATOR,
+        /// Completes an action and returns its `Step`.
+        STEP
     }
 
-    /// The same with its text, which looks at these fields.
-    Helper written(String newText, Set<String> newReads) {
-        return new Helper(kind, name, given, dropped, newText, newReads, Set.of());
+    /// Returns a copy with the given source and the fields that it reads.
+    Helper withSource(String newText, Set<String> newReads) {
+        return new Helper(
+                kind, name, actionComponents, droppedParameters, newText, newReads, Set.of());
     }
 
-    /// A call with these arguments as written.
+    /// Returns a call with the given argument list, unchanged.
     String call(String arguments) {
         return name + "(" + arguments + ")";
     }
 
-    /// A call with these arguments.
+    /// Returns a call that adds the action's components and omits the dropped arguments.
     String call(List<String> arguments) {
-        var all = new ArrayList<>(given);
+        var all = new ArrayList<>(actionComponents);
         for (int i = 0; i < arguments.size(); i++) {
-            if (!dropped.contains(i)) {
+            if (!droppedParameters.contains(i)) {
                 all.add(arguments.get(i));
             }
         }

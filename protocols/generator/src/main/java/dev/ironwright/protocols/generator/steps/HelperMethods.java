@@ -31,22 +31,24 @@ final class HelperMethods {
         this.owner = owner;
     }
 
-    Helper ofState(MethodDeclaration method) {
-        var gives = SyntaxPatterns.isType(method.getType(), role.state().name());
-        var name = helpers.methodName(method.getNameAsString(), method.getNameAsString() + "Now");
-        var kind = gives ? Helper.Kind.CHANGES : Helper.Kind.ANSWERS;
-        helpers.promise(method, promised(kind, name, List.of(), Set.of()));
-        var rewriter = new Rewriter(Scope.state(role, method), helpers);
+    Helper convertStateMethod(MethodDeclaration method) {
+        var returnsState = SyntaxPatterns.isType(method.getType(), role.state().name());
+        var name =
+                helpers.reserveMethodName(
+                        method.getNameAsString(), method.getNameAsString() + "Now");
+        var kind = returnsState ? Helper.Kind.MUTATOR : Helper.Kind.QUERY;
+        helpers.registerPlaceholder(method, placeholder(kind, name, List.of(), Set.of()));
+        var rewriter = new Rewriter(Scope.ofStateMethod(role, method), helpers);
         var reads = new Reads(rewriter.scope(), helpers, method);
-        var changing = new ChangeEnding(new Changes(rewriter, reads));
+        var ending = new ChangeEnding(new Changes(rewriter, reads));
         var body =
-                gives
-                        ? ReturnRewriter.body(method, rewriter, changing)
+                returnsState
+                        ? ReturnRewriter.body(method, rewriter, ending)
                         : rewriter.text(method.getBody().orElseThrow());
-        var head =
+        var signature =
                 "%s %s(%s) "
                         .formatted(
-                                gives ? "void" : rewriter.text(method.getType()),
+                                returnsState ? "void" : rewriter.text(method.getType()),
                                 name,
                                 String.join(", ", parameters(method, rewriter, Set.of())));
         return new Helper(
@@ -54,68 +56,74 @@ final class HelperMethods {
                 name,
                 List.of(),
                 Set.of(),
-                text(method, "", head + body),
+                text(method, "", signature + body),
                 reads.of(method.getBody().orElseThrow()),
-                changing.fields());
+                ending.fields());
     }
 
-    Helper ofAction(MethodDeclaration method) {
+    Helper convertActionMethod(MethodDeclaration method) {
         if (SyntaxPatterns.isType(method.getType(), role.state().name())) {
             throw new Unconvertible("a helper method of the action returns the next state");
         }
         var dropped = new ImplicitParameters(owner, role.state().name()).of(method);
-        var own = method.getNameAsString();
-        var steps = isOutcome(method);
-        var promised =
-                promised(
-                        steps ? Helper.Kind.STEPS : Helper.Kind.ANSWERS,
-                        helpers.methodName(
-                                own, Names.method(owner.name()) + Names.capitalized(own)),
-                        components(given(method)),
+        var modelName = method.getNameAsString();
+        var returnsOutcome = returnsOutcome(method);
+        var placeholder =
+                placeholder(
+                        returnsOutcome ? Helper.Kind.STEP : Helper.Kind.QUERY,
+                        helpers.reserveMethodName(
+                                modelName,
+                                Names.method(owner.name()) + Names.capitalized(modelName)),
+                        components(usedComponents(method)),
                         dropped);
-        helpers.promise(method, promised);
+        helpers.registerPlaceholder(method, placeholder);
         var rewriter = new Rewriter(scope(method, dropped), helpers);
         var reads = new Reads(rewriter.scope(), helpers, method);
         var choices = new Choices(helpers);
-        var choice = choices.parameter(owner, method).filter(_ -> steps);
-        var ending = new StepEnding(rewriter, reads, choice.orElse(choices.none()));
+        var choice = choices.parameter(owner, method).filter(_ -> returnsOutcome);
+        var ending = new StepEnding(rewriter, reads, choice.orElse(choices.noChoice()));
         var body =
-                steps
+                returnsOutcome
                         ? ReturnRewriter.body(method, rewriter, ending)
                         : rewriter.text(method.getBody().orElseThrow());
         var parameters = new ArrayList<String>();
         owner.components().stream()
-                .filter(component -> promised.given().contains(component.getNameAsString()))
+                .filter(component ->
+                        placeholder.actionComponents().contains(component.getNameAsString()))
                 .forEach(component -> parameters.add(rewriter.parameter(component)));
         parameters.addAll(parameters(method, rewriter, dropped));
         choice.ifPresent(name -> parameters.add(choices.type() + " " + name));
-        var result = steps ? helpers.types().runtime("Step") : rewriter.text(method.getType());
-        var head = "%s %s(%s) ".formatted(result, promised.name(), String.join(", ", parameters));
-        var isStatic = method.isStatic() && dropped.isEmpty() && !steps ? "static " : "";
-        return promised.written(
-                text(method, isStatic, head + body), reads.of(method.getBody().orElseThrow()));
+        var result =
+                returnsOutcome ? helpers.types().runtime("Step") : rewriter.text(method.getType());
+        var signature =
+                "%s %s(%s) ".formatted(result, placeholder.name(), String.join(", ", parameters));
+        var staticModifier =
+                method.isStatic() && dropped.isEmpty() && !returnsOutcome ? "static " : "";
+        return placeholder.withSource(
+                text(method, staticModifier, signature + body),
+                reads.of(method.getBody().orElseThrow()));
     }
 
     /// Returns a conservative placeholder for recursive calls.
-    private Helper promised(
-            Helper.Kind kind, String name, List<String> given, Set<Integer> dropped) {
+    private Helper placeholder(
+            Helper.Kind kind, String name, List<String> used, Set<Integer> dropped) {
         var all = Set.copyOf(role.fields());
-        return new Helper(kind, name, given, dropped, "", all, all);
+        return new Helper(kind, name, used, dropped, "", all, all);
     }
 
-    static boolean isOutcome(MethodDeclaration method) {
+    static boolean returnsOutcome(MethodDeclaration method) {
         return Stream.of("Outcome", "Move")
                 .anyMatch(n -> SyntaxPatterns.isType(method.getType(), n));
     }
 
     private Scope scope(MethodDeclaration method, Set<Integer> dropped) {
-        var self = dropped(method, dropped, role.state().name());
-        var at = dropped(method, dropped, "Local");
-        var scope = Scope.action(owner, role, self, at, helpers.boundsType(), method);
-        var hidden = new HashSet<>(scope.given());
-        hidden.retainAll(scope.declared());
-        hidden.retainAll(accessors(method));
-        if (!hidden.isEmpty()) {
+        var self = droppedParameterName(method, dropped, role.state().name());
+        var at = droppedParameterName(method, dropped, "Local");
+        var scope = Scope.ofActionMethod(owner, role, self, at, helpers.boundsType(), method);
+        var shadowed = new HashSet<>(scope.actionParameters());
+        shadowed.retainAll(scope.localVariables());
+        shadowed.retainAll(accessors(method));
+        if (!shadowed.isEmpty()) {
             throw new Unconvertible(
                     "a local variable shadows an action parameter that the method reads");
         }
@@ -128,7 +136,7 @@ final class HelperMethods {
         return names;
     }
 
-    private static Optional<String> dropped(
+    private static Optional<String> droppedParameterName(
             MethodDeclaration method, Set<Integer> dropped, String type) {
         return dropped.stream()
                 .map(method::getParameter)
@@ -137,47 +145,49 @@ final class HelperMethods {
                 .findFirst();
     }
 
-    /// The components of the action that this method looks at, itself or through others.
-    private Set<String> given(MethodDeclaration method) {
-        var given = new TreeSet<String>();
-        collect(method, new HashSet<>(), given);
-        return given;
+    /// Returns the action's components that the method reads, directly or through other
+    /// methods.
+    private Set<String> usedComponents(MethodDeclaration method) {
+        var used = new TreeSet<String>();
+        collectUsedComponents(method, new HashSet<>(), used);
+        return used;
     }
 
     private List<String> components(Set<String> names) {
         return owner.componentNames().stream().filter(names::contains).toList();
     }
 
-    private void collect(MethodDeclaration method, Set<String> seen, Set<String> given) {
+    private void collectUsedComponents(
+            MethodDeclaration method, Set<String> seen, Set<String> used) {
         if (!seen.add(method.getNameAsString())) {
             return;
         }
         var declared = Names.declaredIn(method);
         var components =
-                Scope.action(
+                Scope.ofActionMethod(
                                 owner,
                                 role,
                                 Optional.empty(),
                                 Optional.empty(),
                                 helpers.boundsType(),
                                 method)
-                        .given();
+                        .actionParameters();
         method.walk(node ->
-                SyntaxPatterns.ownMember(node).filter(components::contains).ifPresent(given::add));
+                SyntaxPatterns.ownMember(node).filter(components::contains).ifPresent(used::add));
         method.walk(
                 NameExpr.class,
                 name -> {
                     var text = name.getNameAsString();
                     if (components.contains(text) && !declared.contains(text)) {
-                        given.add(text);
+                        used.add(text);
                     }
                 });
         method.walk(
                 MethodCallExpr.class,
                 call -> {
-                    if (SyntaxPatterns.isOwn(call)) {
+                    if (SyntaxPatterns.isCallOnThis(call)) {
                         owner.method(call.getNameAsString())
-                                .ifPresent(m -> collect(m, seen, given));
+                                .ifPresent(m -> collectUsedComponents(m, seen, used));
                     }
                 });
     }
@@ -193,7 +203,7 @@ final class HelperMethods {
         return parameters;
     }
 
-    private static String text(MethodDeclaration method, String isStatic, String rest) {
+    private static String text(MethodDeclaration method, String staticModifier, String rest) {
         var lines = new ArrayList<>(Doc.of(method).whole());
         var generics =
                 method.getTypeParameters().stream()
@@ -201,7 +211,7 @@ final class HelperMethods {
                         .collect(Collectors.joining(", ", "<", "> "));
         lines.add(
                 "private "
-                        + isStatic
+                        + staticModifier
                         + (method.getTypeParameters().isEmpty() ? "" : generics)
                         + rest);
         return String.join("\n", lines);

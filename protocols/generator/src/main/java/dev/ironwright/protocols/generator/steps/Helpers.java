@@ -31,17 +31,17 @@ final class Helpers {
     private final TypeNames types;
     private final String boundsType;
     private final Set<String> methodNames;
-    private final IdentityHashMap<MethodDeclaration, Optional<Helper>> made =
+    private final IdentityHashMap<MethodDeclaration, Optional<Helper>> cache =
             new IdentityHashMap<>();
-    private final List<Helper> inOrder = new ArrayList<>();
+    private final List<Helper> converted = new ArrayList<>();
 
     /// The nesting depth of conversions that must not use a snapshot of the state.
-    private int strict;
+    private int noSnapshotDepth;
 
     private final Map<String, Emitted> emittedByHelper = new HashMap<>();
     private Emitted emitted = new Emitted();
 
-    /// @param methodNames the names of methods that the host has anyway
+    /// @param methodNames the method names that are already in use in the host class
     Helpers(Role role, TypeNames types, String boundsType, Set<String> methodNames) {
         this.role = role;
         this.types = types;
@@ -75,67 +75,68 @@ final class Helpers {
         return Objects.requireNonNull(emittedByHelper.get(helper.name()));
     }
 
-    /// The helpers that were made, used or not.
-    List<Helper> made() {
-        return List.copyOf(inOrder);
+    /// Returns all converted helpers, including unused ones.
+    List<Helper> convertedHelpers() {
+        return List.copyOf(converted);
     }
 
-    /// A name for one more method of the host.
-    String methodName(String... candidates) {
+    /// Reserves and returns an unused method name.
+    String reserveMethodName(String... candidates) {
         var name = Names.pick(methodNames, candidates);
         methodNames.add(name);
         return name;
     }
 
-    /// The host's state as a value.
+    /// Returns an expression for the host's whole state as an immutable value.
     String snapshot(Scope scope) {
         if (!role.hasFields()) {
             return scope.field(role.whole());
         }
-        needWhole();
+        requireStateRecord();
         emitted.takesSnapshot = true;
         return "snapshot()";
     }
 
-    void needWhole() {
-        if (strict > 0) {
+    void requireStateRecord() {
+        if (noSnapshotDepth > 0) {
             throw new Unconvertible("the method uses the state record as a value");
         }
         types.state(role);
     }
 
-    void needPerform() {
-        needWhole();
-        emitted.performs = true;
+    void requirePerformMethod() {
+        requireStateRecord();
+        emitted.appliesOutcome = true;
     }
 
-    /// A type of the state record in the host's words.
-    String stateText(Type type) {
+    /// Returns the generated name of a type that occurs in the state record.
+    String stateTypeText(Type type) {
         return Edits.apply(role.state().text(), type, types);
     }
 
-    /// True when `x.name` or `x.name()` is just the field of that name.
+    /// Returns whether `x.name` or `x.name()` only reads the field, with no custom accessor.
     boolean isPlainField(Expression expression, String name) {
-        var written = role.state().methods().stream().anyMatch(m -> isAccessor(m, name));
+        var hasCustomAccessor = role.state().methods().stream().anyMatch(m -> isAccessor(m, name));
         return role.hasFields()
                 && role.fields().contains(name)
-                && !(expression instanceof MethodCallExpr && written);
+                && !(expression instanceof MethodCallExpr && hasCustomAccessor);
     }
 
     private static boolean isAccessor(MethodDeclaration method, String name) {
         return method.getNameAsString().equals(name) && method.getParameters().isEmpty();
     }
 
-    /// A call of the state's own method; nothing when it is a static one.
-    Optional<String> ofState(MethodCallExpr call, Rewriter rewriter) {
+    /// Rewrites a call of an instance method of the state record. Returns empty for other
+    /// calls.
+    Optional<String> rewriteStateCall(MethodCallExpr call, Rewriter rewriter) {
         var method = role.state().method(call.getNameAsString());
         var isStatic = method.filter(MethodDeclaration::isStatic).isPresent();
         var isOwn = call.getScope().isEmpty();
-        if (!role.hasFields() || isOwn && (isStatic || !isOfState(call))) {
+        if (!role.hasFields() || isOwn && (isStatic || !isStateMethod(call))) {
             return Optional.empty();
         }
         var arguments = rewriter.arguments(call.getArguments());
-        var helper = method.flatMap(this::stateHelper).filter(h -> h.kind() == Helper.Kind.ANSWERS);
+        var helper = method.flatMap(this::stateHelper).filter(h -> h.kind() == Helper.Kind.QUERY);
         return Optional.of(
                 helper.map(h -> h.call(arguments))
                         .orElseGet(() ->
@@ -146,68 +147,73 @@ final class Helpers {
                                                 arguments)));
     }
 
-    private boolean isOfState(MethodCallExpr call) {
+    private boolean isStateMethod(MethodCallExpr call) {
         return !role.state().node().getMethodsByName(call.getNameAsString()).isEmpty();
     }
 
-    /// A call of the action's own method for its value; nothing when there is no such method.
-    Optional<String> ofAction(MethodCallExpr call, Rewriter rewriter) {
+    /// Rewrites a call of an action's helper that computes a value. Returns empty for other
+    /// calls.
+    Optional<String> rewriteActionCall(MethodCallExpr call, Rewriter rewriter) {
         var helper = actionHelper(call, rewriter.scope());
-        if (helper.filter(h -> h.kind() != Helper.Kind.ANSWERS).isPresent()) {
+        if (helper.filter(h -> h.kind() != Helper.Kind.QUERY).isPresent()) {
             throw new Unconvertible("an outcome is used instead of being returned directly");
         }
-        return helper.map(h -> h.call(texts(call, rewriter, h)));
+        return helper.map(h -> h.call(rewriteArguments(call, rewriter, h)));
     }
 
-    /// A call of the action's own method whose outcome is handed out.
+    /// Rewrites a call of an action's helper whose outcome the caller returns.
     ///
-    /// @param choice what chooses in the method that calls
-    Optional<String> answering(MethodCallExpr call, Rewriter rewriter, String choice) {
+    /// @param choice the caller's `Choice` expression
+    Optional<String> rewriteOutcomeCall(MethodCallExpr call, Rewriter rewriter, String choice) {
         return actionHelper(call, rewriter.scope())
-                .filter(helper -> helper.kind() == Helper.Kind.STEPS)
+                .filter(helper -> helper.kind() == Helper.Kind.STEP)
                 .map(helper -> {
-                    var arguments = texts(call, rewriter, helper);
-                    if (!choice.equals(new Choices(this).none())) {
+                    var arguments = rewriteArguments(call, rewriter, helper);
+                    if (!choice.equals(new Choices(this).noChoice())) {
                         arguments.add(choice);
                     }
                     return helper.call(arguments);
                 });
     }
 
-    /// The helper for the method of an action that says which messages it reads.
+    /// Converts an action's `reads` method.
     Helper filter(MethodDeclaration reads, Declared action) {
         return actionHelper(reads, action).orElseThrow();
     }
 
-    /// The helper for a call of a method of the state that gives the next state.
-    Optional<Helper> changing(MethodCallExpr call, Scope scope) {
+    /// Returns the mutator for a call of a state method that returns the next state.
+    Optional<Helper> mutator(MethodCallExpr call, Scope scope) {
         return role.state()
                 .method(call.getNameAsString())
                 .filter(method -> !method.isStatic())
-                .filter(_ -> scope.inState() || call.getScope().isPresent())
+                .filter(_ -> scope.isStateMethod() || call.getScope().isPresent())
                 .flatMap(this::stateHelper)
-                .filter(helper -> helper.kind() == Helper.Kind.CHANGES);
+                .filter(helper -> helper.kind() == Helper.Kind.MUTATOR);
     }
 
-    private static List<String> texts(MethodCallExpr call, Rewriter rewriter, Helper helper) {
+    private static List<String> rewriteArguments(
+            MethodCallExpr call, Rewriter rewriter, Helper helper) {
         var texts = new ArrayList<String>();
         for (int i = 0; i < call.getArguments().size(); i++) {
-            texts.add(helper.dropped().contains(i) ? "" : rewriter.text(call.getArgument(i)));
+            texts.add(
+                    helper.droppedParameters().contains(i)
+                            ? ""
+                            : rewriter.text(call.getArgument(i)));
         }
         return texts;
     }
 
-    /// `this::newer`.
-    String reference(MethodReferenceExpr reference, Rewriter rewriter) {
+    /// Rewrites a method reference such as `this::newer`.
+    String rewriteReference(MethodReferenceExpr reference, Rewriter rewriter) {
         var scope = rewriter.scope();
         var helper =
-                scope.inState()
+                scope.isStateMethod()
                         ? role.state().method(reference.getIdentifier()).flatMap(this::stateHelper)
                         : scope.owner()
                                 .method(reference.getIdentifier())
                                 .flatMap(method -> actionHelper(method, scope.owner()));
-        return helper.filter(h -> h.kind() == Helper.Kind.ANSWERS)
-                .filter(h -> h.given().isEmpty() && h.dropped().isEmpty())
+        return helper.filter(h -> h.kind() == Helper.Kind.QUERY)
+                .filter(h -> h.actionComponents().isEmpty() && h.droppedParameters().isEmpty())
                 .map(h -> "this::" + h.name())
                 .orElseThrow(() ->
                         new Unconvertible(
@@ -215,18 +221,21 @@ final class Helpers {
                                         + " rewritten"));
     }
 
-    /// The fields that a called method looks at.
+    /// Returns the fields that the called method reads.
     Set<String> reads(MethodCallExpr call, Scope scope) {
-        var ofSelf =
+        var isCallOnSelf =
                 call.getScope().filter(it -> SyntaxPatterns.isName(it, scope.self())).isPresent();
-        if (ofSelf || scope.inState() && SyntaxPatterns.isOwn(call) && isOfState(call)) {
+        if (isCallOnSelf
+                || scope.isStateMethod()
+                        && SyntaxPatterns.isCallOnThis(call)
+                        && isStateMethod(call)) {
             return role.state()
                     .method(call.getNameAsString())
                     .flatMap(this::stateHelper)
                     .map(Helper::reads)
                     .orElseGet(() -> Set.copyOf(role.fields()));
         }
-        return SyntaxPatterns.isOwn(call)
+        return SyntaxPatterns.isCallOnThis(call)
                 ? actionHelper(call, scope).map(Helper::reads).orElse(Set.of())
                 : Set.of();
     }
@@ -235,11 +244,15 @@ final class Helpers {
         if (method.isStatic() || method.getBody().isEmpty()) {
             return Optional.empty();
         }
-        return made(method, () -> strictly(new HelperMethods(this, role.state())::ofState, method));
+        return convertOnce(
+                method,
+                () ->
+                        convertWithoutSnapshot(
+                                new HelperMethods(this, role.state())::convertStateMethod, method));
     }
 
     private Optional<Helper> actionHelper(MethodCallExpr call, Scope scope) {
-        return SyntaxPatterns.isOwn(call) && role.actions().contains(scope.owner())
+        return SyntaxPatterns.isCallOnThis(call) && role.actions().contains(scope.owner())
                 ? scope.owner()
                         .method(call.getNameAsString())
                         .flatMap(method -> actionHelper(method, scope.owner()))
@@ -247,46 +260,51 @@ final class Helpers {
     }
 
     private Optional<Helper> actionHelper(MethodDeclaration method, Declared action) {
-        var helper = made(method, () -> new HelperMethods(this, action).ofAction(method));
+        var helper =
+                convertOnce(
+                        method, () -> new HelperMethods(this, action).convertActionMethod(method));
         if (helper.isEmpty()) {
             throw new Unconvertible("a helper method of the action cannot be converted");
         }
         return helper;
     }
 
-    /// Lets a method be called that is being written.
-    void promise(MethodDeclaration method, Helper helper) {
-        made.put(method, Optional.of(helper));
+    /// Registers a placeholder for a method that is being converted, so that it can call
+    /// itself.
+    void registerPlaceholder(MethodDeclaration method, Helper helper) {
+        cache.put(method, Optional.of(helper));
     }
 
-    /// Makes a helper once; nothing when it cannot be made.
-    private Optional<Helper> made(MethodDeclaration method, Supplier<Helper> maker) {
-        var known = made.get(method);
-        if (known != null) {
-            return known;
+    /// Converts a method and caches the result. Returns empty if the method cannot be
+    /// converted.
+    private Optional<Helper> convertOnce(MethodDeclaration method, Supplier<Helper> converter) {
+        var cached = cache.get(method);
+        if (cached != null) {
+            return cached;
         }
-        made.put(method, Optional.empty());
+        cache.put(method, Optional.empty());
         var caller = emitted;
         beginMethod();
         Optional<Helper> helper;
         try {
-            helper = Optional.of(maker.get());
+            helper = Optional.of(converter.get());
             emittedByHelper.put(helper.get().name(), emitted);
         } catch (Unconvertible _) {
             helper = Optional.empty();
         }
         emitted = caller;
-        made.put(method, helper);
-        helper.ifPresent(inOrder::add);
+        cache.put(method, helper);
+        helper.ifPresent(converted::add);
         return helper;
     }
 
-    private Helper strictly(Function<MethodDeclaration, Helper> maker, MethodDeclaration method) {
-        strict++;
+    private Helper convertWithoutSnapshot(
+            Function<MethodDeclaration, Helper> converter, MethodDeclaration method) {
+        noSnapshotDepth++;
         try {
-            return maker.apply(method);
+            return converter.apply(method);
         } finally {
-            strict--;
+            noSnapshotDepth--;
         }
     }
 }

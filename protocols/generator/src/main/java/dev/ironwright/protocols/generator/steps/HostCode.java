@@ -54,7 +54,7 @@ public record HostCode(
     }
 
     /// Names of methods that every host may have.
-    static final Set<String> OWN =
+    static final Set<String> RESERVED_METHODS =
             Set.of("snapshot", "become", "perform", "startOf", "initial", "toString");
 
     /// Generates the members for a role.
@@ -62,7 +62,8 @@ public record HostCode(
     /// @param verbatim the actions to copy instead of rewriting
     /// @throws Ungeneratable if an action or the initial state has an unsupported form
     public static HostCode of(ModelSource model, Role role, TypeNames types, Set<String> verbatim) {
-        var helpers = new Helpers(role, types.inside(role), model.bounds(), taken(model, role));
+        var helpers =
+                new Helpers(role, types.inside(role), model.bounds(), usedMethodNames(model, role));
         var actions = new ArrayList<ActionText>();
         var constants = new LinkedHashSet<String>();
         var emitted = new Emitted();
@@ -74,44 +75,44 @@ public record HostCode(
                 constants.addAll(constants(action, helpers));
             }
         }
-        var used = used(actions, helpers);
+        var used = usedHelpers(actions, helpers);
         used.forEach(helper -> emitted.add(helpers.emitted(helper)));
-        var sends = emitted.performs || emitted.sends;
+        var sends = emitted.appliesOutcome || emitted.sends;
         return new HostCode(
                 role,
-                new Starts(model, helpers, sends).written(),
+                new Starts(model, helpers, sends).generate(),
                 List.copyOf(actions),
                 List.copyOf(constants),
                 used.stream().map(Helper::text).toList(),
-                emitted.performs,
+                emitted.appliesOutcome,
                 sends,
                 emitted.takesSnapshot,
-                emitted.replacesState || emitted.performs,
+                emitted.replacesState || emitted.appliesOutcome,
                 Set.copyOf(emitted.assigned));
     }
 
-    private static Set<String> taken(ModelSource model, Role role) {
-        var taken = new HashSet<>(OWN);
-        taken.remove("initial");
-        role.actions().forEach(action -> taken.add(Names.method(action.name())));
-        model.methods().forEach(method -> taken.add(method.getNameAsString()));
-        return taken;
+    private static Set<String> usedMethodNames(ModelSource model, Role role) {
+        var usedNames = new HashSet<>(RESERVED_METHODS);
+        usedNames.remove("initial");
+        role.actions().forEach(action -> usedNames.add(Names.method(action.name())));
+        model.methods().forEach(method -> usedNames.add(method.getNameAsString()));
+        return usedNames;
     }
 
     private static ActionText action(Declared action, Helpers helpers, boolean verbatim) {
-        var step = step(action);
+        var step = stepMethod(action);
         var name = Names.method(action.name());
         if (!verbatim) {
             try {
-                return new ActionMethods(helpers, action, step).written(name);
+                return new ActionMethods(helpers, action, step).generate(name);
             } catch (Unconvertible _) {
                 // Fall back to copying the action.
             }
         }
-        return new VerbatimAction(helpers, action, step).written(name);
+        return new VerbatimAction(helpers, action, step).generate(name);
     }
 
-    private static MethodDeclaration step(Declared action) {
+    private static MethodDeclaration stepMethod(Declared action) {
         return action.method("step")
                 .orElseThrow(() ->
                         new Ungeneratable(
@@ -127,31 +128,32 @@ public record HostCode(
                 .toList();
     }
 
-    /// The helpers that are called, in the order of the first call.
-    private static List<Helper> used(List<ActionText> actions, Helpers helpers) {
+    /// Returns the helpers that the actions call, directly or indirectly, in order of first
+    /// call.
+    private static List<Helper> usedHelpers(List<ActionText> actions, Helpers helpers) {
         var used = new ArrayList<Helper>();
         for (int i = 0; i < actions.size() + used.size(); i++) {
             var text =
                     i < actions.size()
                             ? actions.get(i).text()
                             : used.get(i - actions.size()).text();
-            helpers.made().stream()
-                    .filter(helper -> call(text, helper) >= 0 && !used.contains(helper))
-                    .sorted(Comparator.comparingInt(helper -> call(text, helper)))
+            helpers.convertedHelpers().stream()
+                    .filter(helper -> firstCallIndex(text, helper) >= 0 && !used.contains(helper))
+                    .sorted(Comparator.comparingInt(helper -> firstCallIndex(text, helper)))
                     .forEach(used::add);
         }
         return used;
     }
 
-    /// Where the text first calls the helper; negative when it does not.
-    private static int call(String text, Helper helper) {
+    /// Returns the index of the first call of the helper in the text, or -1.
+    private static int firstCallIndex(String text, Helper helper) {
         var name = helper.name();
         var call =
                 Pattern.compile("(?<![.\\w])" + name + "\\(|this::" + name + "\\b").matcher(text);
         return call.find() ? call.start() : -1;
     }
 
-    /// A member with its doc comment, as the host has it.
+    /// Returns a member's doc comment and source, with the type names of the generated code.
     public static String copied(Text text, BodyDeclaration<?> member, TypeNames types) {
         var lines = new ArrayList<>(Doc.of(member).whole());
         lines.add(Indent.cut(Edits.apply(text, member, types), text.indent(member)));

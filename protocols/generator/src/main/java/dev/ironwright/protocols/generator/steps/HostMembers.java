@@ -19,7 +19,7 @@ public final class HostMembers {
     public static List<BodyDeclaration<?>> of(Role role) {
         return role.hasFields()
                 ? role.state().node().getMembers().stream()
-                        .filter(member -> goesToHost(member, role.state().name()))
+                        .filter(member -> isCopiedToHost(member, role.state().name()))
                         .toList()
                 : List.of();
     }
@@ -28,7 +28,7 @@ public final class HostMembers {
         return of(role).stream().anyMatch(member -> declares(member, name));
     }
 
-    /// True when the member declares this name.
+    /// Returns whether the member declares the name.
     public static boolean declares(BodyDeclaration<?> member, String name) {
         return switch (member) {
             case MethodDeclaration method -> method.getNameAsString().equals(name);
@@ -39,16 +39,16 @@ public final class HostMembers {
         };
     }
 
-    private static boolean goesToHost(BodyDeclaration<?> member, String state) {
+    private static boolean isCopiedToHost(BodyDeclaration<?> member, String state) {
         return switch (member) {
             case TypeDeclaration<?> _ -> true;
-            case MethodDeclaration method -> method.isStatic() && !speaksOf(method, state);
-            case FieldDeclaration field -> field.isStatic() && !speaksOf(field, state);
+            case MethodDeclaration method -> method.isStatic() && !mentionsType(method, state);
+            case FieldDeclaration field -> field.isStatic() && !mentionsType(field, state);
             default -> false;
         };
     }
 
-    private static boolean speaksOf(Node code, String state) {
+    private static boolean mentionsType(Node code, String state) {
         return code.findFirst(
                                 ClassOrInterfaceType.class,
                                 type -> type.getNameAsString().equals(state))

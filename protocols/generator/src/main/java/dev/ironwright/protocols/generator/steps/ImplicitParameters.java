@@ -21,45 +21,48 @@ record ImplicitParameters(Declared action, String state) {
     Set<Integer> of(MethodDeclaration method) {
         var dropped = new TreeSet<Integer>();
         for (int i = 0; i < method.getParameters().size(); i++) {
-            if (isPassedOn(method, i, new TreeSet<>())) {
+            if (isImplicit(method, i, new TreeSet<>())) {
                 dropped.add(i);
             }
         }
         return dropped;
     }
 
-    private boolean isPassedOn(MethodDeclaration method, int place, Set<String> asking) {
-        var type = method.getParameter(place).getType();
-        var isOwn = SyntaxPatterns.isType(type, state) || SyntaxPatterns.isType(type, "Local");
-        if (!isOwn || isReferredTo(method)) {
+    private boolean isImplicit(MethodDeclaration method, int index, Set<String> visited) {
+        var type = method.getParameter(index).getType();
+        var isStateOrLocal =
+                SyntaxPatterns.isType(type, state) || SyntaxPatterns.isType(type, "Local");
+        if (!isStateOrLocal || hasMethodReference(method)) {
             return false;
         }
-        if (!asking.add(method.getNameAsString() + "/" + place)) {
+        if (!visited.add(method.getNameAsString() + "/" + index)) {
             return true;
         }
         return action.node().findAll(MethodCallExpr.class).stream()
-                .filter(call -> SyntaxPatterns.isOwn(call) && isCallOf(call, method))
-                .allMatch(call -> passesOn(call, place, type.toString(), asking));
+                .filter(call -> SyntaxPatterns.isCallOnThis(call) && isCallOf(call, method))
+                .allMatch(call -> passesImplicitArgument(call, index, type.toString(), visited));
     }
 
     private static boolean isCallOf(MethodCallExpr call, MethodDeclaration method) {
         return call.getNameAsString().equals(method.getNameAsString());
     }
 
-    private boolean isReferredTo(MethodDeclaration method) {
+    private boolean hasMethodReference(MethodDeclaration method) {
         return action.node().findAll(MethodReferenceExpr.class).stream()
                 .anyMatch(reference -> reference.getIdentifier().equals(method.getNameAsString()));
     }
 
-    private boolean passesOn(MethodCallExpr call, int place, String type, Set<String> asking) {
-        return call.getArguments().size() > place
-                && SyntaxPatterns.around(call, MethodDeclaration.class)
-                        .filter(caller -> passes(caller, call.getArgument(place), type, asking))
+    private boolean passesImplicitArgument(
+            MethodCallExpr call, int index, String type, Set<String> visited) {
+        return call.getArguments().size() > index
+                && SyntaxPatterns.ancestor(call, MethodDeclaration.class)
+                        .filter(caller ->
+                                isImplicitArgument(caller, call.getArgument(index), type, visited))
                         .isPresent();
     }
 
-    private boolean passes(
-            MethodDeclaration caller, Expression argument, String type, Set<String> asking) {
+    private boolean isImplicitArgument(
+            MethodDeclaration caller, Expression argument, String type, Set<String> visited) {
         if (!(argument instanceof NameExpr name)) {
             return false;
         }
@@ -68,7 +71,7 @@ record ImplicitParameters(Declared action, String state) {
             if (parameter.getNameAsString().equals(name.getNameAsString())) {
                 return parameter.getType().toString().equals(type)
                         && (caller.getNameAsString().equals("step")
-                                || isPassedOn(caller, i, asking));
+                                || isImplicit(caller, i, visited));
             }
         }
         return false;

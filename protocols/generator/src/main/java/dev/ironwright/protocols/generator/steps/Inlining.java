@@ -20,19 +20,19 @@ record Inlining(ModelSource model, Role role) {
     /// A method to inline and the argument for each of its parameters.
     record Inlined(MethodDeclaration method, Map<Parameter, Expression> arguments) {
 
-        boolean givesOutcome() {
-            return HelperMethods.isOutcome(method);
+        boolean returnsOutcome() {
+            return HelperMethods.returnsOutcome(method);
         }
     }
 
     Optional<Inlined> of(Expression start) {
         var state =
-                SyntaxPatterns.move(start)
+                SyntaxPatterns.parseMove(start)
                         .filter(move -> move.sends().isEmpty())
-                        .map(move -> SyntaxPatterns.bare(move.next()));
+                        .map(move -> SyntaxPatterns.stripParentheses(move.next()));
         return role.hasFields() && state.isPresent()
-                ? call(state.get()).filter(inlined -> !inlined.givesOutcome())
-                : call(SyntaxPatterns.bare(start)).filter(Inlined::givesOutcome);
+                ? call(state.get()).filter(inlined -> !inlined.returnsOutcome())
+                : call(SyntaxPatterns.stripParentheses(start)).filter(Inlined::returnsOutcome);
     }
 
     private Optional<Inlined> call(Expression expression) {
@@ -40,19 +40,19 @@ record Inlining(ModelSource model, Role role) {
     }
 
     private Optional<Inlined> of(MethodCallExpr call) {
-        var ownScope =
+        var isProtocolMethod =
                 call.getScope()
                         .map(scope -> SyntaxPatterns.isName(scope, model.protocol().name()))
                         .orElse(true);
         return model.protocol()
                 .method(call.getNameAsString())
-                .filter(_ -> ownScope)
+                .filter(_ -> isProtocolMethod)
                 .filter(method ->
-                        HelperMethods.isOutcome(method)
+                        HelperMethods.returnsOutcome(method)
                                 || SyntaxPatterns.isType(method.getType(), role.state().name()))
                 .filter(method -> method.getParameters().size() == call.getArguments().size())
                 .map(method -> new Inlined(method, arguments(method, call)))
-                .filter(inlined -> isFree(inlined, call));
+                .filter(inlined -> hasNoShadowing(inlined, call));
     }
 
     private static Map<Parameter, Expression> arguments(
@@ -64,18 +64,20 @@ record Inlining(ModelSource model, Role role) {
         return arguments;
     }
 
-    /// True when no variable of the method hides one that the call speaks of.
-    private static boolean isFree(Inlined inlined, MethodCallExpr call) {
-        var spoken = new HashSet<String>();
+    /// Returns whether inlining is safe: no variable of the method shadows one that the
+    /// call's arguments use.
+    private static boolean hasNoShadowing(Inlined inlined, MethodCallExpr call) {
+        var usedNames = new HashSet<String>();
         call.getArguments()
                 .forEach(argument ->
-                        argument.walk(NameExpr.class, name -> spoken.add(name.getNameAsString())));
+                        argument.walk(
+                                NameExpr.class, name -> usedNames.add(name.getNameAsString())));
         inlined.arguments()
                 .forEach((parameter, argument) -> {
                     if (SyntaxPatterns.isName(argument, parameter.getNameAsString())) {
-                        spoken.remove(parameter.getNameAsString());
+                        usedNames.remove(parameter.getNameAsString());
                     }
                 });
-        return Names.declaredIn(inlined.method()).stream().noneMatch(spoken::contains);
+        return Names.declaredIn(inlined.method()).stream().noneMatch(usedNames::contains);
     }
 }

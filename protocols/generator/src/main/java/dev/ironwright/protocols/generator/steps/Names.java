@@ -15,13 +15,14 @@ import javax.lang.model.SourceVersion;
 /// Chooses identifiers for generated code that do not clash with existing names.
 public final class Names {
 
-    /// Methods of every object that no other method may have the name of.
-    private static final Set<String> OBJECTS =
+    /// The methods of `Object` that an action's method must not be named after.
+    private static final Set<String> OBJECT_METHODS =
             Set.of("wait", "notify", "notifyAll", "finalize", "getClass", "clone", "toString");
 
     private Names() {}
 
-    /// The first candidate that is not taken; the last one with a number when all are.
+    /// Returns the first unused candidate. If all are taken, appends a number to the last
+    /// one.
     public static String pick(Set<String> taken, String... candidates) {
         var last = candidates[candidates.length - 1];
         var numbered = Stream.iterate(2, n -> n + 1).map(n -> last + n);
@@ -34,7 +35,9 @@ public final class Names {
     /// The name of the method for an action: `grant` for `Grant`.
     public static String method(String action) {
         var name = decapitalized(action);
-        return SourceVersion.isKeyword(name) || OBJECTS.contains(name) ? name + "Step" : name;
+        return SourceVersion.isKeyword(name) || OBJECT_METHODS.contains(name)
+                ? name + "Step"
+                : name;
     }
 
     public static String decapitalized(String name) {
@@ -45,7 +48,7 @@ public final class Names {
         return Character.toUpperCase(name.charAt(0)) + name.substring(1);
     }
 
-    /// The names of all variables that are declared somewhere in this code.
+    /// Returns the names of all variables that the code declares.
     static Set<String> declaredIn(Node code) {
         var names = new HashSet<String>();
         code.walk(VariableDeclarator.class, each -> names.add(each.getNameAsString()));

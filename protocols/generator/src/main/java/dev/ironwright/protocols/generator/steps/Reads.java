@@ -24,26 +24,32 @@ final class Reads {
 
     private final Scope scope;
     private final Helpers helpers;
-    private final Map<String, Set<String>> late = new HashMap<>();
+    private final Map<String, Set<String>> deferredReads = new HashMap<>();
 
     Reads(Scope scope, Helpers helpers, Node method) {
         this.scope = scope;
         this.helpers = helpers;
         method.walk(
                 VariableDeclarator.class,
-                each -> each.getInitializer().ifPresent(v -> note(each.getNameAsString(), v)));
-        method.walk(AssignExpr.class, each -> note(each.getTarget().toString(), each.getValue()));
+                each ->
+                        each.getInitializer()
+                                .ifPresent(v -> recordDeferredReads(each.getNameAsString(), v)));
+        method.walk(
+                AssignExpr.class,
+                each -> recordDeferredReads(each.getTarget().toString(), each.getValue()));
     }
 
-    private void note(String variable, Expression value) {
-        var mayBeLate =
+    private void recordDeferredReads(String variable, Expression value) {
+        var mayDeferReads =
                 value.findFirst(LambdaExpr.class).isPresent()
                         || value.findFirst(MethodReferenceExpr.class).isPresent()
                         || value.findFirst(ObjectCreationExpr.class, Reads::hasBody).isPresent()
-                        || value.findFirst(NameExpr.class, n -> late.containsKey(n.toString()))
+                        || value.findFirst(
+                                        NameExpr.class,
+                                        n -> deferredReads.containsKey(n.toString()))
                                 .isPresent();
-        if (mayBeLate) {
-            late.computeIfAbsent(variable, _ -> new HashSet<>()).addAll(of(value));
+        if (mayDeferReads) {
+            deferredReads.computeIfAbsent(variable, _ -> new HashSet<>()).addAll(of(value));
         }
     }
 
@@ -53,29 +59,31 @@ final class Reads {
 
     Set<String> of(Node code) {
         var reads = new HashSet<String>();
-        code.walk(node -> reads.addAll(atOnce(node)));
+        code.walk(node -> reads.addAll(directReads(node)));
         return reads;
     }
 
-    private Set<String> atOnce(Node node) {
+    private Set<String> directReads(Node node) {
         var member =
-                scope.inState()
+                scope.isStateMethod()
                         ? SyntaxPatterns.ownMember(node)
                         : SyntaxPatterns.memberOf(node, scope.self());
         if (member.filter(scope::isField).isPresent()) {
             return Set.of(member.get());
         }
         return switch (node) {
-            case NameExpr name -> ofName(name);
+            case NameExpr name -> readsOfName(name);
             case MethodCallExpr call -> helpers.reads(call, scope);
             default -> Set.of();
         };
     }
 
-    private Set<String> ofName(NameExpr name) {
+    private Set<String> readsOfName(NameExpr name) {
         var text = name.getNameAsString();
-        var reads = new HashSet<>(late.getOrDefault(text, Set.of()));
-        if (scope.inState() && scope.isField(text) && !scope.declared().contains(text)) {
+        var reads = new HashSet<>(deferredReads.getOrDefault(text, Set.of()));
+        if (scope.isStateMethod()
+                && scope.isField(text)
+                && !scope.localVariables().contains(text)) {
             reads.add(text);
         }
         if (SyntaxPatterns.isName(name, scope.self()) && !isReceiver(name)) {
@@ -84,7 +92,8 @@ final class Reads {
         return reads;
     }
 
-    /// `self` in `self.epoch` or `self.newer(vote)`, where the member says what is read.
+    /// Returns whether the name only qualifies a member, as `self` does in `self.epoch`, and
+    /// therefore does not read the whole state.
     private static boolean isReceiver(NameExpr name) {
         return name.getParentNode()
                 .filter(parent ->

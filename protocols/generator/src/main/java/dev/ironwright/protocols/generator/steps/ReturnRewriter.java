@@ -35,7 +35,7 @@ final class ReturnRewriter implements Edits.Rule {
     private final Ending ending;
     private final Text source;
 
-    /// The ways out that were met inside a switch whose value is handed out.
+    /// The statements that yield the value of a returned switch expression.
     private final Set<Node> yields = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private ReturnRewriter(Rewriter rewriter, Ending ending) {
@@ -47,59 +47,59 @@ final class ReturnRewriter implements Edits.Rule {
     /// A strategy for converting a returned expression into statements.
     interface Ending {
 
-        /// The statements that do what the result says and leave.
-        List<String> statements(Expression result, Exit exit, ReturnRewriter tails);
+        /// Returns statements that apply the result and then exit.
+        List<String> statements(Expression result, Exit exit, ReturnRewriter returnRewriter);
 
-        /// An expression that does it, when no statement is needed.
+        /// Returns a single expression that applies the result, if that is possible.
         default Optional<String> expression(Expression result) {
             return Optional.empty();
         }
 
-        /// True for a variable that is not needed, because its value is handed on at once.
-        default boolean passesOn(ExpressionStmt variable) {
+        /// Returns whether the declaration is omitted, because the variable is inlined.
+        default boolean isInlined(ExpressionStmt variable) {
             return false;
         }
 
-        /// The way out of a method that ends with `return`.
+        /// Returns the kind of exit that replaces a `return` statement.
         default Exit exit(boolean last) {
             return Exit.RETURN;
         }
     }
 
-    /// The body of a method, in braces.
+    /// Returns the rewritten body of a method, in braces.
     static String body(MethodDeclaration method, Rewriter rewriter, Ending ending) {
         return body(method.getBody().orElseThrow(), rewriter, ending);
     }
 
     static String body(BlockStmt body, Rewriter rewriter, Ending ending) {
-        var tails = new ReturnRewriter(rewriter, ending);
-        var text = Edits.apply(tails.source, body, tails);
-        return Indent.cut(text, tails.source.indent(tails.source.end(body) - 1))
+        var returnRewriter = new ReturnRewriter(rewriter, ending);
+        var text = Edits.apply(returnRewriter.source, body, returnRewriter);
+        return Indent.cut(text, returnRewriter.source.indent(returnRewriter.source.end(body) - 1))
                 .replaceAll("}\\s*\n\\s*else\\b", "} else")
                 .replaceAll("->\\s*\n\\s*\\{\n", "-> {\n");
     }
 
-    /// The statements that hand this expression out, when it is the whole body.
+    /// Returns the statements for a body that consists of one expression.
     static List<String> statements(Expression result, Rewriter rewriter, Ending ending) {
-        return new ReturnRewriter(rewriter, ending).leave(result, ending.exit(true));
+        return new ReturnRewriter(rewriter, ending).convertResult(result, ending.exit(true));
     }
 
-    /// The statements that do what the expression says and leave.
-    List<String> leave(Expression result, Exit exit) {
-        var bare = SyntaxPatterns.bare(result);
-        return switch (bare) {
-            case ConditionalExpr choice -> either(choice, exit);
-            case SwitchExpr choice -> oneCase(choice, exit);
-            default -> ending.statements(bare, exit, this);
+    /// Converts a returned expression into statements that apply it and then exit.
+    List<String> convertResult(Expression result, Exit exit) {
+        var unwrapped = SyntaxPatterns.stripParentheses(result);
+        return switch (unwrapped) {
+            case ConditionalExpr branching -> convertConditional(branching, exit);
+            case SwitchExpr branching -> convertSwitch(branching, exit);
+            default -> ending.statements(unwrapped, exit, this);
         };
     }
 
-    private List<String> either(ConditionalExpr choice, Exit exit) {
+    private List<String> convertConditional(ConditionalExpr branching, Exit exit) {
         var lines = new ArrayList<String>();
-        var condition = "if (" + rewriter.text(choice.getCondition()) + ") ";
-        var then = condition + Indent.braced(leave(choice.getThenExpr(), exit));
-        var otherwise = leave(choice.getElseExpr(), exit);
-        if (exit == Exit.FALL && !otherwise.isEmpty()) {
+        var condition = "if (" + rewriter.text(branching.getCondition()) + ") ";
+        var then = condition + Indent.braced(convertResult(branching.getThenExpr(), exit));
+        var otherwise = convertResult(branching.getElseExpr(), exit);
+        if (exit == Exit.FALL_THROUGH && !otherwise.isEmpty()) {
             lines.add(then + " else " + Indent.braced(otherwise));
         } else {
             lines.add(then);
@@ -108,21 +108,21 @@ final class ReturnRewriter implements Edits.Rule {
         return lines;
     }
 
-    private List<String> oneCase(SwitchExpr choice, Exit exit) {
-        for (var entry : choice.getEntries()) {
-            yields.addAll(waysOut(entry));
+    private List<String> convertSwitch(SwitchExpr branching, Exit exit) {
+        for (var entry : branching.getEntries()) {
+            yields.addAll(yieldStatements(entry));
         }
         if (!exit.hasValue() && yields.stream().anyMatch(YieldStmt.class::isInstance)) {
             throw new Unconvertible("a switch that uses yield cannot be converted to a statement");
         }
-        var text = Indent.cut(Edits.apply(source, choice, this), source.indent(choice));
+        var text = Indent.cut(Edits.apply(source, branching, this), source.indent(branching));
         var lines = new ArrayList<String>();
-        lines.addAll(exit.hasValue() ? exit.with(text) : List.of(text));
-        lines.addAll(exit.hasValue() ? List.of() : exit.with(""));
+        lines.addAll(exit.hasValue() ? exit.statements(text) : List.of(text));
+        lines.addAll(exit.hasValue() ? List.of() : exit.statements(""));
         return lines;
     }
 
-    private static List<Statement> waysOut(SwitchEntry entry) {
+    private static List<Statement> yieldStatements(SwitchEntry entry) {
         var statements = new ArrayList<Statement>();
         if (entry.getType() == SwitchEntry.Type.EXPRESSION) {
             statements.add(entry.getStatement(0));
@@ -133,15 +133,16 @@ final class ReturnRewriter implements Edits.Rule {
     }
 
     private static void collectYields(Node node, List<Statement> found) {
-        if (node instanceof YieldStmt out) {
-            found.add(out);
-        } else if (!(node instanceof SwitchExpr) && !isOwnWorld(node)) {
+        if (node instanceof YieldStmt exitStatement) {
+            found.add(exitStatement);
+        } else if (!(node instanceof SwitchExpr) && !hasOwnReturnScope(node)) {
             node.getChildNodes().forEach(child -> collectYields(child, found));
         }
     }
 
-    /// Code in which `return` means something else.
-    private static boolean isOwnWorld(Node node) {
+    /// Returns whether the node is a lambda or class, whose `return` statements do not leave
+    /// the enclosing method.
+    private static boolean hasOwnReturnScope(Node node) {
         return node instanceof LambdaExpr
                 || node instanceof TypeDeclaration
                 || node instanceof ObjectCreationExpr creation
@@ -150,34 +151,47 @@ final class ReturnRewriter implements Edits.Rule {
 
     @Override
     public Optional<String> replace(Node node) {
-        if (isOwnWorld(node)) {
+        if (hasOwnReturnScope(node)) {
             return Optional.of(Edits.apply(source, node, rewriter));
         }
         return switch (node) {
-            case ReturnStmt out when out.getExpression().isPresent() ->
-                    Optional.of(instead(out, leave(out.getExpression().get(), exitOf(out))));
-            case YieldStmt out when yields.contains(out) ->
-                    Optional.of(instead(out, leave(out.getExpression(), Exit.YIELD)));
-            case ExpressionStmt out when yields.contains(out) -> Optional.of(caseBody(out));
-            case ExpressionStmt variable when ending.passesOn(variable) -> Optional.of("");
-            case BlockStmt block when isOneLine(block) -> Optional.of(opened(block));
-            case IfStmt choice when leaves(choice) -> Optional.of(braced(choice));
+            case ReturnStmt exitStatement when exitStatement.getExpression().isPresent() ->
+                    Optional.of(
+                            formatReplacement(
+                                    exitStatement,
+                                    convertResult(
+                                            exitStatement.getExpression().get(),
+                                            exitOf(exitStatement))));
+            case YieldStmt exitStatement when yields.contains(exitStatement) ->
+                    Optional.of(
+                            formatReplacement(
+                                    exitStatement,
+                                    convertResult(exitStatement.getExpression(), Exit.YIELD)));
+            case ExpressionStmt exitStatement when yields.contains(exitStatement) ->
+                    Optional.of(caseBody(exitStatement));
+            case ExpressionStmt variable when ending.isInlined(variable) -> Optional.of("");
+            case BlockStmt block when isOneLineWithReturn(block) -> Optional.of(expandBlock(block));
+            case IfStmt branching when isUnbracedWithReturn(branching) ->
+                    Optional.of(addBraces(branching));
             default -> rewriter.replace(node);
         };
     }
 
-    /// True for a block on one line that has ways out, which may become several statements each.
-    private boolean isOneLine(BlockStmt block) {
+    /// Returns whether the block is on one line and contains a `return`, which may be
+    /// rewritten to several statements.
+    private boolean isOneLineWithReturn(BlockStmt block) {
         return !source.of(block).contains("\n")
                 && block.getAllContainedComments().isEmpty()
                 && block.findFirst(ReturnStmt.class).isPresent();
     }
 
-    private String opened(BlockStmt block) {
+    private String expandBlock(BlockStmt block) {
         var statements = new ArrayList<String>();
         for (var statement : block.getStatements()) {
-            if (statement instanceof ReturnStmt out && out.getExpression().isPresent()) {
-                statements.addAll(leave(out.getExpression().get(), exitOf(out)));
+            if (statement instanceof ReturnStmt exitStatement
+                    && exitStatement.getExpression().isPresent()) {
+                statements.addAll(
+                        convertResult(exitStatement.getExpression().get(), exitOf(exitStatement)));
             } else {
                 var text = Edits.apply(source, statement, this);
                 statements.add(Indent.cut(text, source.indent(statement)));
@@ -187,21 +201,24 @@ final class ReturnRewriter implements Edits.Rule {
         return Indent.hang(Indent.braced(statements), source.indent(block));
     }
 
-    private Exit exitOf(ReturnStmt out) {
+    private Exit exitOf(ReturnStmt exitStatement) {
         var last =
-                out.getParentNode()
+                exitStatement
+                        .getParentNode()
                         .filter(BlockStmt.class::isInstance)
                         .filter(block ->
                                 Nodes.same(
-                                        ((BlockStmt) block).getStatements().getLast().get(), out))
+                                        ((BlockStmt) block).getStatements().getLast().get(),
+                                        exitStatement))
                         .flatMap(Node::getParentNode)
                         .filter(MethodDeclaration.class::isInstance)
                         .isPresent();
         return ending.exit(last);
     }
 
-    /// These statements in the place of one.
-    private String instead(Statement old, List<String> statements) {
+    /// Formats the statements that replace an old one, adding braces if its position requires
+    /// them.
+    private String formatReplacement(Statement old, List<String> statements) {
         var parent = old.getParentNode().orElseThrow();
         var inList = parent instanceof BlockStmt || parent instanceof SwitchEntry;
         var all = withComments(old, statements);
@@ -209,12 +226,12 @@ final class ReturnRewriter implements Edits.Rule {
         return Indent.hang(text, source.indent(old));
     }
 
-    /// What was remarked inside the old statement and is not said in the new ones.
+    /// Prepends those comments of the old statement that the new statements do not contain.
     private static List<String> withComments(Statement old, List<String> statements) {
-        var said = String.join("\n", statements);
+        var newText = String.join("\n", statements);
         var all = new ArrayList<String>();
         for (var comment : old.getAllContainedComments()) {
-            if (!said.contains(comment.getContent().strip())) {
+            if (!newText.contains(comment.getContent().strip())) {
                 all.add("// " + comment.getContent().strip());
             }
         }
@@ -222,42 +239,46 @@ final class ReturnRewriter implements Edits.Rule {
         return all;
     }
 
-    private String caseBody(ExpressionStmt out) {
-        var value = ending.expression(SyntaxPatterns.bare(out.getExpression()));
-        var entry = out.getParentNode().orElseThrow();
+    private String caseBody(ExpressionStmt exitStatement) {
+        var value =
+                ending.expression(SyntaxPatterns.stripParentheses(exitStatement.getExpression()));
+        var entry = exitStatement.getParentNode().orElseThrow();
         if (value.isPresent()) {
-            return Indent.hang(value.get() + ";", source.indent(out));
+            return Indent.hang(value.get() + ";", source.indent(exitStatement));
         }
-        var exit = ending.exit(true).hasValue() ? Exit.YIELD : Exit.FALL;
-        var text = Indent.braced(leave(out.getExpression(), exit));
+        var exit = ending.exit(true).hasValue() ? Exit.YIELD : Exit.FALL_THROUGH;
+        var text = Indent.braced(convertResult(exitStatement.getExpression(), exit));
         return Indent.hang(text, source.indent(entry));
     }
 
-    private boolean leaves(IfStmt choice) {
-        return !isBraced(choice) && choice.findFirst(ReturnStmt.class).isPresent();
+    private boolean isUnbracedWithReturn(IfStmt branching) {
+        return !isBraced(branching) && branching.findFirst(ReturnStmt.class).isPresent();
     }
 
-    private static boolean isBraced(IfStmt choice) {
-        return choice.getThenStmt() instanceof BlockStmt
-                && choice.getElseStmt()
+    private static boolean isBraced(IfStmt branching) {
+        return branching.getThenStmt() instanceof BlockStmt
+                && branching
+                        .getElseStmt()
                         .map(other -> other instanceof BlockStmt || other instanceof IfStmt)
                         .orElse(true);
     }
 
-    /// `if (…) return …;` with the braces that more than one statement needs.
-    private String braced(IfStmt choice) {
+    /// Rewrites `if (…) return …;` with braces, because the `return` may become several
+    /// statements.
+    private String addBraces(IfStmt branching) {
         var text = new StringBuilder("if (");
-        text.append(Edits.apply(source, choice.getCondition(), this)).append(") ");
-        text.append(block(choice.getThenStmt(), source.indent(choice)));
-        choice.getElseStmt()
-                .ifPresent(other -> text.append(" else ").append(branch(other, choice)));
+        text.append(Edits.apply(source, branching.getCondition(), this)).append(") ");
+        text.append(block(branching.getThenStmt(), source.indent(branching)));
+        branching
+                .getElseStmt()
+                .ifPresent(other -> text.append(" else ").append(elseBranch(other, branching)));
         return text.toString();
     }
 
-    private String branch(Statement other, IfStmt choice) {
+    private String elseBranch(Statement other, IfStmt branching) {
         return other instanceof IfStmt
                 ? Edits.apply(source, other, this)
-                : block(other, source.indent(choice));
+                : block(other, source.indent(branching));
     }
 
     private String block(Statement branch, int indent) {
@@ -265,8 +286,12 @@ final class ReturnRewriter implements Edits.Rule {
             return Edits.apply(source, branch, this);
         }
         var inner =
-                branch instanceof ReturnStmt out && out.getExpression().isPresent()
-                        ? withComments(out, leave(out.getExpression().get(), exitOf(out)))
+                branch instanceof ReturnStmt exitStatement
+                                && exitStatement.getExpression().isPresent()
+                        ? withComments(
+                                exitStatement,
+                                convertResult(
+                                        exitStatement.getExpression().get(), exitOf(exitStatement)))
                         : List.of(
                                 Indent.cut(
                                         Edits.apply(source, branch, this), source.indent(branch)));

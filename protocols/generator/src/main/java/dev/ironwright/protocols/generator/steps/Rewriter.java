@@ -24,15 +24,15 @@ final class Rewriter implements Edits.Rule {
     private final Scope scope;
     private final Helpers helpers;
     private final TypeNames types;
-    private final Map<String, String> calls;
+    private final Map<String, String> callReplacements;
 
     Rewriter(Scope scope, Helpers helpers) {
         this(scope, helpers, Map.of());
     }
 
-    /// @param calls what certain calls become
-    Rewriter(Scope scope, Helpers helpers, Map<String, String> calls) {
-        this.calls = Map.copyOf(calls);
+    /// @param callReplacements replacements for specific calls, by source text
+    Rewriter(Scope scope, Helpers helpers, Map<String, String> callReplacements) {
+        this.callReplacements = Map.copyOf(callReplacements);
         this.scope = scope;
         this.helpers = helpers;
         this.types = helpers.types();
@@ -46,13 +46,13 @@ final class Rewriter implements Edits.Rule {
         return helpers;
     }
 
-    /// The node in the host's words, its later lines indented as if it began a line.
+    /// Returns the rewritten source of the node, indented as if it began a line.
     String text(Node node) {
         var source = scope.owner().text();
         return Indent.cut(Edits.apply(source, node, this), source.indent(node));
     }
 
-    /// The arguments of a call, between its parentheses.
+    /// Returns the rewritten arguments, separated by commas.
     String arguments(List<? extends Expression> arguments) {
         return String.join(", ", arguments.stream().map(this::text).toList());
     }
@@ -61,39 +61,40 @@ final class Rewriter implements Edits.Rule {
     public Optional<String> replace(Node node) {
         return switch (node) {
             case AnnotationExpr _ -> types.replace(node);
-            case FieldAccessExpr access -> member(access).or(() -> types.replace(node));
+            case FieldAccessExpr access ->
+                    rewriteComponentAccess(access).or(() -> types.replace(node));
             case MethodCallExpr call ->
-                    Optional.ofNullable(calls.get(call.toString()))
-                            .or(() -> member(call))
-                            .or(() -> call(call));
-            case NameExpr name -> name(name).or(() -> types.replace(node));
-            case ThisExpr _ when scope.inState() -> Optional.of(helpers.snapshot(scope));
+                    Optional.ofNullable(callReplacements.get(call.toString()))
+                            .or(() -> rewriteComponentAccess(call))
+                            .or(() -> rewriteCall(call));
+            case NameExpr name -> rewriteName(name).or(() -> types.replace(node));
+            case ThisExpr _ when scope.isStateMethod() -> Optional.of(helpers.snapshot(scope));
             case MethodReferenceExpr reference when reference.getScope() instanceof ThisExpr ->
-                    Optional.of(helpers.reference(reference, this));
+                    Optional.of(helpers.rewriteReference(reference, this));
             default -> types.replace(node);
         };
     }
 
-    /// `self.epoch`, `self.epoch()`, and what an action or a state says of its own components.
-    private Optional<String> member(Expression expression) {
-        var ofSelf = SyntaxPatterns.memberOf(expression, scope.self());
-        var own = SyntaxPatterns.ownMember(expression);
-        var field = scope.inState() ? own : ofSelf;
+    /// Rewrites an access to a component of the state or the action, such as `self.epoch()`.
+    private Optional<String> rewriteComponentAccess(Expression expression) {
+        var selfMember = SyntaxPatterns.memberOf(expression, scope.self());
+        var ownMember = SyntaxPatterns.ownMember(expression);
+        var field = scope.isStateMethod() ? ownMember : selfMember;
         if (field.isPresent() && helpers.isPlainField(expression, field.get())) {
             return Optional.of(scope.field(field.get()));
         }
-        return own.filter(_ -> !scope.inState()).flatMap(this::given);
+        return ownMember.filter(_ -> !scope.isStateMethod()).flatMap(this::actionComponent);
     }
 
-    /// A component of the action: a parameter of the method, or the bounds.
-    private Optional<String> given(String component) {
+    /// Returns the method parameter or bounds field that replaces a component of the action.
+    private Optional<String> actionComponent(String component) {
         if (Optional.of(component).equals(scope.bounds())) {
             return Optional.of(scope.field(scope.role().bounds()));
         }
-        return Optional.of(component).filter(scope.given()::contains);
+        return Optional.of(component).filter(scope.actionParameters()::contains);
     }
 
-    private Optional<String> name(NameExpr name) {
+    private Optional<String> rewriteName(NameExpr name) {
         var text = name.getNameAsString();
         if (SyntaxPatterns.isName(name, scope.self())) {
             return Optional.of(helpers.snapshot(scope));
@@ -101,34 +102,35 @@ final class Rewriter implements Edits.Rule {
         if (SyntaxPatterns.isName(name, scope.at())) {
             return Optional.of(scope.field(scope.role().at()));
         }
-        return SyntaxPatterns.isName(name, scope.bounds()) && !scope.declared().contains(text)
-                ? given(text)
+        return SyntaxPatterns.isName(name, scope.bounds()) && !scope.localVariables().contains(text)
+                ? actionComponent(text)
                 : Optional.empty();
     }
 
-    private Optional<String> call(MethodCallExpr call) {
-        var own = SyntaxPatterns.isOwn(call);
+    private Optional<String> rewriteCall(MethodCallExpr call) {
+        var isOwnMethod = SyntaxPatterns.isCallOnThis(call);
         if (call.getScope().filter(it -> SyntaxPatterns.isName(it, scope.self())).isPresent()
-                || own && scope.inState()) {
-            return helpers.ofState(call, this);
+                || isOwnMethod && scope.isStateMethod()) {
+            return helpers.rewriteStateCall(call, this);
         }
-        if (own && SyntaxPatterns.isAnswer(call)) {
-            return Optional.of(answer(call));
+        if (isOwnMethod && SyntaxPatterns.isOutcomeFactory(call)) {
+            return Optional.of(outcomeValue(call));
         }
-        return own ? helpers.ofAction(call, this) : Optional.empty();
+        return isOwnMethod ? helpers.rewriteActionCall(call, this) : Optional.empty();
     }
 
-    /// An answer that is not handed out at once, as a value.
-    private String answer(MethodCallExpr call) {
+    /// Rewrites a call such as `skip(…)` that is not returned directly into an `Outcome`
+    /// value.
+    private String outcomeValue(MethodCallExpr call) {
         var name = call.getNameAsString();
-        var witness =
+        var typeArgument =
                 Stream.of("skip", "stay").anyMatch(name::equals)
                         ? "<" + types.state(scope.role()) + ">"
                         : "";
-        return "Outcome.%s%s(%s)".formatted(witness, name, arguments(call.getArguments()));
+        return "Outcome.%s%s(%s)".formatted(typeArgument, name, arguments(call.getArguments()));
     }
 
-    /// A parameter of a method, with its type in the host's words.
+    /// Returns a parameter's declaration, with the type names of the generated code.
     String parameter(Parameter parameter) {
         return text(parameter);
     }

@@ -43,7 +43,7 @@ public record Role(
                 Names.pick(fields, "state"));
     }
 
-    /// What the actions call the bounds.
+    /// Returns the name that the actions use for their bounds component, or `bounds`.
     private static String boundsName(ModelSource model, List<Declared> actions) {
         return actions.stream()
                 .flatMap(action -> action.components().stream())
@@ -53,7 +53,8 @@ public record Role(
                 .orElse("bounds");
     }
 
-    /// True when the host has a field for each component of its state.
+    /// Returns whether the host has a field for each state component, which requires a
+    /// record.
     public boolean hasFields() {
         return state.type().isRecord();
     }
@@ -63,14 +64,14 @@ public record Role(
         return hasFields() ? state.componentNames() : List.of(whole);
     }
 
-    /// The type of a value of the whole state, outside of the generated class.
+    /// Returns the name of the state type as written outside the generated class.
     public String stateTypeOutside() {
         return hasFields() ? host + "." + stateType : stateType;
     }
 
-    /// True when the generated class has a method of this name that is not a helper.
+    /// Returns whether the generated class has a method of this name, not counting helpers.
     boolean hasMethod(String name) {
-        return HostCode.OWN.contains(name)
+        return HostCode.RESERVED_METHODS.contains(name)
                 || fields().contains(name)
                 || actions.stream().anyMatch(action -> Names.method(action.name()).equals(name));
     }

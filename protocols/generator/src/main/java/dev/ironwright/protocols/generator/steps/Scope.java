@@ -15,19 +15,19 @@ import java.util.Set;
 /// @param self the parameter that holds the host's state
 /// @param at the `Local` parameter
 /// @param bounds the component that holds the bounds
-/// @param given the components that become method parameters
-/// @param declared the local variables, which may shadow fields
+/// @param actionParameters the components that become method parameters
+/// @param localVariables the local variables, which may shadow fields
 record Scope(
         Declared owner,
         Role role,
         Optional<String> self,
         Optional<String> at,
         Optional<String> bounds,
-        Set<String> given,
-        Set<String> declared) {
+        Set<String> actionParameters,
+        Set<String> localVariables) {
 
-    /// In a method of an action.
-    static Scope action(
+    /// Returns the scope of a method of an action.
+    static Scope ofActionMethod(
             Declared owner,
             Role role,
             Optional<String> self,
@@ -39,16 +39,23 @@ record Scope(
                         .filter(component -> SyntaxPatterns.isType(component.getType(), boundsType))
                         .map(Parameter::getNameAsString)
                         .findFirst();
-        var given = new HashSet<>(owner.componentNames());
-        bounds.ifPresent(given::remove);
-        var declared = Names.declaredIn(method);
-        self.ifPresent(declared::remove);
-        at.ifPresent(declared::remove);
-        return new Scope(owner, role, self, at, bounds, Set.copyOf(given), Set.copyOf(declared));
+        var actionParameters = new HashSet<>(owner.componentNames());
+        bounds.ifPresent(actionParameters::remove);
+        var localVariables = Names.declaredIn(method);
+        self.ifPresent(localVariables::remove);
+        at.ifPresent(localVariables::remove);
+        return new Scope(
+                owner,
+                role,
+                self,
+                at,
+                bounds,
+                Set.copyOf(actionParameters),
+                Set.copyOf(localVariables));
     }
 
-    /// In a method of the state record.
-    static Scope state(Role role, Node method) {
+    /// Returns the scope of a method of the state record.
+    static Scope ofStateMethod(Role role, Node method) {
         return new Scope(
                 role.state(),
                 role,
@@ -59,17 +66,19 @@ record Scope(
                 Set.copyOf(Names.declaredIn(method)));
     }
 
-    boolean inState() {
+    boolean isStateMethod() {
         return owner.type() == role.state().type();
     }
 
-    /// True for a field of the host.
+    /// Returns whether the name is a state field of the host.
     boolean isField(String name) {
         return role.hasFields() && role.fields().contains(name);
     }
 
-    /// A field of the host, as it is named here.
+    /// Returns the field's name, qualified with `this` if a variable shadows it.
     String field(String name) {
-        return declared.contains(name) || given.contains(name) ? "this." + name : name;
+        return localVariables.contains(name) || actionParameters.contains(name)
+                ? "this." + name
+                : name;
     }
 }

@@ -23,7 +23,7 @@ final class StartEnding implements ReturnRewriter.Ending {
     private final Rewriter rewriter;
     private final MethodDeclaration setup;
     private final StartNames names;
-    private boolean performs;
+    private boolean appliesOutcome;
     private boolean takesState;
 
     StartEnding(Rewriter rewriter, MethodDeclaration setup, StartNames names) {
@@ -38,86 +38,88 @@ final class StartEnding implements ReturnRewriter.Ending {
     /// @param out the name of the outbox
     record StartNames(List<String> host, String out, String choice) {}
 
-    /// True when some way out took an outcome as a value.
-    boolean performs() {
-        return performs;
+    /// Returns whether any return statement applies an `Outcome` value.
+    boolean appliesOutcome() {
+        return appliesOutcome;
     }
 
-    /// The same for a method that gives a state rather than an outcome.
-    ReturnRewriter.Ending ofStates() {
-        return (state, exit, _) -> state(state, List.of(), exit);
+    /// Returns the strategy for a method that returns a state instead of an outcome.
+    ReturnRewriter.Ending forStateResults() {
+        return (state, exit, _) -> returnHostInState(state, List.of(), exit);
     }
 
-    /// True when some way out makes the host out of a value of the whole state.
+    /// Returns whether any return statement constructs the host from a state record.
     boolean takesState() {
-        return takesState || performs;
+        return takesState || appliesOutcome;
     }
 
     @Override
-    public List<String> statements(Expression result, Exit exit, ReturnRewriter tails) {
-        var move = SyntaxPatterns.move(result);
+    public List<String> statements(Expression result, Exit exit, ReturnRewriter returnRewriter) {
+        var move = SyntaxPatterns.parseMove(result);
         if (move.isPresent()) {
-            return state(move.get().next(), move.get().sends(), exit);
+            return returnHostInState(move.get().next(), move.get().sends(), exit);
         }
-        if (SyntaxPatterns.isAnswer(result, "oneOf")
+        if (SyntaxPatterns.isOutcomeFactory(result, "oneOf")
                 && ((MethodCallExpr) result).getArguments().size() == 2) {
-            return oneOfTwo((MethodCallExpr) result, exit, tails);
+            return convertBinaryChoice((MethodCallExpr) result, exit, returnRewriter);
         }
-        performs = true;
-        rewriter.helpers().needWhole();
+        appliesOutcome = true;
+        rewriter.helpers().requireStateRecord();
         var arguments = new ArrayList<>(names.host());
         if (!arguments.contains(names.out())) {
             arguments.add(names.out());
         }
         arguments.add(rewriter.text(result));
         arguments.add(names.choice());
-        return exit.with("startOf(" + String.join(", ", arguments) + ")");
+        return exit.statements("startOf(" + String.join(", ", arguments) + ")");
     }
 
-    private List<String> oneOfTwo(MethodCallExpr oneOf, Exit exit, ReturnRewriter tails) {
+    private List<String> convertBinaryChoice(
+            MethodCallExpr oneOf, Exit exit, ReturnRewriter returnRewriter) {
         var lines = new ArrayList<String>();
-        var first = Indent.braced(tails.leave(oneOf.getArgument(0), exit));
+        var first = Indent.braced(returnRewriter.convertResult(oneOf.getArgument(0), exit));
         lines.add("if (%s.among(2) == 0) %s".formatted(names.choice(), first));
-        lines.addAll(tails.leave(oneOf.getArgument(1), exit));
+        lines.addAll(returnRewriter.convertResult(oneOf.getArgument(1), exit));
         return lines;
     }
 
-    /// Statements that give back a host in this state.
-    private List<String> state(Expression next, List<SyntaxPatterns.Send> sends, Exit exit) {
-        var state = SyntaxPatterns.bare(next);
+    /// Generates statements that send the messages and return a new host in the given state.
+    private List<String> returnHostInState(
+            Expression next, List<SyntaxPatterns.Send> sends, Exit exit) {
+        var state = SyntaxPatterns.stripParentheses(next);
         return switch (state) {
-            case ConditionalExpr either -> either(either, sends, exit);
+            case ConditionalExpr conditional -> convertConditional(conditional, sends, exit);
             case NameExpr name when initializer(name).isPresent() ->
-                    state(initializer(name).get(), sends, exit);
+                    returnHostInState(initializer(name).get(), sends, exit);
             case ObjectCreationExpr creation when isState(creation) ->
-                    host(rewriter.arguments(creation.getArguments()), sends, exit);
-            default -> host(whole(state), sends, exit);
+                    returnNewHost(rewriter.arguments(creation.getArguments()), sends, exit);
+            default -> returnNewHost(stateRecordArgument(state), sends, exit);
         };
     }
 
-    private List<String> either(
-            ConditionalExpr either, List<SyntaxPatterns.Send> sends, Exit exit) {
+    private List<String> convertConditional(
+            ConditionalExpr conditional, List<SyntaxPatterns.Send> sends, Exit exit) {
         var lines = new ArrayList<String>();
-        var then = Indent.braced(state(either.getThenExpr(), sends, exit));
-        lines.add("if (%s) %s".formatted(rewriter.text(either.getCondition()), then));
-        lines.addAll(state(either.getElseExpr(), sends, exit));
+        var then = Indent.braced(returnHostInState(conditional.getThenExpr(), sends, exit));
+        lines.add("if (%s) %s".formatted(rewriter.text(conditional.getCondition()), then));
+        lines.addAll(returnHostInState(conditional.getElseExpr(), sends, exit));
         return lines;
     }
 
-    /// What a variable of the setup is, when the start is just that variable.
+    /// Returns the initializer of the named local variable of `setup`, unless it is shadowed.
     private Optional<Expression> initializer(NameExpr name) {
-        if (rewriter.scope().declared().contains(name.getNameAsString())) {
+        if (rewriter.scope().localVariables().contains(name.getNameAsString())) {
             return Optional.empty();
         }
         return setup.findAll(VariableDeclarator.class).stream()
                 .filter(variable -> variable.getNameAsString().equals(name.getNameAsString()))
-                .filter(this::isOfSetup)
+                .filter(this::isDirectlyInSetup)
                 .findFirst()
                 .flatMap(VariableDeclarator::getInitializer);
     }
 
-    private boolean isOfSetup(Node node) {
-        return SyntaxPatterns.around(node, BlockStmt.class)
+    private boolean isDirectlyInSetup(Node node) {
+        return SyntaxPatterns.ancestor(node, BlockStmt.class)
                 .filter(block ->
                         setup.getBody().filter(body -> Nodes.same(body, block)).isPresent())
                 .isPresent();
@@ -131,16 +133,16 @@ final class StartEnding implements ReturnRewriter.Ending {
                 && Copies.of(state).isPresent();
     }
 
-    /// The state as one argument.
-    private String whole(Expression state) {
+    /// Rewrites a state expression for the host constructor that takes a state record.
+    private String stateRecordArgument(Expression state) {
         takesState = true;
-        rewriter.helpers().needWhole();
+        rewriter.helpers().requireStateRecord();
         return rewriter.text(state);
     }
 
-    private List<String> host(String state, List<SyntaxPatterns.Send> sends, Exit exit) {
+    private List<String> returnNewHost(String state, List<SyntaxPatterns.Send> sends, Exit exit) {
         var role = rewriter.scope().role();
-        var made =
+        var creation =
                 "new %s(%s)"
                         .formatted(
                                 role.host(),
@@ -148,14 +150,14 @@ final class StartEnding implements ReturnRewriter.Ending {
                                         ? String.join(", ", names.host())
                                         : String.join(", ", names.host()) + ", " + state);
         if (sends.isEmpty()) {
-            return exit.with(made);
+            return exit.statements(creation);
         }
         var lines = new ArrayList<String>();
         for (var send : sends) {
             var arguments = rewriter.arguments(List.of(send.to(), send.message()));
             lines.add("%s.%s(%s);".formatted(names.out(), send.method(), arguments));
         }
-        lines.addAll(exit.with(made));
+        lines.addAll(exit.statements(creation));
         return lines;
     }
 }

@@ -33,7 +33,7 @@ final class Starts {
     private final Role role;
     private final boolean sends;
 
-    /// @param sends true when the host keeps where it sends
+    /// @param sends whether the host has an outbox field
     Starts(ModelSource model, Helpers helpers, boolean sends) {
         this.model = model;
         this.helpers = helpers;
@@ -42,25 +42,25 @@ final class Starts {
     }
 
     /// The parsed function that computes a host's initial state, and the name of its parameter.
-    private record Start(Node code, Optional<Expression> value, String at) {}
+    private record InitialStateFunction(Node code, Optional<Expression> value, String at) {}
 
     /// The parameter names of a generated host's factory method.
     ///
     /// @param choice empty if the initial state is deterministic
-    private record Plan(String at, String out, Optional<String> choice) {}
+    private record ParameterNames(String at, String out, Optional<String> choice) {}
 
-    StartText written() {
-        var start = start();
+    StartText generate() {
+        var start = findInitialState();
         var inlined = start.value().flatMap(value -> new Inlining(model, role).of(value));
-        var declared = declared(start, inlined);
-        var plan = plan(start, inlined, declared);
-        var rewriter = new Rewriter(scope(declared), helpers, configured(start));
-        var ending = new StartEnding(rewriter, model.setup(), names(plan));
+        var localVariables = localVariables(start, inlined);
+        var names = parameterNames(start, inlined, localVariables);
+        var rewriter = new Rewriter(scope(localVariables), helpers, boundsReplacements(start));
+        var ending = new StartEnding(rewriter, model.setup(), names(names));
         var body =
-                inlined.map(it -> inlined(it, rewriter, ending))
+                inlined.map(it -> inlinedBody(it, rewriter, ending))
                         .orElseGet(() -> body(start, rewriter, ending));
-        var name = helpers.methodName("initial", "starting", "fresh");
-        var parameters = parameters(plan, body, ending);
+        var name = helpers.reserveMethodName("initial", "starting", "fresh");
+        var parameters = parameters(names, body, ending);
         var text =
                 parameters.stream()
                         .map(each -> each.type() + " " + each.name())
@@ -70,50 +70,57 @@ final class Starts {
                 parameters,
                 "/// Creates a host in its initial state.\npublic static %s %s(%s) %s"
                         .formatted(role.host(), name, text, body),
-                ending.performs(),
+                ending.appliesOutcome(),
                 ending.takesState());
     }
 
-    /// What the setup says of its bounds, in the words of a host, which has the parameters alone.
-    private Map<String, String> configured(Start start) {
+    /// Returns the replacement of `bounds.parameters()` with `bounds`, because a generated
+    /// host has only the parameters record. Rejects an initial state that uses other bounds.
+    private Map<String, String> boundsReplacements(InitialStateFunction start) {
         var parameters = model.parametersInBounds();
         if (parameters.isEmpty()) {
             return Map.of();
         }
-        var said = boundsName() + "." + parameters.get() + "()";
-        if (mentions(start.code().toString().replace(said, ""), boundsName())) {
+        var parametersCall = boundsName() + "." + parameters.get() + "()";
+        if (mentions(start.code().toString().replace(parametersCall, ""), boundsName())) {
             throw new Ungeneratable(
                     ("the initial state of %s depends on search bounds, which servers"
                                     + " do not have; use only %s")
-                            .formatted(role.state().name(), said));
+                            .formatted(role.state().name(), parametersCall));
         }
-        return Map.of(said, boundsName());
+        return Map.of(parametersCall, boundsName());
     }
 
-    private static Set<String> declared(Start start, Optional<Inlining.Inlined> inlined) {
-        var declared = Names.declaredIn(start.code());
-        inlined.ifPresent(it -> declared.addAll(Names.declaredIn(it.method())));
-        declared.remove(start.at());
-        return Set.copyOf(declared);
+    private static Set<String> localVariables(
+            InitialStateFunction start, Optional<Inlining.Inlined> inlined) {
+        var localVariables = Names.declaredIn(start.code());
+        inlined.ifPresent(it -> localVariables.addAll(Names.declaredIn(it.method())));
+        localVariables.remove(start.at());
+        return Set.copyOf(localVariables);
     }
 
-    private Plan plan(Start start, Optional<Inlining.Inlined> inlined, Set<String> declared) {
-        var taken = new HashSet<>(declared);
-        taken.add(start.at());
-        taken.add(boundsName());
+    private ParameterNames parameterNames(
+            InitialStateFunction start,
+            Optional<Inlining.Inlined> inlined,
+            Set<String> localVariables) {
+        var usedNames = new HashSet<>(localVariables);
+        usedNames.add(start.at());
+        usedNames.add(boundsName());
         var code = start.code() + inlined.map(it -> it.method().toString()).orElse("");
-        var isOpen = Pattern.compile("\\boneOf\\b").matcher(code).find();
-        return new Plan(
+        var isNondeterministic = Pattern.compile("\\boneOf\\b").matcher(code).find();
+        return new ParameterNames(
                 start.at(),
-                Names.pick(taken, role.out(), "outbox"),
-                isOpen ? Optional.of(Names.pick(taken, "choice", "chooser")) : Optional.empty());
+                Names.pick(usedNames, role.out(), "outbox"),
+                isNondeterministic
+                        ? Optional.of(Names.pick(usedNames, "choice", "chooser"))
+                        : Optional.empty());
     }
 
     private String boundsName() {
         return model.setup().getParameter(0).getNameAsString();
     }
 
-    private Scope scope(Set<String> declared) {
+    private Scope scope(Set<String> localVariables) {
         return new Scope(
                 model.protocol(),
                 role,
@@ -121,36 +128,37 @@ final class Starts {
                 Optional.empty(),
                 Optional.empty(),
                 Set.of(),
-                declared);
+                localVariables);
     }
 
-    private StartEnding.StartNames names(Plan plan) {
-        var host = new ArrayList<>(List.of(plan.at()));
+    private StartEnding.StartNames names(ParameterNames names) {
+        var host = new ArrayList<>(List.of(names.at()));
         if (sends) {
-            host.add(plan.out());
+            host.add(names.out());
         }
         if (role.looksAtBounds(model.bounds())) {
             host.add(boundsName());
         }
-        var choice = plan.choice().orElseGet(() -> new Choices(helpers).none());
-        return new StartEnding.StartNames(List.copyOf(host), plan.out(), choice);
+        var choice = names.choice().orElseGet(() -> new Choices(helpers).noChoice());
+        return new StartEnding.StartNames(List.copyOf(host), names.out(), choice);
     }
 
-    private List<StartText.Given> parameters(Plan plan, String body, StartEnding ending) {
-        var parameters = new ArrayList<>(List.of(new StartText.Given("Local", plan.at())));
-        if (sends || mentions(body, plan.out()) || ending.performs()) {
-            parameters.add(new StartText.Given(helpers.types().runtime("Outbox"), plan.out()));
+    private List<StartText.Given> parameters(
+            ParameterNames names, String body, StartEnding ending) {
+        var parameters = new ArrayList<>(List.of(new StartText.Given("Local", names.at())));
+        if (sends || mentions(body, names.out()) || ending.appliesOutcome()) {
+            parameters.add(new StartText.Given(helpers.types().runtime("Outbox"), names.out()));
         }
         if (role.looksAtBounds(model.bounds()) || mentions(body, boundsName())) {
             parameters.add(new StartText.Given(model.bounds(), boundsName()));
         }
-        plan.choice()
+        names.choice()
                 .ifPresent(name ->
                         parameters.add(new StartText.Given(new Choices(helpers).type(), name)));
         return List.copyOf(parameters);
     }
 
-    private String body(Start start, Rewriter rewriter, StartEnding ending) {
+    private String body(InitialStateFunction start, Rewriter rewriter, StartEnding ending) {
         if (start.value().isPresent()) {
             var lines = ReturnRewriter.statements(start.value().get(), rewriter, ending);
             return withLocals(Indent.braced(lines), rewriter);
@@ -159,13 +167,14 @@ final class Starts {
                 ReturnRewriter.body((BlockStmt) start.code(), rewriter, ending), rewriter);
     }
 
-    /// The body of the method that the start calls, after its parameters have become variables.
-    private String inlined(Inlining.Inlined inlined, Rewriter rewriter, StartEnding ending) {
+    /// Returns the body of an inlined method, with its parameters declared as local
+    /// variables.
+    private String inlinedBody(Inlining.Inlined inlined, Rewriter rewriter, StartEnding ending) {
         var body =
                 ReturnRewriter.body(
                         inlined.method(),
                         rewriter,
-                        inlined.givesOutcome() ? ending : ending.ofStates());
+                        inlined.returnsOutcome() ? ending : ending.forStateResults());
         var lines = new ArrayList<String>();
         inlined.arguments()
                 .forEach((parameter, argument) -> {
@@ -174,17 +183,17 @@ final class Starts {
                         lines.add(rewriter.parameter(parameter) + " = " + text + ";");
                     }
                 });
-        return withLocals(Bodies.prepended(lines, body), rewriter);
+        return withLocals(Bodies.prepend(lines, body), rewriter);
     }
 
-    /// The body with those variables of the setup that it mentions.
+    /// Prepends the declarations of the local variables of `setup` that the body uses.
     private String withLocals(String body, Rewriter rewriter) {
         var statements = model.setup().getBody().orElseThrow().getStatements();
         var text = body;
         for (int i = statements.size() - 1; i >= 0; i--) {
             var statement = statements.get(i);
             if (declares(statement, text)) {
-                text = Bodies.prepended(List.of(rewriter.text(statement)), text);
+                text = Bodies.prepend(List.of(rewriter.text(statement)), text);
             }
         }
         return text;
@@ -201,8 +210,9 @@ final class Starts {
         return Pattern.compile("(?<![.\\w])" + name + "\\b").matcher(text).find();
     }
 
-    /// The last argument of `hosts(Acceptor.class, n, start)`.
-    private Start start() {
+    /// Finds the role's initial-state function: the last argument of a call such as
+    /// `hosts(Acceptor.class, n, start)`.
+    private InitialStateFunction findInitialState() {
         return model.setup().findAll(MethodCallExpr.class).stream()
                 .filter(call -> call.getNameAsString().equals("hosts"))
                 .filter(call -> call.getArguments().size() == 3)
@@ -210,35 +220,35 @@ final class Starts {
                         call.getArgument(0) instanceof ClassExpr literal
                                 && SyntaxPatterns.isType(literal.getType(), role.state().name()))
                 .findFirst()
-                .flatMap(call -> start(call.getArgument(2)))
-                .orElseThrow(this::unread);
+                .flatMap(call -> parseInitialState(call.getArgument(2)))
+                .orElseThrow(this::missingInitialStateError);
     }
 
-    private Optional<Start> start(Expression function) {
+    private Optional<InitialStateFunction> parseInitialState(Expression function) {
         if (function instanceof LambdaExpr lambda) {
             var name = lambda.getParameter(0).getNameAsString();
             return Optional.of(
-                    new Start(
+                    new InitialStateFunction(
                             lambda.getBody(),
                             lambda.getExpressionBody(),
                             name.matches("_+") ? role.at() : name));
         }
         return function instanceof MethodReferenceExpr reference
-                ? model.protocol().method(reference.getIdentifier()).map(Starts::start)
+                ? model.protocol().method(reference.getIdentifier()).map(Starts::parseInitialState)
                 : Optional.empty();
     }
 
-    private static Start start(MethodDeclaration method) {
+    private static InitialStateFunction parseInitialState(MethodDeclaration method) {
         var body = method.getBody().orElseThrow();
-        var only =
+        var soleResult =
                 body.getStatements().size() == 1
                                 && body.getStatement(0) instanceof ReturnStmt result
                         ? result.getExpression()
                         : Optional.<Expression>empty();
-        return new Start(body, only, method.getParameter(0).getNameAsString());
+        return new InitialStateFunction(body, soleResult, method.getParameter(0).getNameAsString());
     }
 
-    private Ungeneratable unread() {
+    private Ungeneratable missingInitialStateError() {
         return new Ungeneratable(
                 ("cannot find the initial state of %s; write `hosts(%s.class, …, at ->"
                                         + " …)` directly in the")

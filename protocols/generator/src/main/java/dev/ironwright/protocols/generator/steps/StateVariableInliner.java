@@ -19,33 +19,35 @@ final class StateVariableInliner {
 
     private StateVariableInliner() {}
 
-    /// What such a variable stands for.
-    static Optional<Expression> value(NameExpr use) {
-        return SyntaxPatterns.around(use, ReturnStmt.class)
-                .filter(out -> isPassedBy(out, use))
-                .flatMap(StateVariableInliner::before)
+    /// Returns the variable's initializer, if the variable can be inlined at this use.
+    static Optional<Expression> inlinedValue(NameExpr use) {
+        return SyntaxPatterns.ancestor(use, ReturnStmt.class)
+                .filter(returnStatement -> isNextStateOf(returnStatement, use))
+                .flatMap(StateVariableInliner::previousStatement)
                 .flatMap(StateVariableInliner::variable)
                 .filter(variable -> variable.getNameAsString().equals(use.getNameAsString()))
-                .filter(variable -> isSpokenOfOnce(use))
+                .filter(variable -> isUsedOnce(use))
                 .flatMap(VariableDeclarator::getInitializer);
     }
 
-    /// True for the declaration of such a variable.
+    /// Returns whether the statement declares a variable that is inlined.
     static boolean isDeclaration(ExpressionStmt statement) {
         return variable(statement).isPresent()
-                && after(statement)
+                && nextStatement(statement)
                         .filter(ReturnStmt.class::isInstance)
-                        .flatMap(out -> ((ReturnStmt) out).getExpression())
-                        .flatMap(SyntaxPatterns::move)
-                        .map(move -> SyntaxPatterns.bare(move.next()))
-                        .filter(next -> next instanceof NameExpr use && value(use).isPresent())
+                        .flatMap(returnStatement -> ((ReturnStmt) returnStatement).getExpression())
+                        .flatMap(SyntaxPatterns::parseMove)
+                        .map(move -> SyntaxPatterns.stripParentheses(move.next()))
+                        .filter(next ->
+                                next instanceof NameExpr use && inlinedValue(use).isPresent())
                         .isPresent();
     }
 
-    private static boolean isPassedBy(ReturnStmt out, NameExpr use) {
-        return out.getExpression()
-                .flatMap(SyntaxPatterns::move)
-                .filter(move -> Nodes.same(SyntaxPatterns.bare(move.next()), use))
+    private static boolean isNextStateOf(ReturnStmt returnStatement, NameExpr use) {
+        return returnStatement
+                .getExpression()
+                .flatMap(SyntaxPatterns::parseMove)
+                .filter(move -> Nodes.same(SyntaxPatterns.stripParentheses(move.next()), use))
                 .isPresent();
     }
 
@@ -62,18 +64,18 @@ final class StateVariableInliner {
                 : Optional.empty();
     }
 
-    private static boolean isSpokenOfOnce(NameExpr use) {
-        return SyntaxPatterns.around(use, MethodDeclaration.class)
+    private static boolean isUsedOnce(NameExpr use) {
+        return SyntaxPatterns.ancestor(use, MethodDeclaration.class)
                 .filter(method ->
                         method.findAll(NameExpr.class, name -> name.equals(use)).size() == 1)
                 .isPresent();
     }
 
-    private static Optional<Statement> before(Statement statement) {
+    private static Optional<Statement> previousStatement(Statement statement) {
         return neighbour(statement, -1);
     }
 
-    private static Optional<Statement> after(Statement statement) {
+    private static Optional<Statement> nextStatement(Statement statement) {
         return neighbour(statement, 1);
     }
 
@@ -83,9 +85,9 @@ final class StateVariableInliner {
         }
         var all = block.getStatements();
         for (int i = 0; i < all.size(); i++) {
-            int place = i + distance;
-            if (Nodes.same(all.get(i), statement) && place >= 0 && place < all.size()) {
-                return Optional.of(all.get(place));
+            int index = i + distance;
+            if (Nodes.same(all.get(i), statement) && index >= 0 && index < all.size()) {
+                return Optional.of(all.get(index));
             }
         }
         return Optional.empty();

@@ -19,7 +19,7 @@ final class StepEnding implements ReturnRewriter.Ending {
     private final Changes changes;
     private final String choice;
 
-    /// @param choice the parameter that chooses between outcomes; `Choice.NONE` when there is none
+    /// @param choice the name of the `Choice` parameter, or `Choice.NONE` if there is none
     StepEnding(Rewriter rewriter, Reads reads, String choice) {
         this.rewriter = rewriter;
         this.reads = reads;
@@ -30,62 +30,63 @@ final class StepEnding implements ReturnRewriter.Ending {
     @Override
     public Optional<String> expression(Expression result) {
         if (result instanceof MethodCallExpr call) {
-            if (SyntaxPatterns.isAnswer(result, "skip")) {
+            if (SyntaxPatterns.isOutcomeFactory(result, "skip")) {
                 return Optional.of(
-                        step("skipped(" + rewriter.arguments(call.getArguments()) + ")"));
+                        stepFactoryCall(
+                                "skipped(" + rewriter.arguments(call.getArguments()) + ")"));
             }
-            if (SyntaxPatterns.isAnswer(result, "stay")) {
-                return Optional.of(step("taken()"));
+            if (SyntaxPatterns.isOutcomeFactory(result, "stay")) {
+                return Optional.of(stepFactoryCall("taken()"));
             }
-            return rewriter.helpers().answering(call, rewriter, choice);
+            return rewriter.helpers().rewriteOutcomeCall(call, rewriter, choice);
         }
         return Optional.empty();
     }
 
     @Override
-    public List<String> statements(Expression result, Exit exit, ReturnRewriter tails) {
+    public List<String> statements(Expression result, Exit exit, ReturnRewriter returnRewriter) {
         var simple = expression(result);
         if (simple.isPresent()) {
-            return exit.with(simple.get());
+            return exit.statements(simple.get());
         }
-        var move = SyntaxPatterns.move(result);
+        var move = SyntaxPatterns.parseMove(result);
         if (move.isPresent()) {
-            return taking(move.get(), exit);
+            return convertMove(move.get(), exit);
         }
-        return SyntaxPatterns.isAnswer(result, "oneOf")
+        return SyntaxPatterns.isOutcomeFactory(result, "oneOf")
                         && ((MethodCallExpr) result).getArguments().size() == 2
-                ? oneOfTwo((MethodCallExpr) result, exit, tails)
-                : performing(result, exit);
+                ? convertBinaryChoice((MethodCallExpr) result, exit, returnRewriter)
+                : callPerform(result, exit);
     }
 
     @Override
-    public boolean passesOn(ExpressionStmt variable) {
+    public boolean isInlined(ExpressionStmt variable) {
         return rewriter.scope().role().hasFields() && StateVariableInliner.isDeclaration(variable);
     }
 
-    private List<String> taking(SyntaxPatterns.Move move, Exit exit) {
-        var change = changes.into(move.next());
-        var sent = new HashSet<String>();
+    private List<String> convertMove(SyntaxPatterns.Move move, Exit exit) {
+        var change = changes.toFieldUpdates(move.next());
+        var fieldsReadBySends = new HashSet<String>();
         var sends = new ArrayList<String>();
         for (var send : move.sends()) {
-            sent.addAll(reads.of(send.to()));
-            sent.addAll(reads.of(send.message()));
-            sends.add(statement(send));
+            fieldsReadBySends.addAll(reads.of(send.to()));
+            fieldsReadBySends.addAll(reads.of(send.message()));
+            sends.add(sendStatement(send));
         }
         // Send first if the messages read fields that the step modifies.
-        var early = change.touches(sent);
+        var sendsFirst = change.modifiesAny(fieldsReadBySends);
         var lines = new ArrayList<String>();
-        lines.addAll(early ? sends : change.lines());
-        lines.addAll(early ? change.lines() : sends);
-        lines.addAll(exit.with(step("taken()")));
+        lines.addAll(sendsFirst ? sends : change.lines());
+        lines.addAll(sendsFirst ? change.lines() : sends);
+        lines.addAll(exit.statements(stepFactoryCall("taken()")));
         return lines;
     }
 
-    private String step(String call) {
+    private String stepFactoryCall(String call) {
         return rewriter.helpers().types().runtime("Step") + "." + call;
     }
 
-    private String statement(SyntaxPatterns.Send send) {
+    private String sendStatement(SyntaxPatterns.Send send) {
         rewriter.helpers().emitted().sends = true;
         var scope = rewriter.scope();
         return "%s.%s(%s);"
@@ -95,16 +96,17 @@ final class StepEnding implements ReturnRewriter.Ending {
                         rewriter.arguments(List.of(send.to(), send.message())));
     }
 
-    private List<String> oneOfTwo(MethodCallExpr oneOf, Exit exit, ReturnRewriter tails) {
+    private List<String> convertBinaryChoice(
+            MethodCallExpr oneOf, Exit exit, ReturnRewriter returnRewriter) {
         var lines = new ArrayList<String>();
-        var first = tails.leave(oneOf.getArgument(0), exit);
+        var first = returnRewriter.convertResult(oneOf.getArgument(0), exit);
         lines.add("if (%s.among(2) == 0) %s".formatted(choice, Indent.braced(first)));
-        lines.addAll(tails.leave(oneOf.getArgument(1), exit));
+        lines.addAll(returnRewriter.convertResult(oneOf.getArgument(1), exit));
         return lines;
     }
 
-    private List<String> performing(Expression result, Exit exit) {
-        rewriter.helpers().needPerform();
-        return exit.with("perform(%s, %s)".formatted(rewriter.text(result), choice));
+    private List<String> callPerform(Expression result, Exit exit) {
+        rewriter.helpers().requirePerformMethod();
+        return exit.statements("perform(%s, %s)".formatted(rewriter.text(result), choice));
     }
 }

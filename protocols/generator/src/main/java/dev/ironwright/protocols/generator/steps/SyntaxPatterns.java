@@ -18,7 +18,7 @@ import java.util.Set;
 /// Recognizes syntax patterns in actions, such as `skip(…)` and `to(…).send(…)`.
 final class SyntaxPatterns {
 
-    private static final Set<String> ANSWERS = Set.of("to", "skip", "stay", "oneOf");
+    private static final Set<String> OUTCOME_FACTORIES = Set.of("to", "skip", "stay", "oneOf");
 
     private SyntaxPatterns() {}
 
@@ -28,8 +28,10 @@ final class SyntaxPatterns {
     /// A parsed `to(next)` call and the sends chained to it.
     record Move(Expression next, List<Send> sends) {}
 
-    static Expression bare(Expression expression) {
-        return expression instanceof EnclosedExpr enclosed ? bare(enclosed.getInner()) : expression;
+    static Expression stripParentheses(Expression expression) {
+        return expression instanceof EnclosedExpr enclosed
+                ? stripParentheses(enclosed.getInner())
+                : expression;
     }
 
     static boolean isName(Node node, String name) {
@@ -41,29 +43,29 @@ final class SyntaxPatterns {
     }
 
     /// True for a call such as `skip(…)` or `Outcome.to(…)`.
-    static boolean isAnswer(MethodCallExpr call) {
+    static boolean isOutcomeFactory(MethodCallExpr call) {
         var scope = call.getScope();
-        return ANSWERS.contains(call.getNameAsString())
-                && (isOwn(call) || isName(scope.orElseThrow(), "Outcome"));
+        return OUTCOME_FACTORIES.contains(call.getNameAsString())
+                && (isCallOnThis(call) || isName(scope.orElseThrow(), "Outcome"));
     }
 
-    static boolean isAnswer(Expression expression, String name) {
+    static boolean isOutcomeFactory(Expression expression, String name) {
         return expression instanceof MethodCallExpr call
-                && isAnswer(call)
+                && isOutcomeFactory(call)
                 && call.getNameAsString().equals(name);
     }
 
     /// True for a call of a method of the same object: `f(…)` or `this.f(…)`.
-    static boolean isOwn(MethodCallExpr call) {
+    static boolean isCallOnThis(MethodCallExpr call) {
         return call.getScope().isEmpty() || call.getScope().get() instanceof ThisExpr;
     }
 
-    /// `to(…).send(…).broadcast(…)`, taken apart.
-    static Optional<Move> move(Expression expression) {
-        if (!(bare(expression) instanceof MethodCallExpr call)) {
+    /// Parses a chain such as `to(…).send(…).broadcast(…)`.
+    static Optional<Move> parseMove(Expression expression) {
+        if (!(stripParentheses(expression) instanceof MethodCallExpr call)) {
             return Optional.empty();
         }
-        if (isAnswer(call, "to") && call.getArguments().size() == 1) {
+        if (isOutcomeFactory(call, "to") && call.getArguments().size() == 1) {
             return Optional.of(new Move(call.getArgument(0), List.of()));
         }
         var name = call.getNameAsString();
@@ -72,7 +74,7 @@ final class SyntaxPatterns {
                 || !(name.equals("send") || name.equals("broadcast"))) {
             return Optional.empty();
         }
-        return move(call.getScope().get())
+        return parseMove(call.getScope().get())
                 .map(move -> {
                     var sends = new ArrayList<>(move.sends());
                     sends.add(new Send(name, call.getArgument(0), call.getArgument(1)));
@@ -80,7 +82,7 @@ final class SyntaxPatterns {
                 });
     }
 
-    /// The name in `x.name` or `x.name()`, when x is this variable.
+    /// Returns the name in `x.name` or `x.name()`, if `x` is the given variable.
     static Optional<String> memberOf(Node node, Optional<String> variable) {
         if (node instanceof FieldAccessExpr access && isName(access.getScope(), variable)) {
             return Optional.of(access.getNameAsString());
@@ -92,26 +94,28 @@ final class SyntaxPatterns {
                 : Optional.empty();
     }
 
-    /// The name in `this.name`, `name()` or `this.name()`.
+    /// Returns the name in `this.name`, `name()` or `this.name()`.
     static Optional<String> ownMember(Node node) {
         if (node instanceof FieldAccessExpr access && access.getScope() instanceof ThisExpr) {
             return Optional.of(access.getNameAsString());
         }
-        return node instanceof MethodCallExpr call && call.getArguments().isEmpty() && isOwn(call)
+        return node instanceof MethodCallExpr call
+                        && call.getArguments().isEmpty()
+                        && isCallOnThis(call)
                 ? Optional.of(call.getNameAsString())
                 : Optional.empty();
     }
 
-    /// The nearest node around this one that is of a kind.
-    static <T> Optional<T> around(Node node, Class<T> kind) {
+    /// Returns the node's nearest ancestor of the given class.
+    static <T> Optional<T> ancestor(Node node, Class<T> kind) {
         return node.getParentNode()
                 .flatMap(parent ->
                         kind.isInstance(parent)
                                 ? Optional.of(kind.cast(parent))
-                                : around(parent, kind));
+                                : ancestor(parent, kind));
     }
 
-    /// True when the type is written with this simple name, whatever stands before it.
+    /// Returns whether the type has this simple name, ignoring any qualifier.
     static boolean isType(Type type, String name) {
         return type instanceof ClassOrInterfaceType named && named.getNameAsString().equals(name);
     }

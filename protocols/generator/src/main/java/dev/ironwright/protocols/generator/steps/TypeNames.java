@@ -31,22 +31,22 @@ public final class TypeNames implements Edits.Rule {
 
     private static final String API = "dev.ironwright.protocols";
 
-    /// Annotations that mean something in generated code as well.
-    private static final Set<String> KEPT =
+    /// The annotations that are kept in generated code.
+    private static final Set<String> KEPT_ANNOTATIONS =
             Set.of("Override", "FunctionalInterface", "SafeVarargs", "SuppressWarnings");
 
     private final ModelSource model;
     private final List<Role> roles;
     private final Set<String> states;
-    private final Optional<Role> inside;
+    private final Optional<Role> currentRole;
     private final Set<String> components;
 
     private TypeNames(
-            ModelSource model, List<Role> roles, Set<String> states, Optional<Role> inside) {
+            ModelSource model, List<Role> roles, Set<String> states, Optional<Role> currentRole) {
         this.model = model;
         this.roles = roles;
         this.states = states;
-        this.inside = inside;
+        this.currentRole = currentRole;
         this.components = model.componentNames();
     }
 
@@ -54,7 +54,7 @@ public final class TypeNames implements Edits.Rule {
         return new TypeNames(model, roles, new TreeSet<>(), Optional.empty());
     }
 
-    /// The names as they are written inside the class of this role.
+    /// Returns the mapping for code inside the role's host class.
     public TypeNames inside(Role role) {
         return new TypeNames(model, roles, states, Optional.of(role));
     }
@@ -69,74 +69,79 @@ public final class TypeNames implements Edits.Rule {
         return model.type(name).isEmpty() ? name : "Host" + name;
     }
 
-    /// The hosts whose state was needed as a value so far.
+    /// Returns the host classes whose state record has been used as a value so far.
     public Set<String> states() {
         return Set.copyOf(states);
     }
 
-    /// The name of the type of a role's whole state; from now on it is needed.
+    /// Returns the name of a role's state type, and marks the type for inclusion.
     public String state(Role role) {
         if (role.hasFields()) {
             states.add(role.host());
         }
-        return inside.filter(role::equals).isPresent() ? role.stateType() : role.stateTypeOutside();
+        return currentRole.filter(role::equals).isPresent()
+                ? role.stateType()
+                : role.stateTypeOutside();
     }
 
     @Override
     public Optional<String> replace(Node node) {
         return switch (node) {
             case AnnotationExpr annotation
-                    when !KEPT.contains(annotation.getName().getIdentifier()) ->
+                    when !KEPT_ANNOTATIONS.contains(annotation.getName().getIdentifier()) ->
                     Optional.of("");
-            case ClassOrInterfaceType type -> type(type);
+            case ClassOrInterfaceType type -> rewriteType(type);
             case FieldAccessExpr access when isScope(access) && access.toString().equals(API) ->
                     Optional.of("");
             case FieldAccessExpr access when isScope(access) && isQualifiedHelper(access) ->
                     Optional.of(access.getNameAsString());
-            case NameExpr name when isScope(name) -> scope(name);
+            case NameExpr name when isScope(name) -> rewriteQualifier(name);
             case SimpleName name
                     when name.getParentNode().orElse(null) instanceof MethodCallExpr call
                             && call.getScope().isEmpty() ->
-                    shared(call);
+                    qualifySharedCall(call);
             case SimpleName name
                     when name.getParentNode().orElse(null) instanceof FieldAccessExpr access
-                            && isField(access) ->
+                            && isRecordField(access) ->
                     Optional.of(name.getIdentifier() + "()");
             default -> Optional.empty();
         };
     }
 
-    /// `bounds.hosts`, where the field of a record is private once the record has a file of its own.
-    private boolean isField(FieldAccessExpr access) {
-        var isOfValue =
+    /// Returns whether an access such as `bounds.hosts` reads a record's field, which is
+    /// private once the record has its own file.
+    private boolean isRecordField(FieldAccessExpr access) {
+        var hasValueQualifier =
                 !(access.getScope() instanceof ThisExpr)
-                        && !Character.isUpperCase(lastWord(access.getScope().toString()).charAt(0));
+                        && !Character.isUpperCase(
+                                lastSegment(access.getScope().toString()).charAt(0));
         var name = access.getNameAsString();
-        return isOfValue
+        return hasValueQualifier
                 && components.contains(name)
-                && (!name.equals("length") || isOfComponent(access));
+                && (!name.equals("length") || isQualifiedByComponent(access));
     }
 
-    /// True for `bounds.length` where `bounds` is a component, and so no array.
-    private static boolean isOfComponent(FieldAccessExpr access) {
-        return SyntaxPatterns.around(access, RecordDeclaration.class).stream()
+    /// Returns whether the qualifier is a component of the enclosing record, so that
+    /// `bounds.length` is not taken for an array's length.
+    private static boolean isQualifiedByComponent(FieldAccessExpr access) {
+        return SyntaxPatterns.ancestor(access, RecordDeclaration.class).stream()
                 .flatMap(record -> record.getParameters().stream())
                 .anyMatch(component ->
                         component.getNameAsString().equals(access.getScope().toString()));
     }
 
-    private static String lastWord(String text) {
+    private static String lastSegment(String text) {
         return text.substring(text.lastIndexOf('.') + 1);
     }
 
-    private Optional<String> type(ClassOrInterfaceType type) {
+    private Optional<String> rewriteType(ClassOrInterfaceType type) {
         var parent = type.getParentNode().orElseThrow();
         if (parent instanceof ClassOrInterfaceType outer
                 && outer.getScope().filter(scope -> Nodes.same(scope, type)).isPresent()) {
-            return isLeftOut(type.toString()) ? Optional.of("") : Optional.empty();
+            return isOmittedQualifier(type.toString()) ? Optional.of("") : Optional.empty();
         }
         return role(type.getNameAsString())
-                .filter(_ -> !isHidden(type, type.getNameAsString()))
+                .filter(_ -> !isShadowed(type, type.getNameAsString()))
                 .filter(_ -> !(parent instanceof ClassExpr) && !isScopeOfHostMember(parent))
                 .map(this::state);
     }
@@ -149,7 +154,8 @@ public final class TypeNames implements Edits.Rule {
                         .isPresent();
     }
 
-    /// Whether this is the fully qualified name of a model class that is not a host's state.
+    /// Returns whether this is the fully qualified name of a model class other than a host's
+    /// state.
     private boolean isQualifiedHelper(FieldAccessExpr access) {
         return role(access.getNameAsString()).isEmpty()
                 && model.type(access.getNameAsString())
@@ -157,8 +163,9 @@ public final class TypeNames implements Edits.Rule {
                         .isPresent();
     }
 
-    /// Qualifiers that the generated code does without.
-    private boolean isLeftOut(String qualifier) {
+    /// Returns whether generated code omits the qualifier: a model or API package, or the
+    /// protocol class or one of its interfaces.
+    private boolean isOmittedQualifier(String qualifier) {
         return qualifier.equals(API)
                 || model.isHome(qualifier)
                 || qualifier.equals(model.protocol().type().getPackageName())
@@ -166,8 +173,9 @@ public final class TypeNames implements Edits.Rule {
                         .anyMatch(it -> qualifier.equals(it.type().getPackageName()));
     }
 
-    /// `Lock` in `Lock.Host`, and `Acceptor` in `Acceptor.FRESH` when that is a value of the state.
-    private Optional<String> scope(NameExpr name) {
+    /// Rewrites a qualifier that names the protocol class, as in `Lock.Host`, or a state
+    /// record, as in `Acceptor.FRESH`.
+    private Optional<String> rewriteQualifier(NameExpr name) {
         var parent = name.getParentNode().orElseThrow();
         var member =
                 parent instanceof FieldAccessExpr access
@@ -177,22 +185,23 @@ public final class TypeNames implements Edits.Rule {
             return model.type(member).map(_ -> "").or(() -> Optional.of(model.protocol().name()));
         }
         return role(name.getNameAsString())
-                .filter(_ -> !isHidden(name, name.getNameAsString()))
+                .filter(_ -> !isShadowed(name, name.getNameAsString()))
                 .filter(role -> role.hasFields() && !HostMembers.has(role, member))
                 .map(this::state);
     }
 
-    /// `Paxos.start(…)` for `start(…)`, where some host has a method of that name.
-    private Optional<String> shared(MethodCallExpr call) {
+    /// Qualifies a call of a protocol method, as in `Paxos.start(…)`, if a host method of the
+    /// same name would hide it.
+    private Optional<String> qualifySharedCall(MethodCallExpr call) {
         var name = call.getNameAsString();
-        var isHidden = roles.stream().anyMatch(role -> role.hasMethod(name));
+        var isShadowed = roles.stream().anyMatch(role -> role.hasMethod(name));
         var isShared = model.methods().stream().anyMatch(m -> m.getNameAsString().equals(name));
         var isOwn =
-                SyntaxPatterns.around(call, TypeDeclaration.class)
+                SyntaxPatterns.ancestor(call, TypeDeclaration.class)
                         .filter(type -> !model.isHome(type))
                         .filter(type -> !type.getMethodsByName(name).isEmpty())
                         .isPresent();
-        return isShared && isHidden && !isOwn
+        return isShared && isShadowed && !isOwn
                 ? Optional.of(model.protocol().name() + "." + name)
                 : Optional.empty();
     }
@@ -204,19 +213,20 @@ public final class TypeNames implements Edits.Rule {
                         && call.getScope().filter(scope -> Nodes.same(scope, node)).isPresent();
     }
 
-    /// True when a type of that name is declared nearer than in the protocol class.
-    private boolean isHidden(Node node, String type) {
-        var around = SyntaxPatterns.around(node, TypeDeclaration.class).orElse(null);
-        if (around == null || model.isHome(around)) {
+    /// Returns whether an enclosing type declares a nested type that shadows the named model
+    /// type.
+    private boolean isShadowed(Node node, String type) {
+        var enclosing = SyntaxPatterns.ancestor(node, TypeDeclaration.class).orElse(null);
+        if (enclosing == null || model.isHome(enclosing)) {
             return false;
         }
-        var here =
-                ((TypeDeclaration<?>) around)
+        var isDeclaredHere =
+                ((TypeDeclaration<?>) enclosing)
                         .getMembers().stream()
                                 .filter(TypeDeclaration.class::isInstance)
                                 .map(member -> (TypeDeclaration<?>) member)
                                 .anyMatch(member -> member.getNameAsString().equals(type));
-        return here || isHidden(around, type);
+        return isDeclaredHere || isShadowed(enclosing, type);
     }
 
     private Optional<Role> role(String type) {

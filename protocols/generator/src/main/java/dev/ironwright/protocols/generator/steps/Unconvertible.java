@@ -6,7 +6,7 @@ final class Unconvertible extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    Unconvertible(String what) {
-        super(what, null, false, false);
+    Unconvertible(String reason) {
+        super(reason, null, false, false);
     }
 }

@@ -23,10 +23,10 @@ record VerbatimAction(Helpers helpers, Declared action, MethodDeclaration step) 
     private static final Set<String> ACTIONS = Set.of("HostAction", "Receive", "ReadInbox");
     private static final Set<String> OVERRIDDEN = Set.of("step", "reads");
 
-    ActionText written(String name) {
+    ActionText generate(String name) {
         helpers.beginMethod();
-        helpers.needPerform();
-        var scope = Scope.state(helpers.role(), step);
+        helpers.requirePerformMethod();
+        var scope = Scope.ofStateMethod(helpers.role(), step);
         var state = helpers.snapshot(scope);
         var choices = new Choices(helpers);
         var choice = choices.parameter(action, step);
@@ -47,10 +47,10 @@ record VerbatimAction(Helpers helpers, Declared action, MethodDeclaration step) 
                                 action.name(),
                                 String.join(", ", components()),
                                 state,
-                                read(),
+                                inputArgument(),
                                 helpers.role().at(),
-                                choice.orElse(choices.none()));
-        return new ActionText(action.name(), name, signature, text, rule(name));
+                                choice.orElse(choices.noChoice()));
+        return new ActionText(action.name(), name, signature, text, copiedRecord(name));
     }
 
     private List<String> parameters() {
@@ -61,21 +61,22 @@ record VerbatimAction(Helpers helpers, Declared action, MethodDeclaration step) 
                 parameters.add(Edits.apply(action.text(), component, types));
             }
         }
-        if (hasRead()) {
+        if (hasInput()) {
             var type = step.getParameter(1).getType();
             parameters.add(Edits.apply(action.text(), type, types) + " in");
         }
         return parameters;
     }
 
-    private boolean hasRead() {
+    private boolean hasInput() {
         return step.getParameters().size() == 3;
     }
 
-    /// What the step is given beside the state.
-    private String read() {
-        var filters = action.method("reads").isPresent();
-        return !hasRead() ? "" : filters ? "in.where(rule::reads), " : "in, ";
+    /// Returns the packet or inbox argument of `step`, followed by a comma, or "" if it has
+    /// none.
+    private String inputArgument() {
+        var hasFilter = action.method("reads").isPresent();
+        return !hasInput() ? "" : hasFilter ? "in.where(rule::reads), " : "in, ";
     }
 
     private List<String> components() {
@@ -87,7 +88,7 @@ record VerbatimAction(Helpers helpers, Declared action, MethodDeclaration step) 
                 .toList();
     }
 
-    private String rule(String name) {
+    private String copiedRecord(String name) {
         var text = Edits.apply(action.text(), action.node(), this::replace);
         return "/// The model action that [#%s] evaluates.\nprivate %s"
                 .formatted(name, Indent.cut(text, action.text().indent(action.node())));
@@ -98,8 +99,9 @@ record VerbatimAction(Helpers helpers, Declared action, MethodDeclaration step) 
             case Modifier modifier
                     when Nodes.same(modifier.getParentNode().orElseThrow(), action.node()) ->
                     Optional.of("");
-            case MarkerAnnotationExpr mark
-                    when mark.getParentNode().orElseThrow() instanceof MethodDeclaration method
+            case MarkerAnnotationExpr annotation
+                    when annotation.getParentNode().orElseThrow()
+                                    instanceof MethodDeclaration method
                             && OVERRIDDEN.contains(method.getNameAsString()) ->
                     Optional.of("");
             case ClassOrInterfaceType type when ACTIONS.contains(type.getNameAsString()) ->

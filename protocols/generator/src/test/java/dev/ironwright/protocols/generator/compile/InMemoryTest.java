@@ -11,13 +11,13 @@ import java.util.Map;
 /// Tests the cache of compilations.
 class InMemoryTest {
     @Test
-    void aSuccessIsReused() {
+    void successfulCompilationIsCached() {
         var sources = Map.of("Right.java", "class Right {}");
         assertSame(InMemory.compile(sources), InMemory.compile(sources));
     }
 
     @Test
-    void aFailureIsNotReused() {
+    void failedCompilationIsNotCached() {
         var sources = Map.of("Wrong.java", "class Wrong extends Missing {}");
         var first = InMemory.compile(sources);
         assertEquals(1, first.errors().size());

@@ -43,7 +43,7 @@ class BundledLibrariesTest {
     }
 
     @Test
-    void theProjectHasEveryArtifactInTheVersionThatItDependsOn(@TempDir Path folder)
+    void newProjectBundlesEveryDependencyInRequiredVersion(@TempDir Path folder)
             throws IOException {
         new NewProject(
                         ProjectName.of("lock"),
@@ -72,7 +72,7 @@ class BundledLibrariesTest {
     }
 
     @Test
-    void theVersionChangesExactlyWhenALibraryDoes() throws IOException {
+    void versionChangesOnlyWhenBundledLibraryChanges() throws IOException {
         var before = version();
         jar("lib", "ironwright-samples", "changed");
         assertEquals(before, version());
@@ -81,7 +81,7 @@ class BundledLibrariesTest {
     }
 
     @Test
-    void aMissingLibraryIsNamed() throws IOException {
+    void missingLibraryIsNamedInError() throws IOException {
         Files.delete(app.resolve("lib/ironwright-loader-1.2.jar"));
         var message = assertThrows(IOException.class, this::version).getMessage();
         assertTrue(message.contains("reinstall") && message.endsWith("loader-1.2.jar"), message);

@@ -52,15 +52,15 @@ public final class ClusterReader {
 
     public ClusterConfiguration read() throws BadConfigurationException {
         for (var entry : file.entries().entrySet()) {
-            take(entry.getKey(), entry.getValue());
+            readEntry(entry.getKey(), entry.getValue());
         }
         var certificates = certificates();
-        boolean open = is("open", "true", "false");
-        boolean udp = is("transport", "udp", "tcp");
+        boolean open = readFlag("open", "true", "false");
+        boolean udp = readFlag("transport", "udp", "tcp");
         var status = firstPort("status");
-        var ordered = inOrder();
+        var ordered = orderedHosts();
         if (udp && certificates.isPresent()) {
-            throw file.wrong(
+            throw file.error(
                     file.entry("transport").orElseThrow().line(),
                     "TLS is not supported over UDP; remove transport = udp or the"
                             + " tls.* settings");
@@ -83,17 +83,17 @@ public final class ClusterReader {
                 redis());
     }
 
-    private void take(String key, Entry entry) throws BadConfigurationException {
+    private void readEntry(String key, Entry entry) throws BadConfigurationException {
         if (key.startsWith(HOST)) {
             addHost(key.substring(HOST.length()), entry);
         } else if (key.startsWith(SET)) {
             var parameter = key.substring(SET.length());
             if (parameters.replace(parameter, entry.value()) == null) {
-                throw file.unknown(
+                throw file.unknownWordError(
                         entry.line(), "parameter", parameter, code.parameters().keySet());
             }
         } else if (!KEYS.contains(key)) {
-            throw file.unknown(entry.line(), "key", key, keys());
+            throw file.unknownWordError(entry.line(), "key", key, keys());
         }
     }
 
@@ -107,17 +107,18 @@ public final class ClusterReader {
     private void addHost(String name, Entry entry) throws BadConfigurationException {
         var parts = HOST_NAME.matcher(name);
         if (!parts.matches()) {
-            throw file.wrong(
+            throw file.error(
                     entry.line(),
                     "expected a role and a number, as in host.%s0, but found host.%s"
                             .formatted(code.serverRoles().getFirst(), name));
         }
         if (!code.serverRoles().contains(parts.group(1))) {
-            throw file.unknown(entry.line(), "server role", parts.group(1), code.serverRoles());
+            throw file.unknownWordError(
+                    entry.line(), "server role", parts.group(1), code.serverRoles());
         }
         var address = address(entry);
         if (hosts.containsValue(address)) {
-            throw file.wrong(
+            throw file.error(
                     entry.line(),
                     "each server needs its own address, but another one already uses "
                             + entry.value());
@@ -129,14 +130,14 @@ public final class ClusterReader {
         var parts = ADDRESS.matcher(entry.value());
         int port = parts.matches() ? Integer.parseInt(parts.group(2)) : 0;
         if (port < 1 || port > LAST_PORT) {
-            throw file.wrong(
+            throw file.error(
                     entry.line(),
                     "expected ADDRESS:PORT, as in 127.0.0.1:7400, but found " + entry.value());
         }
         return new InetSocketAddress(parts.group(1), port);
     }
 
-    private Map<HostName, InetSocketAddress> inOrder() throws BadConfigurationException {
+    private Map<HostName, InetSocketAddress> orderedHosts() throws BadConfigurationException {
         var ordered = new LinkedHashMap<HostName, InetSocketAddress>();
         for (var role : code.serverRoles()) {
             long count = hosts.keySet().stream().filter(host -> host.role().equals(role)).count();
@@ -144,7 +145,7 @@ public final class ClusterReader {
                 var host = new HostName(role, index);
                 var address = hosts.get(host);
                 if (address == null) {
-                    throw file.wrong(
+                    throw file.error(
                             "a server is missing; add %s%s = ADDRESS:PORT".formatted(HOST, host));
                 }
                 ordered.put(host, address);
@@ -161,45 +162,49 @@ public final class ClusterReader {
             return Optional.empty();
         }
         if (certificate.isEmpty() || key.isEmpty() || authorities.isEmpty()) {
-            throw file.wrong("TLS needs all of tls.certificate, tls.key and tls.authorities");
+            throw file.error("TLS needs all of tls.certificate, tls.key and tls.authorities");
         }
         return Optional.of(new Certificates(certificate.get(), key.get(), authorities.get()));
     }
 
-    /// Whether a key has the one value, and not the other or none.
-    private boolean is(String key, String value, String other) throws BadConfigurationException {
-        var entry = file.entry(key).orElse(new Entry(other, 0));
-        if (!Set.of(value, other).contains(entry.value())) {
-            throw file.wrong(
+    /// Reads a key with two allowed values. Returns true for `trueValue`, and false for
+    /// `falseValue` or if the key is absent.
+    private boolean readFlag(String key, String trueValue, String falseValue)
+            throws BadConfigurationException {
+        var entry = file.entry(key).orElse(new Entry(falseValue, 0));
+        if (!Set.of(trueValue, falseValue).contains(entry.value())) {
+            throw file.error(
                     entry.line(),
                     "expected %s or %s, but found %s = %s"
-                            .formatted(value, other, key, entry.value()));
+                            .formatted(trueValue, falseValue, key, entry.value()));
         }
-        return entry.value().equals(value);
+        return entry.value().equals(trueValue);
     }
 
-    /// Only the protocol knows which values a parameter may have.
+    /// Validates the parameters by starting a host with them, and reports the line of the
+    /// invalid one if it can be identified.
     private void checkParameters(List<HostName> servers) throws BadConfigurationException {
         if (code.parameters().isEmpty()) {
             return;
         }
-        var all = complaint(servers, parameters);
-        if (all.isEmpty()) {
+        var error = validationError(servers, parameters);
+        if (error.isEmpty()) {
             return;
         }
         for (var entry : file.entries().entrySet()) {
             if (entry.getKey().startsWith(SET)) {
-                var one = new HashMap<>(code.parameters());
-                one.put(entry.getKey().substring(SET.length()), entry.getValue().value());
-                if (complaint(servers, one).equals(all)) {
-                    throw file.wrong(entry.getValue().line(), all.get());
+                var singleOverride = new HashMap<>(code.parameters());
+                singleOverride.put(
+                        entry.getKey().substring(SET.length()), entry.getValue().value());
+                if (validationError(servers, singleOverride).equals(error)) {
+                    throw file.error(entry.getValue().line(), error.get());
                 }
             }
         }
-        throw file.wrong(all.get());
+        throw file.error(error.get());
     }
 
-    private Optional<String> complaint(List<HostName> servers, Map<String, String> values) {
+    private Optional<String> validationError(List<HostName> servers, Map<String, String> values) {
         try {
             code.start(servers.getFirst(), servers, values);
             return Optional.empty();
@@ -215,7 +220,7 @@ public final class ClusterReader {
         }
         var text = entry.get().value();
         if (!PORT.matcher(text).matches() || Integer.parseInt(text) + hosts.size() > LAST_PORT) {
-            throw file.wrong(
+            throw file.error(
                     entry.get().line(),
                     "expected a port number, but found %s = %s".formatted(key, text));
         }
@@ -229,27 +234,27 @@ public final class ClusterReader {
             var problem = "redis needs a key-value service; ";
             var setting =
                     code.keyValueSetting()
-                            .orElseThrow(() -> file.wrong(line, problem + "remove this line"));
+                            .orElseThrow(() -> file.error(line, problem + "remove this line"));
             if (!setting.isEmpty()
                     && parameters.entrySet().stream()
                             .noneMatch(it ->
                                     setting.equalsIgnoreCase(it.getKey() + "=" + it.getValue()))) {
-                throw file.wrong(line, problem + "use " + SET + setting.replace("=", " = "));
+                throw file.error(line, problem + "use " + SET + setting.replace("=", " = "));
             }
         }
         return port;
     }
 
     /// Rejects non-loopback addresses, which require TLS or `open = true`.
-    private void checkOnlyLoopback(String cure) throws BadConfigurationException {
+    private void checkOnlyLoopback(String remedy) throws BadConfigurationException {
         for (var host : hosts.entrySet()) {
             var entry = file.entry(HOST + host.getKey());
             if (!isLoopback(host.getValue()) && entry.isPresent()) {
-                throw file.wrong(
+                throw file.error(
                         entry.get().line(),
                         ("other machines can connect to %s without authentication; %s,"
                                         + " or allow this with open = true")
-                                .formatted(host.getKey(), cure));
+                                .formatted(host.getKey(), remedy));
             }
         }
     }

@@ -60,10 +60,10 @@ public final class ConfigurationFile {
         var configuration = new ConfigurationFile(file, new LinkedHashMap<>());
         var lines =
                 text.replaceFirst("^" + BYTE_ORDER_MARK, "").lines().map(String::strip).toList();
-        for (int at = 0; at < lines.size(); at++) {
-            var line = lines.get(at);
+        for (int i = 0; i < lines.size(); i++) {
+            var line = lines.get(i);
             if (!line.isEmpty() && !line.startsWith("#")) {
-                configuration.add(line, at + 1);
+                configuration.add(line, i + 1);
             }
         }
         return configuration;
@@ -72,19 +72,19 @@ public final class ConfigurationFile {
     private void add(String line, int number) throws BadConfigurationException {
         int equals = line.indexOf('=');
         if (equals < 1) {
-            throw wrong(number, "expected KEY = VALUE, found: " + line);
+            throw error(number, "expected KEY = VALUE, found: " + line);
         }
         var key = line.substring(0, equals).strip();
         var value = line.substring(equals + 1).strip();
         if (value.isEmpty()) {
-            throw wrong(number, "missing value; add one or remove the key " + key);
+            throw error(number, "missing value; add one or remove the key " + key);
         }
-        var before = entries.putIfAbsent(key, new Entry(value, number));
-        if (before != null) {
-            throw wrong(
+        var previous = entries.putIfAbsent(key, new Entry(value, number));
+        if (previous != null) {
+            throw error(
                     number,
                     "%s is already set on line %d; remove one of the lines"
-                            .formatted(key, before.line));
+                            .formatted(key, previous.line));
         }
     }
 
@@ -109,7 +109,7 @@ public final class ConfigurationFile {
             var other =
                     existing(text).filter(path -> !text.isEmpty() && !path.equals(literal.get()));
             if (other.isPresent()) {
-                throw wrong(
+                throw error(
                         entry.line,
                         "%s is ambiguous: both %s and %s exist. Move the unused one away."
                                 .formatted(key, literal.get(), other.get()));
@@ -117,14 +117,14 @@ public final class ConfigurationFile {
             return literal;
         }
         if (text.isEmpty() || "\"'~".indexOf(text.charAt(0)) >= 0) {
-            throw wrong(
+            throw error(
                     entry.line,
                     "invalid path: %s. Write PATH, \"PATH\" or ~/PATH.".formatted(entry.value));
         }
         try {
             return Optional.of(resolve(text));
         } catch (InvalidPathException e) {
-            throw wrong(
+            throw error(
                     entry.line, "invalid path: %s. Choose another name.".formatted(e.getReason()));
         }
     }
@@ -150,20 +150,20 @@ public final class ConfigurationFile {
         return file.toAbsolutePath().resolveSibling(path).normalize();
     }
 
-    BadConfigurationException wrong(int line, String what) {
-        return new BadConfigurationException("%s:%d: %s".formatted(file, line, what));
+    BadConfigurationException error(int line, String message) {
+        return new BadConfigurationException("%s:%d: %s".formatted(file, line, message));
     }
 
-    BadConfigurationException wrong(String what) {
-        return new BadConfigurationException("%s: %s".formatted(file, what));
+    BadConfigurationException error(String message) {
+        return new BadConfigurationException("%s: %s".formatted(file, message));
     }
 
-    /// An error that names the known word that was probably meant.
-    BadConfigurationException unknown(
-            int line, String what, String word, Collection<String> known) {
+    /// Returns an error for an unknown word, which suggests the most similar known one.
+    BadConfigurationException unknownWordError(
+            int line, String kind, String word, Collection<String> known) {
         var nearest = known.stream().min(comparingInt(other -> distance(word, other)));
         var hint = nearest.map(", did you mean %s?"::formatted).orElse("");
-        return wrong(line, "unknown %s %s%s".formatted(what, word, hint));
+        return error(line, "unknown %s %s%s".formatted(kind, word, hint));
     }
 
     /// Returns the Levenshtein distance.

@@ -16,7 +16,7 @@ public final class Backlog {
     private final long capacity;
 
     /// Messages below this number may have been transmitted, and must keep their numbers.
-    private long unsent;
+    private long firstUnsent;
 
     /// After an overflow, the number under which each new message replaces the previous one.
     private long overflow = NONE;
@@ -25,16 +25,17 @@ public final class Backlog {
         this.host = host;
         this.peer = peer;
         this.capacity = capacity;
-        unsent = peer.outbox.end();
+        firstUnsent = peer.outbox.end();
     }
 
     /// Starts over after the messages were renumbered for a replacement of the peer.
     void reset() {
-        unsent = peer.outbox.end();
+        firstUnsent = peer.outbox.end();
         overflow = NONE;
     }
 
-    /// A large message needs time to arrive, even if another one follows it.
+    /// Returns the queue's limit in bytes. It is at least twice the largest message, so that
+    /// a large message is not dropped as soon as another follows it.
     private long limit() {
         return Math.max(capacity, 2 * peer.outbox.largest());
     }
@@ -49,7 +50,7 @@ public final class Backlog {
     }
 
     void transmitted(long end) {
-        unsent = Math.max(unsent, end);
+        firstUnsent = Math.max(firstUnsent, end);
     }
 
     /// Drops the messages that do not fit, and returns their count.
@@ -60,7 +61,8 @@ public final class Backlog {
         }
         if (overflow == NONE && exceeds(1)) {
             overflow = outbox.end();
-            for (long bytes = outbox.bytesBehindFirst(); bytes > limit() && overflow > unsent; ) {
+            for (long bytes = outbox.bytesBehindFirst();
+                    bytes > limit() && overflow > firstUnsent; ) {
                 overflow--;
                 bytes -= Outbox.cost(outbox.get(overflow));
             }

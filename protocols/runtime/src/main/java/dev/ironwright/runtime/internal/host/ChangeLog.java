@@ -7,17 +7,17 @@ import java.nio.ByteBuffer;
 /// Buffers a host's journal records until they are written. [JournalRecordType] defines the format.
 public final class ChangeLog {
 
-    private static final int KEPT_BYTES = 1 << 20;
+    private static final int MAX_REUSED_BYTES = 1 << 20;
 
     private ByteWriter bytes = new ByteWriter(1 << 12);
-    private ByteWriter taken = new ByteWriter(1 << 12);
+    private ByteWriter drained = new ByteWriter(1 << 12);
     private long time;
-    private long acts;
+    private long actionRounds;
 
     /// Clears the buffer and sets the base time.
     void begin(long now) {
         bytes.clear();
-        acts = 0;
+        actionRounds = 0;
         time = now;
     }
 
@@ -27,9 +27,9 @@ public final class ChangeLog {
     }
 
     ByteWriter add(JournalRecordType change, long now) {
-        if (acts > 0) {
-            bytes.put(JournalRecordType.ACTED.code).putNumber(acts);
-            acts = 0;
+        if (actionRounds > 0) {
+            bytes.put(JournalRecordType.ACTION_ROUNDS.code).putNumber(actionRounds);
+            actionRounds = 0;
         }
         if (now != time) {
             bytes.put(JournalRecordType.TIME.code).putNumber(now - time);
@@ -39,16 +39,16 @@ public final class ChangeLog {
     }
 
     /// Merges consecutive action rounds with the same time into one record.
-    void addAct(long now) {
+    void addActionRound(long now) {
         if (now != time) {
-            add(JournalRecordType.ACTED, now).putNumber(1);
+            add(JournalRecordType.ACTION_ROUNDS, now).putNumber(1);
         } else {
-            acts++;
+            actionRounds++;
         }
     }
 
     public boolean isEmpty() {
-        return bytes.size() == 0 && acts == 0;
+        return bytes.size() == 0 && actionRounds == 0;
     }
 
     public int size() {
@@ -59,14 +59,14 @@ public final class ChangeLog {
     /// call.
     public ByteBuffer take(long sent) {
         add(JournalRecordType.SENT, time).putNumber(sent);
-        var all = bytes;
-        bytes = taken.size() > KEPT_BYTES ? new ByteWriter(1 << 12) : taken;
+        var filled = bytes;
+        bytes = drained.size() > MAX_REUSED_BYTES ? new ByteWriter(1 << 12) : drained;
         bytes.clear();
-        taken = all;
+        drained = filled;
         return lastTaken();
     }
 
     public ByteBuffer lastTaken() {
-        return taken.view();
+        return drained.view();
     }
 }

@@ -71,7 +71,7 @@ final class Chunks {
         int length = in.readInt();
         int offset = in.readInt();
         var chunk = in.readBytes();
-        if (length > Link.MOST_BYTES || chunk.length > length - offset) {
+        if (length > Link.MAX_MESSAGE_BYTES || chunk.length > length - offset) {
             throw new IOException(
                     "the chunk at offset %d is invalid for a message of %d bytes"
                             .formatted(offset, length));

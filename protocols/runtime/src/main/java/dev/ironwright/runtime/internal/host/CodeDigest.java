@@ -205,7 +205,8 @@ public final class CodeDigest {
         };
     }
 
-    /// Avoids the descriptors' `toString`, whose format may change with the JDK.
+    /// Formats a constant without the descriptors' `toString`, whose format may change with
+    /// the JDK.
     private static String constant(ConstantDesc constant) {
         return switch (constant) {
             case ClassDesc it -> it.descriptorString();

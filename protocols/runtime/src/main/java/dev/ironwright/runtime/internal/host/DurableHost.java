@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 public final class DurableHost {
 
     private final HostSetup setup;
-    private final List<Peer> all = new ArrayList<>();
+    private final List<Peer> allPeers = new ArrayList<>();
     private final Map<HostName, Peer> peers = new HashMap<>();
     private final Peer self;
     private final ChangeLog log = new ChangeLog();
@@ -33,7 +33,7 @@ public final class DurableHost {
     /// Whether running the host's actions might let it accept a packet that it just skipped.
     private boolean mayHaveWork;
 
-    final WaitingPackets waiting = new WaitingPackets();
+    final DeferredPackets deferred = new DeferredPackets();
     public final ReplayDigests digests = new ReplayDigests();
     public Host host;
     public long time;
@@ -46,10 +46,10 @@ public final class DurableHost {
     public DurableHost(HostSetup setup) {
         this.setup = setup;
         for (var name : setup.hosts()) {
-            all.add(new Peer(name, all.size()));
-            peers.put(name, all.getLast());
+            allPeers.add(new Peer(name, allPeers.size()));
+            peers.put(name, allPeers.getLast());
         }
-        self = all.get(setup.hosts().indexOf(setup.self()));
+        self = allPeers.get(setup.hosts().indexOf(setup.self()));
         host = setup.start();
         drain();
         digests.takeOutput();
@@ -57,7 +57,7 @@ public final class DurableHost {
 
     /// Starts over with the parameters of a journal, before that journal is replayed.
     void reset(HostSetup previous) {
-        all.forEach(peer -> peer.outbox.restore(1, List.of()));
+        allPeers.forEach(peer -> peer.outbox.restore(1, List.of()));
         replies.clear();
         sent = 0;
         host = previous.start();
@@ -76,7 +76,7 @@ public final class DurableHost {
 
     /// Returns all servers, including this one, in configuration order.
     public List<Peer> peers() {
-        return all;
+        return allPeers;
     }
 
     public @Nullable Peer peer(HostName name) {
@@ -96,14 +96,14 @@ public final class DurableHost {
         var peer = peers.get(source);
         var reception = offer(source, message);
         switch (reception) {
-            case TAKEN -> append(JournalRecordType.TAKEN, peer, source).putBytes(message);
+            case TAKEN -> append(JournalRecordType.CONSUMED, peer, source).putBytes(message);
             case SKIPPED -> {
-                append(JournalRecordType.KEPT, peer, source).putBytes(message);
-                waiting.add(source, message, time);
+                append(JournalRecordType.DEFERRED, peer, source).putBytes(message);
+                deferred.add(source, message, time);
             }
             case MALFORMED -> {
                 if (peer != null) {
-                    append(JournalRecordType.PASSED_OVER, peer);
+                    append(JournalRecordType.MALFORMED, peer);
                 }
             }
         }
@@ -119,7 +119,7 @@ public final class DurableHost {
                 host instanceof SessionHost
                         && !setup.code().toleratesDuplicates()
                         && SessionEnvelope.of(message) != null;
-        if (setup.code().ordered() && !isSessionFrame && waiting.holds(source)) {
+        if (setup.code().ordered() && !isSessionFrame && deferred.containsFrom(source)) {
             return Reception.SKIPPED;
         }
         var reception = host.receive(source, message, time);
@@ -132,16 +132,16 @@ public final class DurableHost {
     }
 
     /// Delivers the next self-addressed message.
-    Reception receiveOwn() {
+    Reception receiveFromSelf() {
         var message = self.outbox.get(self.outbox.first());
         var reception = offer(self.name, message);
         switch (reception) {
-            case TAKEN -> log.add(JournalRecordType.OWN_TAKEN, time);
+            case TAKEN -> log.add(JournalRecordType.SELF_CONSUMED, time);
             case SKIPPED -> {
-                log.add(JournalRecordType.OWN_KEPT, time);
-                waiting.add(self.name, message, time);
+                log.add(JournalRecordType.SELF_DEFERRED, time);
+                deferred.add(self.name, message, time);
             }
-            case MALFORMED -> append(JournalRecordType.PASSED_OVER, self);
+            case MALFORMED -> append(JournalRecordType.MALFORMED, self);
         }
         self.outbox.removeBefore(self.outbox.first() + 1);
         return reception;
@@ -149,14 +149,14 @@ public final class DurableHost {
 
     /// Redelivers a deferred packet.
     Reception retry(int index) {
-        var packet = waiting.get(index);
+        var packet = deferred.get(index);
         var reception = host.receive(packet.source, packet.message, time);
         switch (reception) {
             case TAKEN -> {
                 log.add(JournalRecordType.RETRIED, time).putNumber(index);
-                waiting.remove(index);
+                deferred.remove(index);
             }
-            case SKIPPED -> waiting.postpone(packet, time);
+            case SKIPPED -> deferred.postpone(packet, time);
             case MALFORMED -> dropDeferred(index);
         }
         return reception;
@@ -164,15 +164,15 @@ public final class DurableHost {
 
     /// Drops a deferred packet.
     void dropDeferred(int index) {
-        log.add(JournalRecordType.FORGOTTEN, time).putNumber(index);
-        waiting.remove(index);
+        log.add(JournalRecordType.DEFERRED_DROPPED, time).putNumber(index);
+        deferred.remove(index);
     }
 
     /// Runs one round of the actions that need no packet.
     boolean act() {
         boolean acted = host.act(time);
         if (acted) {
-            log.addAct(time);
+            log.addActionRound(time);
         }
         mayHaveWork = acted;
         return acted;
@@ -189,7 +189,7 @@ public final class DurableHost {
         for (var message : messages) {
             var peer = peers.get(message.to());
             digests.add(message, peer != null);
-            if (message.message().length > Link.MOST_BYTES) {
+            if (message.message().length > Link.MAX_MESSAGE_BYTES) {
                 oversized++;
             } else if (peer == null) {
                 replies.add(message);
@@ -208,21 +208,21 @@ public final class DurableHost {
 
     /// Removes and returns the pending messages to clients.
     public List<Host.Sent> takeReplies() {
-        var taken = replies;
+        var result = replies;
         replies = new ArrayList<>();
-        return taken;
+        return result;
     }
 
     /// Returns and resets the count of messages dropped for their size.
     public long takeOversized() {
-        long taken = oversized;
+        long result = oversized;
         oversized = 0;
-        return taken;
+        return result;
     }
 
     /// Records a peer's incarnation when it first becomes known.
     void learnIncarnation(Peer peer, long incarnation) {
-        append(JournalRecordType.MET, peer).putLong(incarnation);
+        append(JournalRecordType.INCARNATION_LEARNED, peer).putLong(incarnation);
         peer.incarnation = incarnation;
     }
 
@@ -276,8 +276,8 @@ public final class DurableHost {
 
     /// Admits only this incarnation of a peer, and discards the packets from and to its predecessor.
     public void fence(Peer peer, long incarnation) {
-        for (int index = waiting.size() - 1; index >= 0; index--) {
-            if (waiting.get(index).source.equals(peer.name)) {
+        for (int index = deferred.size() - 1; index >= 0; index--) {
+            if (deferred.get(index).source.equals(peer.name)) {
                 dropDeferred(index);
             }
         }

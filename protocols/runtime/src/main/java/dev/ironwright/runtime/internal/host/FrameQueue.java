@@ -13,18 +13,18 @@ public final class FrameQueue {
     public record Frame(HostName source, byte[] bytes) {}
 
     private final Queue<Frame> frames = new ArrayDeque<>();
-    private final int mostFrames;
-    private final long mostBytes;
+    private final int maxFrames;
+    private final long maxBytes;
     private long bytes;
 
-    public FrameQueue(int mostFrames, long mostBytes) {
-        this.mostFrames = mostFrames;
-        this.mostBytes = mostBytes;
+    public FrameQueue(int maxFrames, long maxBytes) {
+        this.maxFrames = maxFrames;
+        this.maxBytes = maxBytes;
     }
 
     /// Adds a frame unless the queue is full. An empty queue accepts a frame of any size.
     public boolean offer(HostName source, byte[] frame) {
-        if (frames.size() >= mostFrames || (bytes > 0 && bytes + frame.length > mostBytes)) {
+        if (frames.size() >= maxFrames || (bytes > 0 && bytes + frame.length > maxBytes)) {
             return false;
         }
         bytes += frame.length;

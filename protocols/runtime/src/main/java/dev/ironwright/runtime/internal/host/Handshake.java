@@ -29,15 +29,15 @@ public final class Handshake {
     /// The peer's connection ID, or 0 if unknown.
     private int peerConnection;
 
-    private long claimed;
-    private boolean heard;
-    private boolean refused;
-    private long helloAt = Long.MAX_VALUE;
+    private long claimedIncarnation;
+    private boolean complete;
+    private boolean rejectionReported;
+    private long nextHelloAt = Long.MAX_VALUE;
 
     /// The peer's known progress when this connection opened.
-    private long acknowledgedThen;
+    private long acknowledgedAtOpen;
 
-    private long receivedThen;
+    private long receivedAtOpen;
 
     public Handshake(DurableHost host, Peer peer, long incarnation, LoopOptions options) {
         this.host = host;
@@ -50,24 +50,24 @@ public final class Handshake {
     void begin() {
         connection = ThreadLocalRandom.current().nextInt() | 1;
         peerConnection = 0;
-        heard = false;
-        refused = false;
-        helloAt = host.time;
-        acknowledgedThen = peer.acknowledged;
-        receivedThen = peer.received;
+        complete = false;
+        rejectionReported = false;
+        nextHelloAt = host.time;
+        acknowledgedAtOpen = peer.acknowledged;
+        receivedAtOpen = peer.received;
     }
 
     boolean isComplete() {
-        return heard;
+        return complete;
     }
 
     /// Returns true if a frame belongs to this connection. A stale ID triggers a new hello,
     /// because the peer may have acted on an old one.
     boolean isCurrent(int echo) {
         if (echo != connection && connection != 0) {
-            helloAt = host.time;
+            nextHelloAt = host.time;
         }
-        return heard && echo == connection;
+        return complete && echo == connection;
     }
 
     /// Returns the peer's connection ID, which every frame to it must echo.
@@ -76,16 +76,18 @@ public final class Handshake {
     }
 
     boolean isHelloDue() {
-        return helloAt <= host.time;
+        return nextHelloAt <= host.time;
     }
 
     Hello nextHello() {
-        helloAt = heard ? Long.MAX_VALUE : host.time + RETRY_MILLIS;
-        boolean replaced = claimed != peer.incarnation && options.admitted().contains(claimed);
+        nextHelloAt = complete ? Long.MAX_VALUE : host.time + RETRY_MILLIS;
+        boolean replaced =
+                claimedIncarnation != peer.incarnation
+                        && options.admitted().contains(claimedIncarnation);
         return new Hello(
                 connection,
                 peerConnection,
-                heard,
+                complete,
                 incarnation,
                 replaced ? 0 : peer.incarnation,
                 replaced ? 0 : peer.outbox.end() - 1,
@@ -101,16 +103,16 @@ public final class Handshake {
         if (connection == 0) {
             return false;
         }
-        claimed = hello.incarnation();
+        claimedIncarnation = hello.incarnation();
         if (hello.connection() != peerConnection) {
             peerConnection = hello.connection();
-            heard = false;
+            complete = false;
         }
         if (hello.echo() != connection) {
-            helloAt = host.time;
+            nextHelloAt = host.time;
             return false;
         }
-        boolean completes = !heard;
+        boolean completes = !complete;
         if (completes) {
             if (!isCompatible(hello)) {
                 return false;
@@ -119,15 +121,16 @@ public final class Handshake {
             if (!isAccepted(hello)) {
                 return false;
             }
-            heard = true;
+            complete = true;
             learnMembers(hello.profile());
             ServerLog.info(options.reports(), "connected to " + peer.name);
         }
-        helloAt = hello.heard() ? Long.MAX_VALUE : host.time;
+        nextHelloAt = hello.complete() ? Long.MAX_VALUE : host.time;
         return completes;
     }
 
-    /// A foreign server's claims about this one do not count, unless a majority is foreign.
+    /// Returns whether the peer has this server's cluster, code and parameters, and rejects
+    /// it otherwise. Stops this server if a majority belongs to another cluster.
     private boolean isCompatible(Hello hello) {
         var profile = PeerProfile.of(host, incarnation);
         peer.foreign =
@@ -142,11 +145,12 @@ public final class Handshake {
                 peer.foreign
                         ? Optional.of("its data directory belongs to another cluster.")
                         : profile.mismatch(hello.profile());
-        problem.ifPresent(why -> reject("%s is rejected: %s".formatted(peer.name, why)));
+        problem.ifPresent(reason -> reject("%s is rejected: %s".formatted(peer.name, reason)));
         return problem.isEmpty();
     }
 
-    /// Lets this server recognize a lost disk even of a member that it has never met.
+    /// Adopts the incarnations that the peer knows, so that this server can detect the lost
+    /// disk of a member that it has never been connected to.
     private void learnMembers(PeerProfile profile) {
         for (var member : host.peers()) {
             long known =
@@ -160,12 +164,12 @@ public final class Handshake {
     }
 
     private void checkOwnDataLoss(Hello hello) {
-        if (hello.met() != 0 && hello.met() != incarnation) {
+        if (hello.receiverIncarnation() != 0 && hello.receiverIncarnation() != incarnation) {
             throw new HostStoppedException(
                     ("this server has lost data: %s expects its data directory to have ID %016x,"
                          + " not %016x. Start it with the directory that has that ID, or rebuild"
                          + " that with the replace command.")
-                            .formatted(peer.name, hello.met(), incarnation));
+                            .formatted(peer.name, hello.receiverIncarnation(), incarnation));
         }
         boolean known = hello.incarnation() == peer.incarnation;
         if (known
@@ -194,23 +198,23 @@ public final class Handshake {
                                     + " data directory, or rebuild that with the replace command.")
                             .formatted(hello.incarnation(), peer.incarnation));
         }
-        if (hello.received() < acknowledgedThen || hello.sent() < receivedThen) {
+        if (hello.received() < acknowledgedAtOpen || hello.sent() < receivedAtOpen) {
             return rejectForDataLoss(
                     "its data directory is an old copy. Start it with the newest one.");
         }
         return true;
     }
 
-    private boolean rejectForDataLoss(String why) {
-        reject("%s has lost data and is rejected: %s".formatted(peer.name, why));
+    private boolean rejectForDataLoss(String reason) {
+        reject("%s has lost data and is rejected: %s".formatted(peer.name, reason));
         return false;
     }
 
     /// Reports a rejection once per connection.
     private void reject(String report) {
-        if (!refused) {
-            refused = true;
-            helloAt = host.time;
+        if (!rejectionReported) {
+            rejectionReported = true;
+            nextHelloAt = host.time;
             options.reports().accept(report);
         }
     }

@@ -10,9 +10,9 @@ import java.io.IOException;
 ///
 /// @param connection the sender's random ID for this connection
 /// @param echo the receiver's connection ID, which shows that the hello is fresh; 0 if unknown
-/// @param heard whether the sender has completed the handshake and needs no reply
+/// @param complete whether the sender has completed the handshake and needs no reply
 /// @param incarnation the ID of the sender's data directory
-/// @param met the receiver's incarnation as known to the sender, or 0
+/// @param receiverIncarnation the receiver's incarnation as known to the sender, or 0
 /// @param sent the number of the last message sent to the receiver
 /// @param received the number of the last message received from it
 /// @param acknowledged the number of the last message that it has acknowledged
@@ -20,9 +20,9 @@ import java.io.IOException;
 record Hello(
         int connection,
         int echo,
-        boolean heard,
+        boolean complete,
         long incarnation,
-        long met,
+        long receiverIncarnation,
         long sent,
         long received,
         long acknowledged,
@@ -37,9 +37,9 @@ record Hello(
                 .put(VERSION)
                 .putInt(connection)
                 .putInt(echo)
-                .put(heard ? 1 : 0)
+                .put(complete ? 1 : 0)
                 .putLong(incarnation)
-                .putLong(met)
+                .putLong(receiverIncarnation)
                 .putNumber(sent)
                 .putNumber(received)
                 .putNumber(acknowledged)

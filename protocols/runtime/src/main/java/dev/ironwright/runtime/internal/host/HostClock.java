@@ -12,7 +12,7 @@ public final class HostClock {
     private static final long MAX_INTERVAL = Duration.ofMinutes(1).toMillis();
 
     /// The start of 2026. An earlier time belongs to a new host or a clock that was never set.
-    private static final long EARLIEST = 1_767_225_600_000L;
+    private static final long EARLIEST_VALID_TIME = 1_767_225_600_000L;
 
     private long previous = Long.MAX_VALUE;
 
@@ -21,6 +21,8 @@ public final class HostClock {
         long interval = now > previous ? Math.min(now - previous, MAX_INTERVAL) : 0;
         previous = now;
         long behind = now - hostTime;
-        return behind > 0 && (behind <= MAX_JUMP || hostTime < EARLIEST) ? behind : interval;
+        return behind > 0 && (behind <= MAX_JUMP || hostTime < EARLIEST_VALID_TIME)
+                ? behind
+                : interval;
     }
 }

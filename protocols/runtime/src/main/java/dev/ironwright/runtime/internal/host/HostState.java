@@ -32,9 +32,9 @@ public record HostState(
             List<byte[]> messages) {}
 
     static Supplier<byte[]> of(DurableHost durable) {
-        var waiting = new ArrayList<Host.Sent>(durable.waiting.size());
-        for (int place = 0; place < durable.waiting.size(); place++) {
-            var packet = durable.waiting.get(place);
+        var waiting = new ArrayList<Host.Sent>(durable.deferred.size());
+        for (int i = 0; i < durable.deferred.size(); i++) {
+            var packet = durable.deferred.get(i);
             waiting.add(new Host.Sent(packet.source, packet.message));
         }
         var links = durable.peers().stream().map(HostState::link).toList();
@@ -74,7 +74,7 @@ public record HostState(
         long sent = in.readNumber();
         var host = in.readBytes();
         var waiting = new ArrayList<Host.Sent>();
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int remaining = in.readInt(); remaining > 0; remaining--) {
             waiting.add(new Host.Sent(in.readName(), in.readBytes()));
         }
         var links = new ArrayList<Link>();
@@ -87,7 +87,7 @@ public record HostState(
                             in.readNumber(),
                             in.readNumber(),
                             messages));
-            for (int left = in.readInt(); left > 0; left--) {
+            for (int remaining = in.readInt(); remaining > 0; remaining--) {
                 messages.add(in.readBytes());
             }
         }
@@ -99,7 +99,7 @@ public record HostState(
         to.time = state.time;
         to.sent = state.sent;
         to.host = setup.restore(state.host.get());
-        state.waiting.forEach(packet -> to.waiting.add(packet.to(), packet.message(), to.time));
+        state.waiting.forEach(packet -> to.deferred.add(packet.to(), packet.message(), to.time));
         for (var peer : to.peers()) {
             var link = state.links.get(peer.index);
             peer.incarnation = link.incarnation;

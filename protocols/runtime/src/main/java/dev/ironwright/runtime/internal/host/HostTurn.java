@@ -15,21 +15,21 @@ import java.util.HashSet;
 public final class HostTurn {
 
     /// Limits the rounds per turn, so that an always-enabled action cannot starve I/O.
-    private static final int ROUNDS = 64;
+    private static final int MAX_ROUNDS = 64;
 
     /// After this many consecutive turns hit the round limit, turns run at the idle rate.
     private static final int MAX_BUSY_TURNS = 100;
 
     /// The limits on deferred packets if the protocol tolerates loss.
-    private static final int PACKETS = 1000;
+    private static final int MAX_DEFERRED_PACKETS = 1000;
 
-    private static final long BYTES = 4L << 20;
+    private static final long MAX_DEFERRED_BYTES = 4L << 20;
 
     private final DurableHost host;
     private final HostCode code;
     private final LoopOptions options;
     private final Counters counters;
-    private int unsettled;
+    private int busyTurns;
 
     public HostTurn(DurableHost host, HostCode code, LoopOptions options, Counters counters) {
         this.host = host;
@@ -43,48 +43,48 @@ public final class HostTurn {
     /// @param changed whether packets were delivered earlier in this turn
     /// @return true if another turn should follow immediately
     public boolean runUntilIdle(boolean changed) {
-        boolean news = host.drain() || changed;
-        for (int round = 0; round < ROUNDS; round++) {
-            boolean moved = receiveOwn();
-            moved |= host.act();
-            moved |= host.drain();
-            moved |= retry(news || moved);
-            if (!moved) {
-                unsettled = 0;
+        boolean hasChanged = host.drain() || changed;
+        for (int round = 0; round < MAX_ROUNDS; round++) {
+            boolean progressed = receiveFromSelf();
+            progressed |= host.act();
+            progressed |= host.drain();
+            progressed |= retry(hasChanged || progressed);
+            if (!progressed) {
+                busyTurns = 0;
                 return false;
             }
-            news = false;
+            hasChanged = false;
         }
         host.drain(); // A frame accounts for all messages of its steps.
-        unsettled++;
-        return !host.self().outbox.isEmpty() || unsettled < MAX_BUSY_TURNS;
+        busyTurns++;
+        return !host.self().outbox.isEmpty() || busyTurns < MAX_BUSY_TURNS;
     }
 
-    private boolean receiveOwn() {
-        var own = host.self().outbox;
-        long end = Math.min(own.end(), own.first() + options.packetsPerTurn());
-        boolean taken = false;
-        while (own.first() < end) {
-            taken |= host.receiveOwn() == Reception.TAKEN;
+    private boolean receiveFromSelf() {
+        var selfAddressed = host.self().outbox;
+        long end = Math.min(selfAddressed.end(), selfAddressed.first() + options.packetsPerTurn());
+        boolean consumed = false;
+        while (selfAddressed.first() < end) {
+            consumed |= host.receiveFromSelf() == Reception.TAKEN;
         }
-        return taken;
+        return consumed;
     }
 
     private boolean retry(boolean changed) {
-        var waiting = host.waiting;
-        var due = waiting.due(changed, host.time);
+        var deferred = host.deferred;
+        var due = deferred.due(changed, host.time);
         if (due.isEmpty()) {
             return false;
         }
-        boolean taken = false;
+        boolean consumed = false;
         var heldBack = new HashSet<HostName>();
-        for (var packet : code.ordered() ? waiting.all() : due) {
+        for (var packet : code.ordered() ? deferred.all() : due) {
             if (heldBack.contains(packet.source)) {
                 continue;
             }
-            int index = waiting.index(packet);
+            int index = deferred.index(packet);
             switch (host.retry(index)) {
-                case TAKEN -> taken = true;
+                case TAKEN -> consumed = true;
                 case MALFORMED -> counters.add(Count.MALFORMED);
                 case SKIPPED -> {
                     if (code.ordered()) {
@@ -96,8 +96,8 @@ public final class HostTurn {
                 }
             }
         }
-        limit();
-        return taken;
+        limitDeferred();
+        return consumed;
     }
 
     private void dropDeferred(int index) {
@@ -105,28 +105,28 @@ public final class HostTurn {
         counters.add(Count.SKIPPED_FORGOTTEN);
     }
 
-    private void limit() {
-        var waiting = host.waiting;
+    private void limitDeferred() {
+        var deferred = host.deferred;
         if (!code.toleratesLoss()) {
             // A client retransmits a packet that it still needs.
-            for (int i = 0; i < waiting.size() && waiting.bytes() > options.bytesPerPeer(); ) {
-                if (host.peer(waiting.get(i).source) == null) {
+            for (int i = 0; i < deferred.size() && deferred.bytes() > options.bytesPerPeer(); ) {
+                if (host.peer(deferred.get(i).source) == null) {
                     dropDeferred(i);
                 } else {
                     i++;
                 }
             }
-            if (waiting.bytes() > options.bytesPerPeer()) {
+            if (deferred.bytes() > options.bytesPerPeer()) {
                 throw new HostStoppedException(
                         ("no action accepts %d queued packets, whose %d bytes exceed the limit of"
                              + " %d. The protocol does not tolerate loss, so add an action that"
                              + " consumes them.")
                                 .formatted(
-                                        waiting.size(), waiting.bytes(), options.bytesPerPeer()));
+                                        deferred.size(), deferred.bytes(), options.bytesPerPeer()));
             }
             return;
         }
-        while (waiting.size() > PACKETS || waiting.bytes() > BYTES) {
+        while (deferred.size() > MAX_DEFERRED_PACKETS || deferred.bytes() > MAX_DEFERRED_BYTES) {
             dropDeferred(0);
         }
     }

@@ -12,23 +12,23 @@ enum JournalRecordType {
     /// Milliseconds: the host's clock advanced.
     TIME(1),
     /// Source, message: an action consumed a packet.
-    TAKEN(2),
+    CONSUMED(2),
     /// Source, message: no action accepted a packet, so it was deferred.
-    KEPT(3),
+    DEFERRED(3),
     /// Server: its next message was malformed.
-    PASSED_OVER(4),
+    MALFORMED(4),
     /// An action consumed the next self-addressed message.
-    OWN_TAKEN(5),
+    SELF_CONSUMED(5),
     /// The next self-addressed message was deferred.
-    OWN_KEPT(6),
+    SELF_DEFERRED(6),
     /// Index: an action consumed this deferred packet.
     RETRIED(7),
     /// Index: this deferred packet was dropped.
-    FORGOTTEN(8),
+    DEFERRED_DROPPED(8),
     /// Count: rounds of the actions that need no packet.
-    ACTED(9),
+    ACTION_ROUNDS(9),
     /// Server, 8 bytes: its incarnation became known.
-    MET(10),
+    INCARNATION_LEARNED(10),
     /// Server, 8 bytes: a new incarnation replaced it, and sequence numbers restart.
     ADMITTED(11),
     /// Server, number: it has persisted all messages up to this number.

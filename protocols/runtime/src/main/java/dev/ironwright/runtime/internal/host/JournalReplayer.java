@@ -93,15 +93,15 @@ final class JournalReplayer implements Journal.Replay {
     private void apply(JournalRecordType change, ByteReader in) throws IOException {
         switch (change) {
             case TIME -> durable.advance(in.readNumber());
-            case TAKEN -> expect(Reception.TAKEN, receive(in));
-            case KEPT -> expect(Reception.SKIPPED, receive(in));
-            case PASSED_OVER -> skipMalformed(peer(in));
-            case OWN_TAKEN -> expect(Reception.TAKEN, durable.receiveOwn());
-            case OWN_KEPT -> expect(Reception.SKIPPED, durable.receiveOwn());
+            case CONSUMED -> expect(Reception.TAKEN, receive(in));
+            case DEFERRED -> expect(Reception.SKIPPED, receive(in));
+            case MALFORMED -> skipMalformed(peer(in));
+            case SELF_CONSUMED -> expect(Reception.TAKEN, durable.receiveFromSelf());
+            case SELF_DEFERRED -> expect(Reception.SKIPPED, durable.receiveFromSelf());
             case RETRIED -> expect(Reception.TAKEN, durable.retry(in.readInt()));
-            case FORGOTTEN -> durable.dropDeferred(in.readInt());
-            case ACTED -> act(in.readNumber());
-            case MET -> durable.learnIncarnation(peer(in), in.readLong());
+            case DEFERRED_DROPPED -> durable.dropDeferred(in.readInt());
+            case ACTION_ROUNDS -> act(in.readNumber());
+            case INCARNATION_LEARNED -> durable.learnIncarnation(peer(in), in.readLong());
             case ADMITTED -> durable.admit(peer(in), in.readLong());
             case ACKNOWLEDGED -> durable.acknowledge(peer(in), in.readNumber());
             case LOST -> durable.dropQueuedBefore(peer(in), in.readNumber());
@@ -111,7 +111,7 @@ final class JournalReplayer implements Journal.Replay {
                     verify(
                             "state",
                             in.readFixedInt(),
-                            ReplayDigests.unordered(ReplayDigests.encode(durable.host)));
+                            ReplayDigests.unorderedHash(ReplayDigests.encode(durable.host)));
             case SUPERSEDED -> durable.supersede(peer(in), in.readNumber());
             case SENT -> expect(in.readNumber(), durable.sent);
         }
@@ -155,12 +155,12 @@ final class JournalReplayer implements Journal.Replay {
         }
     }
 
-    private static void expect(Object was, Object is) throws IOException {
-        if (!was.equals(is)) {
+    private static void expect(Object expected, Object actual) throws IOException {
+        if (!expected.equals(actual)) {
             throw new IOException(
                     ("replaying the journal diverged from the original run: expected %s but got %s."
                                     + " Start the server with the code that wrote the journal.")
-                            .formatted(was, is));
+                            .formatted(expected, actual));
         }
     }
 }

@@ -45,18 +45,18 @@ public final class Link {
     public static final long WINDOW_BYTES = 4L << 20;
 
     /// How long an acknowledgement waits to be piggybacked, in milliseconds.
-    private static final long ACKNOWLEDGE_AFTER = 10;
+    private static final long ACK_DELAY_MILLIS = 10;
 
     /// The delays before the first and later reports of a gap, in milliseconds.
     private static final long REORDER_MILLIS = 10;
 
-    private static final long REMIND_AFTER = 100;
+    private static final long GAP_REPORT_INTERVAL_MILLIS = 100;
 
     /// The assumed bandwidth, which extends the timeout for large transfers.
     private static final long BYTES_PER_MILLI = 10_000;
 
     /// The maximum message size. Larger messages are dropped.
-    public static final int MOST_BYTES = TcpTransport.SERVER_FRAME - (1 << 10);
+    public static final int MAX_MESSAGE_BYTES = TcpTransport.SERVER_FRAME - (1 << 10);
 
     private final DurableHost host;
     private final Peer peer;
@@ -75,12 +75,12 @@ public final class Link {
     /// The acknowledgement deadline, and the bytes received since the last acknowledgement.
     private long acknowledgeAt = Long.MAX_VALUE;
 
-    private long unacknowledged;
+    private long unacknowledgedBytes;
 
     /// Out-of-order frames, and the time at which to report the gap before them.
-    private final ReorderBuffer early = new ReorderBuffer(WINDOW_BYTES);
+    private final ReorderBuffer reorderBuffer = new ReorderBuffer(WINDOW_BYTES);
 
-    private long missingAt = Long.MAX_VALUE;
+    private long gapReportAt = Long.MAX_VALUE;
 
     /// Whether the peer has requested retransmission of the oldest messages.
     private boolean retransmitRequested;
@@ -123,8 +123,8 @@ public final class Link {
     }
 
     public void connected() {
-        early.clear();
-        missingAt = Long.MAX_VALUE;
+        reorderBuffer.clear();
+        gapReportAt = Long.MAX_VALUE;
         retransmitRequested = false;
         handshake.begin();
     }
@@ -143,7 +143,7 @@ public final class Link {
         if (kind == HELLO) {
             receiveHello(Hello.read(in));
         } else if (handshake.isCurrent(in.readFixedInt())) {
-            acknowledged(in.readNumber());
+            handleAcknowledgement(in.readNumber());
             if (kind == MISSING) {
                 retransmitRequested = true;
             } else if (kind == PROGRESS) {
@@ -164,12 +164,13 @@ public final class Link {
                 backlog.reset();
                 chunks.discard();
             }
-            acknowledged(hello.received());
+            handleAcknowledgement(hello.received());
             rewind();
         }
     }
 
-    /// Only the sender's oldest message is sent in chunks, so any gap before it is permanent.
+    /// Receives a chunk, and returns 1 if it completes a message or 0 otherwise. Only the
+    /// sender's oldest message is chunked, so any gap before it is permanent.
     private int receiveChunk(ByteReader in) throws IOException {
         long number = in.readNumber();
         acknowledgeAt = host.time;
@@ -197,22 +198,22 @@ public final class Link {
         long number = in.readNumber();
         if (number > peer.received + 1) {
             if (!afterLoss) {
-                early.add(new ReorderBuffer.Frame(number, in, bytes));
-                missingAt = Math.min(missingAt, host.time + REORDER_MILLIS);
+                reorderBuffer.add(new ReorderBuffer.Frame(number, in, bytes));
+                gapReportAt = Math.min(gapReportAt, host.time + REORDER_MILLIS);
                 return 0;
             }
             host.skipTo(peer, number);
         }
         int messages = deliverInOrder(number, in);
-        for (var frame = early.next(peer.received + 1);
+        for (var frame = reorderBuffer.next(peer.received + 1);
                 frame != null;
-                frame = early.next(peer.received + 1)) {
+                frame = reorderBuffer.next(peer.received + 1)) {
             messages += deliverInOrder(frame.number(), frame.messages());
         }
         if (messages > 0) {
-            missingAt = early.isEmpty() ? Long.MAX_VALUE : host.time + REORDER_MILLIS;
+            gapReportAt = reorderBuffer.isEmpty() ? Long.MAX_VALUE : host.time + REORDER_MILLIS;
         }
-        acknowledgeAt = Math.min(acknowledgeAt, host.time + ACKNOWLEDGE_AFTER);
+        acknowledgeAt = Math.min(acknowledgeAt, host.time + ACK_DELAY_MILLIS);
         return messages;
     }
 
@@ -224,12 +225,12 @@ public final class Link {
                 deliver(message);
                 messages++;
             }
-            unacknowledged += Outbox.cost(message);
+            unacknowledgedBytes += Outbox.cost(message);
         }
         return messages;
     }
 
-    private void acknowledged(long number) throws IOException {
+    private void handleAcknowledgement(long number) throws IOException {
         if (number >= peer.outbox.end()) {
             throw new IOException("the peer acknowledged the unsent message number " + number);
         }
@@ -238,13 +239,13 @@ public final class Link {
         }
         long before = peer.outbox.bytes();
         host.acknowledge(peer, number);
-        removed(before - peer.outbox.bytes());
+        shrinkBytesInFlight(before - peer.outbox.bytes());
         timeout.acknowledged(number, host.time);
         resendAt = bytesInFlight > 0 ? retransmitDeadline() : Long.MAX_VALUE;
     }
 
     /// Updates the send window after the oldest messages were removed from the outbox.
-    private void removed(long bytes) {
+    private void shrinkBytesInFlight(long bytes) {
         bytesInFlight = next < peer.outbox.first() ? 0 : bytesInFlight - bytes;
         next = Math.max(next, peer.outbox.first());
     }
@@ -260,7 +261,7 @@ public final class Link {
         resendAt = Long.MAX_VALUE;
     }
 
-    /// True when [#send] would send something.
+    /// Returns whether [#send] would emit a frame.
     public boolean wantsToSend() {
         return handshake.isHelloDue()
                 || (handshake.isComplete()
@@ -281,7 +282,7 @@ public final class Link {
     }
 
     private boolean mustAcknowledge() {
-        return acknowledgeAt <= host.time || unacknowledged > WINDOW_BYTES / 4;
+        return acknowledgeAt <= host.time || unacknowledgedBytes > WINDOW_BYTES / 4;
     }
 
     private boolean hasTimedOut() {
@@ -289,7 +290,7 @@ public final class Link {
     }
 
     private boolean isGapReportDue() {
-        return missingAt <= host.time;
+        return gapReportAt <= host.time;
     }
 
     /// Emits the frames that are due. The caller must hold them until the journal is synced.
@@ -302,7 +303,7 @@ public final class Link {
         }
         if (hasTimedOut()) {
             counters.add(Count.RESENDS);
-            timeout.late();
+            timeout.backOff();
             rewind();
         }
         long oldest = peer.outbox.first();
@@ -311,28 +312,30 @@ public final class Link {
         }
         retransmitRequested = false;
         while (hasMessages()) {
-            to.accept(peer.name, chunks.isLarge(peer.outbox.get(next)) ? chunk() : messages());
+            to.accept(
+                    peer.name,
+                    chunks.isLarge(peer.outbox.get(next)) ? nextChunkFrame() : nextMessagesFrame());
         }
         if (chunks.isProgressDue()) {
-            to.accept(peer.name, chunks.progress(start(PROGRESS, 32)));
+            to.accept(peer.name, chunks.progress(startFrame(PROGRESS, 32)));
         }
         if (isGapReportDue()) {
-            to.accept(peer.name, start(MISSING, 16).finish());
-            missingAt = host.time + REMIND_AFTER;
+            to.accept(peer.name, startFrame(MISSING, 16).finish());
+            gapReportAt = host.time + GAP_REPORT_INTERVAL_MILLIS;
         }
         if (mustAcknowledge()) {
-            to.accept(peer.name, start(MESSAGES, 16).finish());
+            to.accept(peer.name, startFrame(MESSAGES, 16).finish());
         }
     }
 
-    private byte[] chunk() {
+    private byte[] nextChunkFrame() {
         backlog.transmitted(next + 1);
         counters.add(Count.CHUNKS_SENT);
         resendAt = retransmitDeadline() + WINDOW_BYTES / BYTES_PER_MILLI;
-        return chunks.next(start(CHUNK, 32), next, peer.outbox.get(next));
+        return chunks.next(startFrame(CHUNK, 32), next, peer.outbox.get(next));
     }
 
-    private byte[] messages() {
+    private byte[] nextMessagesFrame() {
         long end = endOfFrame(next, backlog.end());
         backlog.transmitted(end);
         var frame = frame(next, end);
@@ -370,7 +373,7 @@ public final class Link {
             bytes += ByteWriter.lengthOf(length) + length;
         }
         boolean afterLoss = from == outbox.first() && from > peer.acknowledged + 1;
-        var frame = start(afterLoss ? MESSAGES_AFTER_LOSS : MESSAGES, bytes).putNumber(from);
+        var frame = startFrame(afterLoss ? MESSAGES_AFTER_LOSS : MESSAGES, bytes).putNumber(from);
         for (long number = from; number < end; number++) {
             frame.putBytes(outbox.get(number));
         }
@@ -379,9 +382,9 @@ public final class Link {
     }
 
     /// Starts a frame with the common header, which includes the acknowledgement.
-    private ByteWriter start(int kind, int capacity) {
+    private ByteWriter startFrame(int kind, int capacity) {
         acknowledgeAt = Long.MAX_VALUE;
-        unacknowledged = 0;
+        unacknowledgedBytes = 0;
         return new ByteWriter(capacity)
                 .put(kind)
                 .putInt(handshake.peerConnection())

@@ -17,10 +17,10 @@ public final class Peer {
     /// The random ID of the member's data directory, or 0 if unknown.
     long incarnation;
 
-    /// The number of the last message that came from it.
+    /// The number of the last message received from the member.
     long received;
 
-    /// The number of the last message that it has on disk.
+    /// The number of the last message that the member has acknowledged as durable.
     long acknowledged;
 
     /// Whether its last hello came from another cluster. Not stored.
@@ -32,8 +32,8 @@ public final class Peer {
     }
 
     /// Resets the sequence numbers for a new incarnation.
-    void replaceBy(long another) {
-        incarnation = another;
+    void replaceBy(long newIncarnation) {
+        incarnation = newIncarnation;
         received = 0;
         acknowledged = 0;
         outbox.renumber();

@@ -82,7 +82,7 @@ public record PeerProfile(List<Long> members, Map<String, String> settings) {
     static PeerProfile read(byte[] bytes) throws IOException {
         var in = new ByteReader(ByteBuffer.wrap(bytes));
         var members = new ArrayList<Long>();
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int remaining = in.readInt(); remaining > 0; remaining--) {
             members.add(in.readLong());
         }
         var settings = new TreeMap<String, String>();

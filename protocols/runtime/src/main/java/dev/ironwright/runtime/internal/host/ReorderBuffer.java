@@ -16,7 +16,7 @@ final class ReorderBuffer {
     /// A buffered frame: its first sequence number, undecoded messages and size.
     record Frame(long number, ByteReader messages, int bytes) {}
 
-    /// @param limit when more bytes than these wait, no frame is added
+    /// @param limit the buffered bytes at which further frames are dropped
     ReorderBuffer(long limit) {
         this.limit = limit;
     }
@@ -31,7 +31,8 @@ final class ReorderBuffer {
         }
     }
 
-    /// Takes out a frame that begins with this message or an earlier one, or null when there is none.
+    /// Removes and returns a frame that starts at or before this sequence number, or returns
+    /// null.
     @Nullable Frame next(long number) {
         if (frames.isEmpty() || frames.firstKey() > number) {
             return null;

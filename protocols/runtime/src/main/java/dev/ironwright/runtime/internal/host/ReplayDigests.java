@@ -23,7 +23,7 @@ public final class ReplayDigests {
 
     /// Hashes bytes regardless of their order, because a state machine's `save()` may list the
     /// entries of a hash table in another order in each JVM.
-    static int unordered(byte[] bytes) {
+    static int unorderedHash(byte[] bytes) {
         int sum = 0;
         for (byte each : bytes) {
             sum += WEIGHTS[each & 0xFF];
@@ -37,7 +37,7 @@ public final class ReplayDigests {
 
     /// Adds a message to the output digest. A message to a server may contain a saved state.
     void add(Host.Sent sent, boolean toServer) {
-        int hash = toServer ? unordered(sent.message()) : checksum(sent.message());
+        int hash = toServer ? unorderedHash(sent.message()) : checksum(sent.message());
         output = 31 * (31 * output + sent.to().index()) + hash;
     }
 
@@ -49,9 +49,9 @@ public final class ReplayDigests {
 
     /// Returns the digest of the messages since the last call.
     int takeOutput() {
-        int taken = output;
+        int digest = output;
         output = 0;
-        return taken;
+        return digest;
     }
 
     /// Ends a frame. State digests are spaced so that their cost is linear in the journal size.
@@ -66,7 +66,7 @@ public final class ReplayDigests {
         try {
             var state = encode(host);
             stateBytes = state.length;
-            log.add(JournalRecordType.STATE_DIGEST, log.time()).putInt(unordered(state));
+            log.add(JournalRecordType.STATE_DIGEST, log.time()).putInt(unorderedHash(state));
         } catch (IOException _) {
             stateBytes = Integer.MAX_VALUE; // The next snapshot reports the failure.
         }

@@ -4,49 +4,53 @@ package dev.ironwright.runtime.internal.host;
 /// TCP, and at four times the smoothed round-trip time (40 to 500 ms) over UDP.
 public final class RetransmissionTimeout {
 
-    private static final long CALM = 500;
-    private static final long QUICKEST = 40;
-    private static final long LONGEST = 8000;
+    private static final long DEFAULT_MILLIS = 500;
+    private static final long MIN_MILLIS = 40;
+    private static final long MAX_MILLIS = 8000;
 
     private final boolean lossy;
-    private long least = CALM;
-    private long now = CALM;
+    private long baseMillis = DEFAULT_MILLIS;
+    private long currentMillis = DEFAULT_MILLIS;
 
-    /// A message whose acknowledgement is timed, or 0.
-    private long timed;
+    /// The number of the message whose round trip is being measured, or 0.
+    private long sampledMessage;
 
-    private long since;
+    private long sampleSentAt;
 
-    /// @param lossy true when frames may be lost though their connection lasts
+    /// @param lossy whether frames can be lost while the connection is open
     public RetransmissionTimeout(boolean lossy) {
         this.lossy = lossy;
     }
 
     long millis() {
-        return now;
+        return currentMillis;
     }
 
-    /// A message is sent for the first time.
+    /// Records the first transmission of a message.
     void sent(long number, long time) {
-        if (lossy && timed == 0) {
-            timed = number;
-            since = time;
+        if (lossy && sampledMessage == 0) {
+            sampledMessage = number;
+            sampleSentAt = time;
         }
     }
 
-    /// All messages up to this number are acknowledged.
+    /// Records that all messages up to this number are acknowledged.
     void acknowledged(long number, long time) {
-        if (timed != 0 && number >= timed) {
-            least = Math.clamp((7 * least + 4 * (time - since)) / 8, QUICKEST, CALM);
-            timed = 0;
+        if (sampledMessage != 0 && number >= sampledMessage) {
+            baseMillis =
+                    Math.clamp(
+                            (7 * baseMillis + 4 * (time - sampleSentAt)) / 8,
+                            MIN_MILLIS,
+                            DEFAULT_MILLIS);
+            sampledMessage = 0;
         }
-        now = least;
+        currentMillis = baseMillis;
     }
 
     /// Backs off after a timeout. Retransmitted messages give no valid round-trip sample.
-    void late() {
-        timed = 0;
-        least = Math.min(CALM, 2 * least);
-        now = Math.min(LONGEST, 2 * now);
+    void backOff() {
+        sampledMessage = 0;
+        baseMillis = Math.min(DEFAULT_MILLIS, 2 * baseMillis);
+        currentMillis = Math.min(MAX_MILLIS, 2 * currentMillis);
     }
 }

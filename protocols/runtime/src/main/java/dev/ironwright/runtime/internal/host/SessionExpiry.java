@@ -8,7 +8,7 @@ import dev.ironwright.runtime.internal.session.SessionHost;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Ends the sessions of clients that  stay disconnected.
+/// Ends the sessions of clients that stay disconnected.
 public final class SessionExpiry {
 
     /// How long a server keeps the session of a disconnected client.

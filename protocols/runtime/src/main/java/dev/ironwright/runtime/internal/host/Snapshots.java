@@ -38,8 +38,8 @@ public final class Snapshots {
             var bytes = withLargeStack(state::get);
             var copy = new DurableHost(setup);
             copy.replay().snapshot(bytes);
-            var again = withLargeStack(copy.state()::get);
-            if (ReplayDigests.unordered(bytes) != ReplayDigests.unordered(again)) {
+            var reencoded = withLargeStack(copy.state()::get);
+            if (ReplayDigests.unorderedHash(bytes) != ReplayDigests.unorderedHash(reencoded)) {
                 throw new IOException("the restored state differs. Check save() and restore().");
             }
             return bytes;

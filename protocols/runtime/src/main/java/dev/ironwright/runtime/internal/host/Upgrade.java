@@ -30,33 +30,34 @@ public record Upgrade(
     /// Rejects changes that are unsafe even after a clean shutdown.
     public void check() throws IOException {
         for (var entry : stored.entrySet()) {
-            var now = wanted.getOrDefault(entry.getKey(), entry.getValue());
-            if (!forced && !now.equals(entry.getValue())) {
-                check(entry.getKey(), entry.getValue(), now);
+            var current = wanted.getOrDefault(entry.getKey(), entry.getValue());
+            if (!forced && !current.equals(entry.getValue())) {
+                check(entry.getKey(), entry.getValue(), current);
             }
         }
     }
 
-    private void check(String key, String before, String now) throws IOException {
+    private void check(String key, String before, String current) throws IOException {
         if (key.equals("cluster")) {
             throw new IOException(
                     "the data directory belongs to cluster %s, not %s. Start %s with its own directory."
-                            .formatted(before, now, setup.self()));
+                            .formatted(before, current, setup.self()));
         }
         var tuning = new TreeSet<>(setup.code().tuningParameters());
         if (key.startsWith(PARAMETER) && !tuning.contains(key.substring(PARAMETER.length()))) {
             throw new IOException(
                     "%s is %s, but the data directory was written with %s. Restore that value. Only parameters marked @Tuning can change: %s"
-                            .formatted(key, now, before, tuning));
+                            .formatted(key, current, before, tuning));
         }
-        if (key.startsWith(StoredTypes.PREFIX) && !now.startsWith(before)) {
+        if (key.startsWith(StoredTypes.PREFIX) && !current.startsWith(before)) {
             throw new IOException(
                     "stored %s has changed from %s to %s. Restore its declaration, and append a new case or state component instead."
-                            .formatted(key, before, now));
+                            .formatted(key, before, current));
         }
     }
 
-    /// Directories of early releases have no code digest.
+    /// Returns whether the stored code digest differs from this process's. Returns false for
+    /// directories of early releases, which have no digest.
     private boolean changesCode() {
         return stored.containsKey(CODE) && !Objects.equals(stored.get(CODE), wanted.get(CODE));
     }

@@ -20,16 +20,16 @@ public final class ByteReader {
     }
 
     public int read() throws IOException {
-        need(1);
+        requireRemaining(1);
         return bytes.get() & 0xFF;
     }
 
     public long readNumber() throws IOException {
         long number = 0;
         for (int shift = 0; shift < 64; shift += 7) {
-            int one = read();
-            number |= (long) (one & 0x7F) << shift;
-            if (one < 0x80) {
+            int next = read();
+            number |= (long) (next & 0x7F) << shift;
+            if (next < 0x80) {
                 return number;
             }
         }
@@ -37,12 +37,12 @@ public final class ByteReader {
     }
 
     public int readFixedInt() throws IOException {
-        need(4);
+        requireRemaining(4);
         return bytes.getInt();
     }
 
     public long readLong() throws IOException {
-        need(8);
+        requireRemaining(8);
         return bytes.getLong();
     }
 
@@ -56,17 +56,17 @@ public final class ByteReader {
 
     public byte[] readBytes() throws IOException {
         int length = readInt();
-        need(length);
-        var some = new byte[length];
-        bytes.get(some);
-        return some;
+        requireRemaining(length);
+        var result = new byte[length];
+        bytes.get(result);
+        return result;
     }
 
     public HostName readName() throws IOException {
         return new HostName(new String(readBytes(), StandardCharsets.UTF_8), readInt());
     }
 
-    private void need(int length) throws IOException {
+    private void requireRemaining(int length) throws IOException {
         if (bytes.remaining() < length) {
             throw new IOException(
                     "the data is truncated: expected %d more bytes but found %d"

@@ -28,14 +28,14 @@ public final class ByteWriter {
         size = 0;
     }
 
-    public ByteWriter put(int one) {
-        room(1);
-        bytes[size++] = (byte) one;
+    public ByteWriter put(int value) {
+        ensureCapacity(1);
+        bytes[size++] = (byte) value;
         return this;
     }
 
     public ByteWriter putNumber(long number) {
-        room(lengthOf(number));
+        ensureCapacity(lengthOf(number));
         long rest = number;
         while ((rest & ~0x7FL) != 0) {
             bytes[size++] = (byte) (rest | 0x80);
@@ -47,7 +47,7 @@ public final class ByteWriter {
 
     /// Writes a fixed four bytes.
     public ByteWriter putInt(int number) {
-        room(4);
+        ensureCapacity(4);
         ByteBuffer.wrap(bytes).putInt(size, number);
         size += 4;
         return this;
@@ -55,18 +55,18 @@ public final class ByteWriter {
 
     /// Writes a fixed eight bytes.
     public ByteWriter putLong(long number) {
-        room(8);
+        ensureCapacity(8);
         ByteBuffer.wrap(bytes).putLong(size, number);
         size += 8;
         return this;
     }
 
     /// Writes the length, then the bytes.
-    public ByteWriter putBytes(byte[] some) {
-        putNumber(some.length);
-        room(some.length);
-        System.arraycopy(some, 0, bytes, size, some.length);
-        size += some.length;
+    public ByteWriter putBytes(byte[] values) {
+        putNumber(values.length);
+        ensureCapacity(values.length);
+        System.arraycopy(values, 0, bytes, size, values.length);
+        size += values.length;
         return this;
     }
 
@@ -74,9 +74,11 @@ public final class ByteWriter {
         return putBytes(name.role().getBytes(StandardCharsets.UTF_8)).putNumber(name.index());
     }
 
-    private void room(int more) {
-        if (bytes.length - size < more) {
-            bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(size, more), 2 * bytes.length));
+    private void ensureCapacity(int additional) {
+        if (bytes.length - size < additional) {
+            bytes =
+                    Arrays.copyOf(
+                            bytes, Math.max(Math.addExact(size, additional), 2 * bytes.length));
         }
     }
 

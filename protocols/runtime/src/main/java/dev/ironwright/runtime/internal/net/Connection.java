@@ -16,21 +16,21 @@ import javax.net.ssl.SSLException;
 /// heartbeats.
 public final class Connection extends ChannelInboundHandlerAdapter {
 
-    /// How often [#tick] is to be called.
+    /// The interval at which [#tick] must be called.
     static final int TICK_MILLIS = 500;
 
-    private static final int TICKS_FOR_HELLO = 20;
-    private static final int TICKS_OF_SILENCE = 10;
+    private static final int GREETING_TIMEOUT_TICKS = 20;
+    private static final int HEARTBEAT_TIMEOUT_TICKS = 10;
 
     /// Marks a heartbeat, which may also turn replies off or on.
-    private static final int ALIVE = -1;
+    private static final int HEARTBEAT = -1;
 
-    private static final byte[] NOTHING = {};
-    private static final byte[] WANTS_ANSWERS = {0};
-    private static final byte[] WANTS_NOTHING = {1};
+    private static final byte[] EMPTY = {};
+    private static final byte[] REPLIES_ON = {0};
+    private static final byte[] REPLIES_OFF = {1};
 
     /// After this many redundant replies in a row, a client turns the server's replies off.
-    private static final int USELESS = 100;
+    private static final int MAX_REDUNDANT_REPLIES = 100;
 
     /// Handles a connection's events, on the event loop.
     public interface Owner {
@@ -38,37 +38,38 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         /// Validates the peer's greeting and returns the maximum frame size to accept from it.
         ///
         /// @throws RefusedException to reject the peer
-        int greeted(Connection connection, Greeting hello) throws RefusedException;
+        int greeted(Connection connection, Greeting greeting) throws RefusedException;
 
-        /// A frame came.
+        /// Handles a received frame.
         ///
-        /// @param client the number of the client that it is from or for
+        /// @param client the number of the client session that sent the frame or is to
+        ///     receive it
         void received(Connection connection, int client, byte[] frame) throws RefusedException;
 
-        /// The connection is closed; called once for each that was opened.
-        void closed(Connection connection, CloseReason why, String detail);
+        /// Called exactly once when an opened connection closes.
+        void closed(Connection connection, CloseReason reason, String detail);
     }
 
     private final Channel channel;
     private final Owner owner;
-    private final FrameReader reader = new FrameReader(Greeting.LIMIT);
+    private final FrameReader reader = new FrameReader(Greeting.MAX_BYTES);
     private final SendQueue queue;
     private @Nullable Greeting peer;
     private boolean accepted;
-    private @Nullable CloseReason closing;
+    private @Nullable CloseReason closeReason;
     private String detail = "";
-    private boolean heard;
-    private boolean sent;
+    private boolean receivedSinceTick;
+    private boolean sentSinceTick;
     private boolean unflushed;
     private int ticks;
-    private int silence;
+    private int silentTicks;
 
     /// Consecutive redundant replies since the last request or useful reply.
-    private int useless;
+    private int redundantReplies;
 
-    private boolean wantsNothing;
+    private boolean repliesDisabled;
 
-    /// @param queueLimit how many bytes may wait for the other side
+    /// @param queueLimit the capacity of the send queue, in bytes
     public Connection(Channel channel, Owner owner, int queueLimit) {
         this.channel = channel;
         this.owner = owner;
@@ -88,45 +89,47 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         return accepted;
     }
 
-    /// True when something was sent since the last flush.
+    /// Returns whether a frame was queued since the last flush.
     public boolean isUnflushed() {
         return unflushed;
     }
 
     /// Returns true if the client has turned replies off and sent no request since. This saves
     /// work when every server replies but clients use only the first reply.
-    public boolean wantsNothing() {
-        return wantsNothing;
+    public boolean repliesDisabled() {
+        return repliesDisabled;
     }
 
     /// Records whether a reply was needed, and turns the server's replies off or on
     /// accordingly.
-    public void heard(boolean useful) {
+    public void recordReply(boolean useful) {
         if (!useful) {
-            useless++;
+            redundantReplies++;
         }
-        if (useful ? useless >= USELESS : useless == USELESS) {
-            send(ALIVE, useful ? WANTS_ANSWERS : WANTS_NOTHING);
+        if (useful
+                ? redundantReplies >= MAX_REDUNDANT_REPLIES
+                : redundantReplies == MAX_REDUNDANT_REPLIES) {
+            send(HEARTBEAT, useful ? REPLIES_ON : REPLIES_OFF);
             flush();
         }
         if (useful) {
-            useless = 0;
+            redundantReplies = 0;
         }
     }
 
     /// Queues a frame for the next flush. Returns false if it was dropped.
     public boolean send(int client, byte[] frame) {
-        if (client != ALIVE) {
-            useless = 0;
+        if (client != HEARTBEAT) {
+            redundantReplies = 0;
         }
-        sent = true;
+        sentSinceTick = true;
         unflushed = true;
-        return closing == null && queue.add(client, frame);
+        return closeReason == null && queue.add(client, frame);
     }
 
     public void flush() {
         unflushed = false;
-        if (closing == null) {
+        if (closeReason == null) {
             queue.flush();
         }
     }
@@ -134,23 +137,23 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     /// Enforces the timeouts, and sends a heartbeat if the connection is idle.
     void tick() {
         ticks++;
-        silence = heard ? 0 : silence + 1;
-        heard = false;
-        if (!accepted && ticks > TICKS_FOR_HELLO) {
+        silentTicks = receivedSinceTick ? 0 : silentTicks + 1;
+        receivedSinceTick = false;
+        if (!accepted && ticks > GREETING_TIMEOUT_TICKS) {
             close(CloseReason.NO_HELLO, "timed out waiting for the peer's greeting");
-        } else if (silence > TICKS_OF_SILENCE) {
+        } else if (silentTicks > HEARTBEAT_TIMEOUT_TICKS) {
             close(CloseReason.SILENT, "timed out waiting for the peer's heartbeat");
-        } else if (accepted && !sent) {
-            send(ALIVE, NOTHING);
+        } else if (accepted && !sentSinceTick) {
+            send(HEARTBEAT, EMPTY);
             flush();
         }
-        sent = false;
+        sentSinceTick = false;
     }
 
-    public void close(CloseReason why, String because) {
-        if (closing == null) {
-            closing = why;
-            detail = because;
+    public void close(CloseReason reason, String description) {
+        if (closeReason == null) {
+            closeReason = reason;
+            detail = description;
             queue.clear();
             var _ = channel.close();
         }
@@ -159,14 +162,14 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         var in = (ByteBuf) message;
-        heard = true;
+        receivedSinceTick = true;
         try {
-            while (closing == null) {
+            while (closeReason == null) {
                 var frame = reader.next(in);
                 if (frame == null) {
                     return;
                 }
-                take(reader.client(), frame);
+                handleFrame(reader.client(), frame);
             }
         } catch (RefusedException e) {
             refuse(e);
@@ -175,26 +178,26 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void take(int client, byte[] frame) throws RefusedException {
+    private void handleFrame(int client, byte[] frame) throws RefusedException {
         if (peer == null) {
-            var hello = Greeting.read(frame);
-            peer = hello;
-            reader.limit(owner.greeted(this, hello));
+            var greeting = Greeting.read(frame);
+            peer = greeting;
+            reader.limit(owner.greeted(this, greeting));
             accepted = true;
-        } else if (client != ALIVE) {
-            wantsNothing = false;
+        } else if (client != HEARTBEAT) {
+            repliesDisabled = false;
             owner.received(this, client, frame);
         } else if (frame.length > 0) {
-            wantsNothing = Arrays.equals(frame, WANTS_NOTHING);
+            repliesDisabled = Arrays.equals(frame, REPLIES_OFF);
         }
     }
 
     private void refuse(RefusedException e) {
-        if (!accepted && e.closing() != CloseReason.REFUSED_BY_PEER) {
+        if (!accepted && e.reason() != CloseReason.REFUSED_BY_PEER) {
             send(0, Greeting.refusal(String.valueOf(e.getMessage())));
             flush();
         }
-        close(e.closing(), String.valueOf(e.getMessage()));
+        close(e.reason(), String.valueOf(e.getMessage()));
     }
 
     @Override
@@ -208,7 +211,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     public void channelInactive(ChannelHandlerContext context) {
         close(CloseReason.BY_PEER, "closed by the peer");
         queue.clear();
-        owner.closed(this, closing == null ? CloseReason.BY_PEER : closing, detail);
+        owner.closed(this, closeReason == null ? CloseReason.BY_PEER : closeReason, detail);
     }
 
     @Override

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /// claim a name while its connection is open.
 public final class ConnectionRegistry {
 
-    /// The role of those who are no servers.
+    /// The role name of all clients.
     public static final String CLIENT = "client";
 
     private final HostName self;
@@ -30,49 +30,49 @@ public final class ConnectionRegistry {
     /// Registers a connection under the name in its greeting.
     ///
     /// @throws RefusedException if the name is unknown, uncertified or in use
-    public void enter(Connection connection, Greeting hello) throws RefusedException {
-        var host = hello.host();
+    public void register(Connection connection, Greeting greeting) throws RefusedException {
+        var host = greeting.host();
         if (host.role().equals(CLIENT)) {
-            enterClient(connection, hello);
+            registerClient(connection, greeting);
             return;
         }
-        if (!names.contains(host) || host.equals(self) || hello.names() != 1) {
+        if (!names.contains(host) || host.equals(self) || greeting.names() != 1) {
             throw new RefusedException(
                     CloseReason.WRONG_NAME,
                     "%s has no peer named %s; check the configuration and --host"
                             .formatted(self, host));
         }
         Tls.checkName(connection.channel(), host);
-        var before = servers.get(host);
-        if (before != null) {
-            replace(before, hello);
+        var existing = servers.get(host);
+        if (existing != null) {
+            replace(existing, greeting);
         }
         servers.put(host, connection);
     }
 
-    private void enterClient(Connection connection, Greeting hello) throws RefusedException {
-        int first = hello.host().index();
-        var before = clients.floorEntry(first + hello.names() - 1);
-        if (before != null && owns(before.getValue(), Math.max(first, before.getKey()))) {
-            replace(before.getValue(), hello);
+    private void registerClient(Connection connection, Greeting greeting) throws RefusedException {
+        int first = greeting.host().index();
+        var existing = clients.floorEntry(first + greeting.names() - 1);
+        if (existing != null && owns(existing.getValue(), Math.max(first, existing.getKey()))) {
+            replace(existing.getValue(), greeting);
         }
         clients.put(first, connection);
     }
 
-    private void replace(Connection before, Greeting hello) throws RefusedException {
-        var known = before.peer();
-        if (known != null && known.process() != hello.process()) {
+    private void replace(Connection existing, Greeting greeting) throws RefusedException {
+        var known = existing.peer();
+        if (known != null && known.process() != greeting.process()) {
             throw new RefusedException(
                     CloseReason.WRONG_NAME,
                     "another process is connected to %s as %s; stop one of them"
                             .formatted(self, known.host()));
         }
-        leave(before);
-        before.close(CloseReason.HERE, "replaced by a newer connection");
+        unregister(existing);
+        existing.close(CloseReason.HERE, "replaced by a newer connection");
     }
 
-    /// Forgets a connection that is closed, unless there is a newer one.
-    public void leave(Connection connection) {
+    /// Unregisters a closed connection, unless a newer one has replaced it.
+    public void unregister(Connection connection) {
         var peer = connection.peer();
         if (peer != null) {
             servers.remove(peer.host(), connection);
@@ -80,7 +80,7 @@ public final class ConnectionRegistry {
         }
     }
 
-    /// The connection to a host, or null when there is none.
+    /// Returns the connection to a host, or null if there is none.
     public @Nullable Connection find(HostName host) {
         if (!host.role().equals(CLIENT)) {
             return servers.get(host);
@@ -96,7 +96,7 @@ public final class ConnectionRegistry {
         return peer != null && owns(peer, client);
     }
 
-    /// Whether this client has a name with this number.
+    /// Returns whether the client has reserved the session with this number.
     public static boolean owns(Greeting client, int number) {
         int first = client.host().index();
         return number >= first && number - first < client.names();

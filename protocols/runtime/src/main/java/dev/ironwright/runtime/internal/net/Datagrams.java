@@ -29,20 +29,20 @@ import java.util.zip.CRC32C;
 /// ```
 public final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket> {
 
-    /// Longer frames go by TCP. With all headers this fits a packet of any usual network.
-    static final int MOST_BYTES = 1400;
+    /// The largest frame that is sent by UDP. With all headers, it fits in a typical MTU.
+    static final int MAX_FRAME_BYTES = 1400;
 
-    /// Marks a frame over TCP that is for this class, in place of a client's number.
+    /// Takes the place of the client number in a TCP frame that carries UDP control data.
     public static final int CONTROL = -2;
 
-    private static final int HEAD = Long.BYTES + Integer.BYTES;
-    private static final int TRY_MILLIS = 500;
-    private static final byte[] NOTHING = {};
+    private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
+    private static final int PROBE_MILLIS = 500;
+    private static final byte[] PROBE = {};
 
     private final Receiver receiver;
     private final Channel channel;
     private final SecureRandom random = new SecureRandom();
-    private final Map<Long, Route> bySecret = new HashMap<>();
+    private final Map<Long, Route> byToken = new HashMap<>();
     private final Map<Connection, Route> routes = new HashMap<>();
     private Map<HostName, InetSocketAddress> addresses = Map.of();
     private long sent;
@@ -58,48 +58,51 @@ public final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket>
     private static final class Route {
         private final Connection connection;
         private final HostName server;
-        private final long secret;
-        private long othersSecret;
-        private boolean isKnown;
+        private final long token;
+        private long peerToken;
+        private boolean hasPeerToken;
 
-        /// Whether datagrams have come since the last try, and what the other was told of it.
-        private boolean hears;
+        /// Whether a datagram has arrived since the last probe, and the value last reported
+        /// to the peer.
+        private boolean receiving;
 
-        private boolean saidSo;
+        private boolean reportedReceiving;
 
-        /// Whether the other hears datagrams.
-        private boolean isOpen;
+        /// Whether the peer has reported that it receives datagrams.
+        private boolean peerIsReceiving;
 
-        Route(Connection connection, HostName server, long secret) {
+        Route(Connection connection, HostName server, long token) {
             this.connection = connection;
             this.server = server;
-            this.secret = secret;
+            this.token = token;
         }
 
         /// Sends this side's token and reachability over TCP.
-        void tell() {
-            saidSo = hears;
-            var text =
-                    ByteBuffer.allocate(Long.BYTES + 1).putLong(secret).put((byte) (hears ? 1 : 0));
-            connection.send(CONTROL, text.array());
+        void sendControl() {
+            reportedReceiving = receiving;
+            var control =
+                    ByteBuffer.allocate(Long.BYTES + 1)
+                            .putLong(token)
+                            .put((byte) (receiving ? 1 : 0));
+            connection.send(CONTROL, control.array());
             connection.flush();
         }
     }
 
-    /// Receives datagrams from now on.
+    /// Binds the UDP port and starts receiving.
     ///
-    /// @param address the one at which the server listens for connections
-    /// @throws IOException when another program has this port
+    /// @param address the server's TCP address
+    /// @throws IOException if the port is in use
     public Datagrams(Endpoint endpoint, InetSocketAddress address, Receiver receiver)
             throws IOException {
         this.receiver = receiver;
-        channel = endpoint.receive(address, this);
+        channel = endpoint.bindDatagrams(address, this);
         var _ =
                 endpoint.loop()
                         .scheduleWithFixedDelay(
-                                () -> List.copyOf(routes.values()).forEach(this::tryAgain),
-                                TRY_MILLIS,
-                                TRY_MILLIS,
+                                () -> List.copyOf(routes.values()).forEach(this::probe),
+                                PROBE_MILLIS,
+                                PROBE_MILLIS,
                                 TimeUnit.MILLISECONDS);
     }
 
@@ -108,51 +111,51 @@ public final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket>
         addresses = servers;
     }
 
-    /// There is a new connection to a server.
+    /// Registers a new connection to a server.
     public void add(Connection connection, HostName server) {
         var route = new Route(connection, server, random.nextLong());
         routes.put(connection, route);
-        bySecret.put(route.secret, route);
-        route.tell();
+        byToken.put(route.token, route);
+        route.sendControl();
     }
 
     public void remove(Connection connection) {
         var route = routes.remove(connection);
         if (route != null) {
-            bySecret.remove(route.secret);
+            byToken.remove(route.token);
         }
     }
 
-    private void tryAgain(Route route) {
-        route.tell();
-        route.hears = false;
-        write(route, NOTHING);
+    private void probe(Route route) {
+        route.sendControl();
+        route.receiving = false;
+        write(route, PROBE);
         channel.flush();
     }
 
-    /// The other server said something by [Route#tell].
-    public void told(Connection connection, byte[] text) throws RefusedException {
+    /// Handles a control frame from the peer's [Route#sendControl].
+    public void receiveControl(Connection connection, byte[] control) throws RefusedException {
         var route = routes.get(connection);
-        if (route == null || text.length != Long.BYTES + 1) {
+        if (route == null || control.length != Long.BYTES + 1) {
             throw new RefusedException(
                     CloseReason.BAD_FRAME, "received a malformed UDP control frame");
         }
-        route.othersSecret = ByteBuffer.wrap(text).getLong();
-        route.isOpen = text[Long.BYTES] == 1;
-        if (!route.isKnown) {
-            route.isKnown = true;
-            write(route, NOTHING);
+        route.peerToken = ByteBuffer.wrap(control).getLong();
+        route.peerIsReceiving = control[Long.BYTES] == 1;
+        if (!route.hasPeerToken) {
+            route.hasPeerToken = true;
+            write(route, PROBE);
             channel.flush();
         }
     }
 
-    /// Sends a frame with the next flush, unless it has to go by TCP.
+    /// Queues a frame for the next flush. Returns false if it must be sent by TCP instead.
     public boolean send(Connection connection, byte[] frame) {
-        if (frame.length > MOST_BYTES || !channel.isWritable()) {
+        if (frame.length > MAX_FRAME_BYTES || !channel.isWritable()) {
             return false;
         }
         var route = routes.get(connection);
-        if (route == null || !route.isOpen) {
+        if (route == null || !route.peerIsReceiving) {
             return false;
         }
         write(route, frame);
@@ -162,11 +165,11 @@ public final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket>
 
     private void write(Route route, byte[] frame) {
         var address = addresses.get(route.server);
-        if (route.isKnown && address != null && !address.isUnresolved()) {
+        if (route.hasPeerToken && address != null && !address.isUnresolved()) {
             var bytes =
                     channel.alloc()
-                            .directBuffer(HEAD + frame.length)
-                            .writeLong(route.othersSecret)
+                            .directBuffer(HEADER_BYTES + frame.length)
+                            .writeLong(route.peerToken)
                             .writeInt(checksum(frame))
                             .writeBytes(frame);
             var _ = channel.write(new DatagramPacket(bytes, address), channel.voidPromise());
@@ -186,7 +189,7 @@ public final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket>
     @Override
     protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
         var in = packet.content();
-        var route = in.readableBytes() < HEAD ? null : bySecret.get(in.readLong());
+        var route = in.readableBytes() < HEADER_BYTES ? null : byToken.get(in.readLong());
         if (route == null) {
             dropped++;
             return;
@@ -198,9 +201,9 @@ public final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket>
             dropped++;
             return;
         }
-        route.hears = true;
-        if (!route.saidSo) {
-            route.tell();
+        route.receiving = true;
+        if (!route.reportedReceiving) {
+            route.sendControl();
         }
         if (frame.length > 0) {
             received++;
@@ -208,16 +211,17 @@ public final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket>
         }
     }
 
-    /// A datagram that cannot be sent is lost, as on its way.
+    /// Counts a datagram that cannot be sent as dropped.
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         dropped++;
     }
 
-    /// To how many servers short frames go by UDP now, and how many datagrams there were.
+    /// Returns the number of servers that are reachable by UDP, and the datagram counts.
     public Map<String, Long> status() {
         var status = new LinkedHashMap<String, Long>();
-        status.put("servers", routes.values().stream().filter(route -> route.isOpen).count());
+        status.put(
+                "servers", routes.values().stream().filter(route -> route.peerIsReceiving).count());
         status.put("sent", sent);
         status.put("received", received);
         status.put("dropped", dropped);

@@ -11,34 +11,34 @@ import java.util.function.Consumer;
 /// Maintains a connection to one server, reconnecting with exponential backoff.
 public final class Dialer {
 
-    private static final int FIRST_PAUSE_MILLIS = 10;
-    private static final int LONGEST_PAUSE_MILLIS = 1_000;
+    private static final int INITIAL_BACKOFF_MILLIS = 10;
+    private static final int MAX_BACKOFF_MILLIS = 1_000;
 
     private final Endpoint endpoint;
     private final InetSocketAddress address;
-    private final Endpoint.Opening opening;
-    private final byte[] hello;
+    private final Endpoint.HandlerFactory handlerFactory;
+    private final byte[] greeting;
     private final Consumer<String> onFailure;
-    private int pause = FIRST_PAUSE_MILLIS;
+    private int backoffMillis = INITIAL_BACKOFF_MILLIS;
     private boolean stopped;
 
-    /// @param address looked up anew each time unless it is a number
-    /// @param hello what is said first
-    /// @param onFailure told why no connection was made
+    /// @param address the server's address; a host name is resolved again for each attempt
+    /// @param greeting the greeting to send on each new connection
+    /// @param onFailure receives the reason for each failed attempt
     public Dialer(
             Endpoint endpoint,
             InetSocketAddress address,
-            Endpoint.Opening opening,
-            Greeting hello,
+            Endpoint.HandlerFactory handlerFactory,
+            Greeting greeting,
             Consumer<String> onFailure) {
         this.endpoint = endpoint;
         this.address = address;
-        this.opening = opening;
-        this.hello = hello.bytes();
+        this.handlerFactory = handlerFactory;
+        this.greeting = greeting.bytes();
         this.onFailure = onFailure;
     }
 
-    /// Begins; on the event loop or before it is used.
+    /// Starts a connection attempt. Call it on the event loop, or before the loop is in use.
     public void dial() {
         var name = address.getHostString();
         if (NetUtil.createByteArrayFromIpAddressString(name) != null) {
@@ -47,8 +47,8 @@ public final class Dialer {
         }
         // A DNS lookup can take seconds and must not block the event loop.
         Thread.startVirtualThread(() -> {
-            var found = new InetSocketAddress(name, address.getPort());
-            endpoint.loop().execute(() -> connect(found));
+            var resolved = new InetSocketAddress(name, address.getPort());
+            endpoint.loop().execute(() -> connect(resolved));
         });
     }
 
@@ -57,15 +57,16 @@ public final class Dialer {
         stopped = true;
     }
 
-    private void connect(InetSocketAddress found) {
+    private void connect(InetSocketAddress resolved) {
         if (stopped) {
             return;
         }
-        if (found.isUnresolved()) {
-            failed("cannot resolve the host name " + found.getHostString());
+        if (resolved.isUnresolved()) {
+            failed("cannot resolve the host name " + resolved.getHostString());
             return;
         }
-        endpoint.dial(found, opening).addListener((ChannelFuture future) -> connected(future));
+        endpoint.dial(resolved, handlerFactory)
+                .addListener((ChannelFuture future) -> connected(future));
     }
 
     private void connected(ChannelFuture future) {
@@ -74,30 +75,30 @@ public final class Dialer {
             return;
         }
         var connection = future.channel().pipeline().get(Connection.class);
-        connection.send(0, hello);
+        connection.send(0, greeting);
         connection.flush();
         future.channel()
                 .closeFuture()
                 .addListener(_ -> {
                     if (connection.isAccepted()) {
-                        pause = FIRST_PAUSE_MILLIS;
+                        backoffMillis = INITIAL_BACKOFF_MILLIS;
                     }
-                    again();
+                    scheduleRetry();
                 });
     }
 
-    private void failed(String why) {
+    private void failed(String reason) {
         endpoint.count(CloseReason.BROKEN);
-        onFailure.accept(why);
-        again();
+        onFailure.accept(reason);
+        scheduleRetry();
     }
 
-    private void again() {
+    private void scheduleRetry() {
         if (endpoint.loop().isShuttingDown()) {
             return;
         }
-        int millis = pause / 2 + ThreadLocalRandom.current().nextInt(pause / 2 + 1);
-        pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
+        int millis = backoffMillis / 2 + ThreadLocalRandom.current().nextInt(backoffMillis / 2 + 1);
+        backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
         var _ = endpoint.loop().schedule(this::dial, millis, TimeUnit.MILLISECONDS);
     }
 }

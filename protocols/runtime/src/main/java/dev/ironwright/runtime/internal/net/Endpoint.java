@@ -45,7 +45,8 @@ public final class Endpoint implements AutoCloseable {
 
     private static final int CONNECT_MILLIS = 2_000;
     private static final int DATAGRAM_BUFFER = 1 << 22;
-    private static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(1 << 18, 1 << 20);
+    private static final WriteBufferWaterMark WRITE_WATER_MARK =
+            new WriteBufferWaterMark(1 << 18, 1 << 20);
 
     private final EventLoopGroup group;
     private final EventLoop loop;
@@ -54,26 +55,26 @@ public final class Endpoint implements AutoCloseable {
     private final List<Channel> listeners = new ArrayList<>();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private volatile @Nullable EventLoopGroup io;
-    private final Map<CloseReason, Long> closings = new EnumMap<>(CloseReason.class);
+    private final Map<CloseReason, Long> closeCounts = new EnumMap<>(CloseReason.class);
 
     /// Creates the handler for a new channel.
-    public interface Opening extends Function<Channel, ChannelHandler> {}
+    public interface HandlerFactory extends Function<Channel, ChannelHandler> {}
 
     public Endpoint(String threadName, Optional<Tls> tls) {
         this.tls = tls;
         group = newThread(threadName);
         loop = group.next();
         ownsThread = true;
-        tick();
+        scheduleTicks();
     }
 
-    /// Shares the thread of another, and ends with it.
+    /// Creates an endpoint that shares the thread of another and is closed with it.
     private Endpoint(Endpoint other) {
         tls = other.tls;
         group = other.group;
         loop = other.loop;
         ownsThread = false;
-        tick();
+        scheduleTicks();
     }
 
     private static EventLoopGroup newThread(String name) {
@@ -98,12 +99,13 @@ public final class Endpoint implements AutoCloseable {
         return threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 
-    public Endpoint beside() {
+    public Endpoint newSibling() {
         return new Endpoint(this);
     }
 
-    /// A fixed delay lets pending input be read between ticks, even after a long pause.
-    private void tick() {
+    /// Schedules the periodic tick of every connection. A fixed delay lets pending input be
+    /// read between ticks, even after a long pause.
+    private void scheduleTicks() {
         var _ =
                 loop.scheduleWithFixedDelay(
                         () -> Set.copyOf(connections).forEach(Connection::tick),
@@ -118,9 +120,10 @@ public final class Endpoint implements AutoCloseable {
 
     /// Accepts connections from now on.
     ///
-    /// @return where it listens, with the port that the system chose when the address has none
+    /// @return the bound address, with the actual port if the given one is 0
     /// @throws IOException when the address cannot be used
-    public InetSocketAddress listen(InetSocketAddress address, Opening opening) throws IOException {
+    public InetSocketAddress listen(InetSocketAddress address, HandlerFactory handlerFactory)
+            throws IOException {
         var bound =
                 new ServerBootstrap()
                         .group(group)
@@ -130,17 +133,17 @@ public final class Endpoint implements AutoCloseable {
                                         : NioServerSocketChannel.class)
                         .option(ChannelOption.SO_REUSEADDR, true)
                         .childOption(ChannelOption.TCP_NODELAY, true)
-                        .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, UNSENT)
-                        .childHandler(handler(opening, Tls::accept))
+                        .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_WATER_MARK)
+                        .childHandler(handler(handlerFactory, Tls::accept))
                         .bind(address);
         listeners.add(bound.channel());
-        return (InetSocketAddress) bound(address, "listen", bound).localAddress();
+        return (InetSocketAddress) awaitBind(address, "listen", bound).localAddress();
     }
 
     /// Receives datagrams from now on.
     ///
     /// @throws IOException when the address cannot be used
-    Channel receive(InetSocketAddress address, ChannelHandler handler) throws IOException {
+    Channel bindDatagrams(InetSocketAddress address, ChannelHandler handler) throws IOException {
         var bound =
                 new Bootstrap()
                         .group(group)
@@ -151,16 +154,16 @@ public final class Endpoint implements AutoCloseable {
                         .option(ChannelOption.SO_RCVBUF, DATAGRAM_BUFFER)
                         .handler(handler)
                         .bind(address);
-        return bound(address, "receive datagrams", bound);
+        return awaitBind(address, "receive datagrams", bound);
     }
 
-    private static Channel bound(InetSocketAddress address, String what, ChannelFuture bound)
-            throws IOException {
+    private static Channel awaitBind(
+            InetSocketAddress address, String operation, ChannelFuture bound) throws IOException {
         if (!bound.awaitUninterruptibly().isSuccess()) {
             throw new IOException(
                     "cannot %s on %s:%d: %s"
                             .formatted(
-                                    what,
+                                    operation,
                                     address.getHostString(),
                                     address.getPort(),
                                     reason(bound.cause())),
@@ -169,34 +172,35 @@ public final class Endpoint implements AutoCloseable {
         return bound.channel();
     }
 
-    /// What the system said, without the name and number that epoll puts before it.
+    /// Returns the operating system's error message, without the prefix that epoll adds.
     static String reason(Throwable failure) {
         return String.valueOf(failure.getMessage())
                 .replaceFirst("^.* failed with error\\(-?\\d+\\): ", "");
     }
 
-    /// Begins a connection.
-    ChannelFuture dial(InetSocketAddress address, Opening opening) {
+    /// Starts connecting to the address.
+    ChannelFuture dial(InetSocketAddress address, HandlerFactory handlerFactory) {
         return new Bootstrap()
                 .group(group)
                 .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
-                .option(ChannelOption.WRITE_BUFFER_WATER_MARK, UNSENT)
-                .handler(handler(opening, Tls::dial))
+                .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_WATER_MARK)
+                .handler(handler(handlerFactory, Tls::dial))
                 .connect(address);
     }
 
-    private interface Securing {
-        SslHandler secure(Tls tls, Channel channel);
+    private interface SslHandlerFactory {
+        SslHandler create(Tls tls, Channel channel);
     }
 
-    private ChannelHandler handler(Opening opening, Securing securing) {
+    private ChannelHandler handler(HandlerFactory handlerFactory, SslHandlerFactory sslFactory) {
         return new ChannelInitializer<SocketChannel>() {
             @Override
             protected void initChannel(SocketChannel channel) {
-                tls.ifPresent(with -> channel.pipeline().addLast(securing.secure(with, channel)));
-                var handler = opening.apply(channel);
+                tls.ifPresent(settings ->
+                        channel.pipeline().addLast(sslFactory.create(settings, channel)));
+                var handler = handlerFactory.apply(channel);
                 channel.pipeline().addLast(handler);
                 if (handler instanceof Connection connection) {
                     connections.add(connection);
@@ -206,15 +210,15 @@ public final class Endpoint implements AutoCloseable {
         };
     }
 
-    /// Remembers why a connection ended, or was not made.
-    public void count(CloseReason closing) {
-        closings.merge(closing, 1L, Long::sum);
+    /// Counts a closed connection or failed attempt under its reason.
+    public void count(CloseReason reason) {
+        closeCounts.merge(reason, 1L, Long::sum);
     }
 
-    /// How many connections ended, by reason.
-    public Map<String, Long> closings() {
+    /// Returns the number of closed connections, by reason.
+    public Map<String, Long> closeCounts() {
         var byKey = new LinkedHashMap<String, Long>();
-        closings.forEach((closing, count) -> byKey.put(closing.key(), count));
+        closeCounts.forEach((reason, count) -> byKey.put(reason.key(), count));
         return byKey;
     }
 
@@ -222,7 +226,7 @@ public final class Endpoint implements AutoCloseable {
         return connections.size();
     }
 
-    /// Closes all connections and ends the thread, when it is its own.
+    /// Closes all connections and stops the thread, if this endpoint owns it.
     @Override
     public void close() {
         if (ownsThread) {

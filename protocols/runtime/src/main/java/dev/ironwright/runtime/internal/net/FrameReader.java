@@ -10,18 +10,18 @@ import java.util.Arrays;
 /// client number. The buffer grows as data arrives, so a false length cannot exhaust memory.
 final class FrameReader {
 
-    /// The bytes before those of a frame.
-    static final int HEAD = 8;
+    /// The size of a frame's header.
+    static final int HEADER_BYTES = 8;
 
-    private static final int FIRST_PIECE = 1 << 16;
+    private static final int INITIAL_BUFFER_BYTES = 1 << 16;
 
     private int limit;
-    private long head;
-    private int headBytes;
+    private long header;
+    private int headerBytesRead;
     private byte @Nullable [] body;
-    private int read;
+    private int bodyBytesRead;
 
-    /// @param limit the most bytes of a frame
+    /// @param limit the maximum frame size in bytes
     FrameReader(int limit) {
         this.limit = limit;
     }
@@ -30,11 +30,11 @@ final class FrameReader {
         limit = bytes;
     }
 
-    /// The next frame, or null when it is not whole yet; then everything was read.
+    /// Returns the next frame, or null if it is incomplete and all input has been consumed.
     ///
     /// @throws RefusedException when the frame would be too long
     byte @Nullable [] next(ByteBuf in) throws RefusedException {
-        if (!readHead(in)) {
+        if (!readHeader(in)) {
             return null;
         }
         int length = length();
@@ -45,44 +45,48 @@ final class FrameReader {
                         "a frame of %s bytes exceeds the limit of %d"
                                 .formatted(Integer.toUnsignedString(length), limit));
             }
-            read = 0;
-            body = new byte[Math.min(length, Math.max(in.readableBytes(), FIRST_PIECE))];
+            bodyBytesRead = 0;
+            body = new byte[Math.min(length, Math.max(in.readableBytes(), INITIAL_BUFFER_BYTES))];
         }
-        int now = Math.min(length - read, in.readableBytes());
-        if (body.length < read + now) {
+        int count = Math.min(length - bodyBytesRead, in.readableBytes());
+        if (body.length < bodyBytesRead + count) {
             body =
                     Arrays.copyOf(
-                            body, (int) Math.min(length, Math.max(2L * body.length, read + now)));
+                            body,
+                            (int)
+                                    Math.min(
+                                            length,
+                                            Math.max(2L * body.length, bodyBytesRead + count)));
         }
-        in.readBytes(body, read, now);
-        read += now;
-        if (read < length) {
+        in.readBytes(body, bodyBytesRead, count);
+        bodyBytesRead += count;
+        if (bodyBytesRead < length) {
             return null;
         }
-        var whole = body;
+        var frame = body;
         body = null;
-        headBytes = 0;
-        return whole;
+        headerBytesRead = 0;
+        return frame;
     }
 
-    private boolean readHead(ByteBuf in) {
-        if (headBytes == 0 && in.readableBytes() >= HEAD) {
-            head = in.readLong();
-            headBytes = HEAD;
+    private boolean readHeader(ByteBuf in) {
+        if (headerBytesRead == 0 && in.readableBytes() >= HEADER_BYTES) {
+            header = in.readLong();
+            headerBytesRead = HEADER_BYTES;
         }
-        while (headBytes < HEAD && in.isReadable()) {
-            head = head << Byte.SIZE | in.readByte() & 0xff;
-            headBytes++;
+        while (headerBytesRead < HEADER_BYTES && in.isReadable()) {
+            header = header << Byte.SIZE | in.readByte() & 0xff;
+            headerBytesRead++;
         }
-        return headBytes == HEAD;
+        return headerBytesRead == HEADER_BYTES;
     }
 
     private int length() {
-        return (int) (head >>> Integer.SIZE);
+        return (int) (header >>> Integer.SIZE);
     }
 
-    /// The number of the client that the last frame was from or for.
+    /// Returns the client number in the last frame's header.
     int client() {
-        return (int) head;
+        return (int) header;
     }
 }

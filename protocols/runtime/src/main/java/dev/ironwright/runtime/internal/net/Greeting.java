@@ -14,11 +14,11 @@ import java.util.Map;
 /// @param process a random ID that distinguishes two processes with the same name
 public record Greeting(Cluster cluster, HostName host, int names, long process) {
 
-    /// The most bytes of a hello or a refusal.
-    static final int LIMIT = 1 << 16;
+    /// The maximum size of a greeting or refusal, in bytes.
+    static final int MAX_BYTES = 1 << 16;
 
-    /// The most names that a client may have.
-    public static final int MOST_NAMES = 1 << 16;
+    /// The maximum number of session names per client.
+    public static final int MAX_NAMES = 1 << 16;
 
     private static final String VERSION = "ironwright 1";
     private static final String REFUSAL = "refused: ";
@@ -61,9 +61,9 @@ public record Greeting(Cluster cluster, HostName host, int names, long process) 
         return (REFUSAL + reason).getBytes(StandardCharsets.UTF_8);
     }
 
-    /// Reads what the other side said first.
+    /// Parses the peer's first frame.
     ///
-    /// @throws RefusedException when it refuses, or speaks of something else
+    /// @throws RefusedException if the frame is a refusal or not a valid greeting
     static Greeting read(byte[] bytes) throws RefusedException {
         var text = new String(bytes, StandardCharsets.UTF_8);
         if (text.startsWith(REFUSAL)) {
@@ -85,8 +85,8 @@ public record Greeting(Cluster cluster, HostName host, int names, long process) 
                         CloseReason.NO_HELLO, "the peer's greeting has a line without a value");
             }
             var key = line.substring(0, equals);
-            var into = key.startsWith(PARAMETER) ? parameters : values;
-            into.put(
+            var target = key.startsWith(PARAMETER) ? parameters : values;
+            target.put(
                     key.startsWith(PARAMETER) ? key.substring(PARAMETER.length()) : key,
                     line.substring(equals + 1));
         }
@@ -109,7 +109,7 @@ public record Greeting(Cluster cluster, HostName host, int names, long process) 
             int names = Integer.parseInt(values.getOrDefault("names", ""));
             if (host.index() < 0
                     || names < 1
-                    || names > MOST_NAMES
+                    || names > MAX_NAMES
                     || host.index() > Integer.MAX_VALUE - names) {
                 throw new RefusedException(
                         CloseReason.NO_HELLO,
@@ -125,16 +125,16 @@ public record Greeting(Cluster cluster, HostName host, int names, long process) 
 
     /// Verifies that the other side is of the same cluster.
     ///
-    /// @throws RefusedException saying what differs
+    /// @throws RefusedException if a setting differs
     public void checkSameCluster(Greeting other) throws RefusedException {
-        same("protocol", cluster.protocol, other.cluster.protocol);
-        same("cluster", cluster.name, other.cluster.name);
-        same("servers", cluster.servers, other.cluster.servers);
+        requireSameSetting("protocol", cluster.protocol, other.cluster.protocol);
+        requireSameSetting("cluster", cluster.name, other.cluster.name);
+        requireSameSetting("servers", cluster.servers, other.cluster.servers);
         // Servers compare parameters in their Handshake, where tuning parameters are exempt.
     }
 
-    /// Verifies that the one who listens is the one that was called.
-    public void checkIs(HostName expected) throws RefusedException {
+    /// Verifies that this greeting comes from the server that was dialed.
+    public void checkSender(HostName expected) throws RefusedException {
         if (!host.equals(expected)) {
             throw new RefusedException(
                     CloseReason.WRONG_NAME,
@@ -144,13 +144,14 @@ public record Greeting(Cluster cluster, HostName host, int names, long process) 
         }
     }
 
-    private void same(String what, String mine, String others) throws RefusedException {
-        if (!mine.equals(others)) {
+    private void requireSameSetting(String setting, String mine, String theirs)
+            throws RefusedException {
+        if (!mine.equals(theirs)) {
             throw new RefusedException(
                     CloseReason.OTHER_CLUSTER,
                     ("the %s setting differs: %s has %s, but its peer has %s; use the"
                                     + " same configuration on both")
-                            .formatted(what, host, mine, others));
+                            .formatted(setting, host, mine, theirs));
         }
     }
 }

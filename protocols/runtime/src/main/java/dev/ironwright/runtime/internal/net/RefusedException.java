@@ -5,19 +5,19 @@ public final class RefusedException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    private final CloseReason closing;
+    private final CloseReason reason;
 
-    public RefusedException(CloseReason closing, String message) {
+    public RefusedException(CloseReason reason, String message) {
         super(message);
-        this.closing = closing;
+        this.reason = reason;
     }
 
-    RefusedException(CloseReason closing, String message, Throwable cause) {
+    RefusedException(CloseReason reason, String message, Throwable cause) {
         super(message, cause);
-        this.closing = closing;
+        this.reason = reason;
     }
 
-    CloseReason closing() {
-        return closing;
+    CloseReason reason() {
+        return reason;
     }
 }

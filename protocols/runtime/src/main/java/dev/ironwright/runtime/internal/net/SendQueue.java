@@ -12,92 +12,93 @@ import java.util.Queue;
 /// Under backpressure, frames are copied to the socket incrementally.
 final class SendQueue {
 
-    /// The most bytes that are copied at once.
-    private static final int PIECE = 1 << 16;
+    /// The maximum number of bytes that are copied at once.
+    private static final int COPY_BYTES = 1 << 16;
 
-    private static final int FIRST_ROOM = 1 << 12;
+    private static final int INITIAL_BUFFER_BYTES = 1 << 12;
 
     private final Channel channel;
     private final int limit;
-    private final Queue<Waiting> waiting = new ArrayDeque<>();
+    private final Queue<QueuedFrame> waiting = new ArrayDeque<>();
     private long waitingBytes;
-    private int begun;
-    private @Nullable ByteBuf gathered;
+    private int copiedBytes;
+    private @Nullable ByteBuf buffer;
 
-    private record Waiting(int client, @SuppressWarnings("ArrayRecordComponent") byte[] frame) {}
+    private record QueuedFrame(
+            int client, @SuppressWarnings("ArrayRecordComponent") byte[] frame) {}
 
-    /// @param limit when more bytes than these wait, no frame is added
+    /// @param limit the queued bytes above which further frames are dropped
     SendQueue(Channel channel, int limit) {
         this.channel = channel;
         this.limit = limit;
     }
 
-    /// Adds a frame, unless too much waits.
+    /// Adds a frame. Returns false if the queue is full.
     boolean add(int client, byte[] frame) {
         if (waitingBytes > limit) {
             return false;
         }
-        if (waiting.isEmpty() && frame.length < PIECE && channel.isWritable()) {
-            head(client, frame.length).writeBytes(frame);
+        if (waiting.isEmpty() && frame.length < COPY_BYTES && channel.isWritable()) {
+            writeHeader(client, frame.length).writeBytes(frame);
             return true;
         }
-        waiting.add(new Waiting(client, frame));
+        waiting.add(new QueuedFrame(client, frame));
         waitingBytes += frame.length;
         return true;
     }
 
-    /// Lets go as much as the other side takes.
+    /// Writes queued frames for as long as the channel is writable.
     void flush() {
         while (!waiting.isEmpty() && channel.isWritable()) {
-            gatherPiece();
+            copyNextPiece();
         }
-        passOn();
+        writeBuffer();
         channel.flush();
     }
 
-    private void gatherPiece() {
+    private void copyNextPiece() {
         var first = waiting.element();
         var frame = first.frame;
-        var room = begun == 0 ? head(first.client, frame.length) : gathered();
-        int now = Math.min(PIECE, frame.length - begun);
-        room.writeBytes(frame, begun, now);
-        begun += now;
-        waitingBytes -= now;
-        if (begun == frame.length) {
+        var target = copiedBytes == 0 ? writeHeader(first.client, frame.length) : currentBuffer();
+        int count = Math.min(COPY_BYTES, frame.length - copiedBytes);
+        target.writeBytes(frame, copiedBytes, count);
+        copiedBytes += count;
+        waitingBytes -= count;
+        if (copiedBytes == frame.length) {
             waiting.remove();
-            begun = 0;
+            copiedBytes = 0;
         }
     }
 
-    private ByteBuf head(int client, int length) {
-        return gathered().writeInt(length).writeInt(client);
+    private ByteBuf writeHeader(int client, int length) {
+        return currentBuffer().writeInt(length).writeInt(client);
     }
 
-    private ByteBuf gathered() {
-        if (gathered != null && gathered.readableBytes() >= PIECE) {
-            passOn();
+    private ByteBuf currentBuffer() {
+        if (buffer != null && buffer.readableBytes() >= COPY_BYTES) {
+            writeBuffer();
         }
-        if (gathered == null) {
-            gathered = channel.alloc().directBuffer(FIRST_ROOM);
+        if (buffer == null) {
+            buffer = channel.alloc().directBuffer(INITIAL_BUFFER_BYTES);
         }
-        return gathered;
+        return buffer;
     }
 
-    private void passOn() {
-        if (gathered != null) {
-            var full = gathered;
-            gathered = null;
+    private void writeBuffer() {
+        if (buffer != null) {
+            var full = buffer;
+            buffer = null;
             var _ = channel.write(full, channel.voidPromise());
         }
     }
 
-    /// Forgets everything; the connection is closed.
+    /// Discards all queued frames when the connection closes.
     void clear() {
         waiting.clear();
         waitingBytes = 0;
-        if (gathered != null) {
-            gathered.release();
-            gathered = null;
+        if (buffer != null) {
+            buffer.release();
+            buffer = null;
         }
     }
 }

@@ -36,17 +36,17 @@ public final class Tls {
     /// The number that X.509 gives DNS names among the alternative names.
     private static final int DNS_NAME = 2;
 
-    private final SslContext accepting;
-    private final SslContext dialing;
+    private final SslContext serverContext;
+    private final SslContext clientContext;
 
-    private Tls(SslContext accepting, SslContext dialing) {
-        this.accepting = accepting;
-        this.dialing = dialing;
+    private Tls(SslContext serverContext, SslContext clientContext) {
+        this.serverContext = serverContext;
+        this.clientContext = clientContext;
     }
 
-    /// What a configuration says, if it wants TLS.
+    /// Loads the configuration's certificates, or returns empty if it does not use TLS.
     ///
-    /// @throws IOException saying which file is no use
+    /// @throws IOException if a certificate or key file cannot be loaded
     public static Optional<Tls> of(ClusterConfiguration configuration) throws IOException {
         return configuration.tls().isPresent()
                 ? Optional.of(of(configuration.tls().get()))
@@ -54,18 +54,18 @@ public final class Tls {
     }
 
     private static Tls of(Certificates files) throws IOException {
-        var certificate = readable(files.certificate(), "tls.certificate");
-        var key = readable(files.key(), "tls.key");
-        var authorities = readable(files.authorities(), "tls.authorities");
+        var certificate = requireReadable(files.certificate(), "tls.certificate");
+        var key = requireReadable(files.key(), "tls.key");
+        var authorities = requireReadable(files.authorities(), "tls.authorities");
         try {
-            var accepting =
+            var serverContext =
                     SslContextBuilder.forServer(certificate, key)
                             .clientAuth(ClientAuth.REQUIRE)
                             .trustManager(authorities)
                             .sslProvider(SslProvider.JDK)
                             .protocols(VERSION)
                             .build();
-            var dialing =
+            var clientContext =
                     SslContextBuilder.forClient()
                             .keyManager(certificate, key)
                             .trustManager(authorities)
@@ -73,7 +73,7 @@ public final class Tls {
                             .protocols(VERSION)
                             .endpointIdentificationAlgorithm(null)
                             .build();
-            return new Tls(accepting, dialing);
+            return new Tls(serverContext, clientContext);
         } catch (SSLException | IllegalArgumentException e) {
             throw new IOException(
                     "cannot load the TLS certificate %s, key %s and authorities %s: %s"
@@ -82,7 +82,7 @@ public final class Tls {
         }
     }
 
-    private static File readable(Path file, String setting) throws IOException {
+    private static File requireReadable(Path file, String setting) throws IOException {
         if (!Files.isReadable(file)) {
             throw new IOException(
                     "cannot read the %s file %s; check the path and its permissions"
@@ -92,11 +92,11 @@ public final class Tls {
     }
 
     SslHandler accept(Channel channel) {
-        return accepting.newHandler(channel.alloc());
+        return serverContext.newHandler(channel.alloc());
     }
 
     SslHandler dial(Channel channel) {
-        return dialing.newHandler(channel.alloc());
+        return clientContext.newHandler(channel.alloc());
     }
 
     /// Verifies that the certificate of the other side, if there is TLS, names this host.
@@ -130,9 +130,9 @@ public final class Tls {
                     names.add(part.getValue().toString());
                 }
             }
-            Collection<List<?>> others = certificate.getSubjectAlternativeNames();
-            if (others != null) {
-                others.stream()
+            Collection<List<?>> alternativeNames = certificate.getSubjectAlternativeNames();
+            if (alternativeNames != null) {
+                alternativeNames.stream()
                         .filter(other -> other.getFirst().equals(DNS_NAME))
                         .forEach(other -> names.add(other.get(1).toString()));
             }

@@ -98,35 +98,37 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void execute(List<byte[]> command) {
-        var name = word(command.getFirst());
+        var name = lowerCaseText(command.getFirst());
         int count = command.size() - 1;
         if (!acceptsArguments(name, count)) {
-            line("-ERR wrong number of arguments for '" + name + "' command");
+            writeLine("-ERR wrong number of arguments for '" + name + "' command");
             return;
         }
         switch (name) {
             case "get" ->
                     await(
                             store.get(command.get(1)),
-                            value -> value.ifPresentOrElse(this::bulk, () -> line("$-1")));
+                            value ->
+                                    value.ifPresentOrElse(
+                                            this::writeBulkString, () -> writeLine("$-1")));
             case "set" -> {
                 if (count == 2) {
-                    await(store.set(command.get(1), command.get(2)), _ -> line("+OK"));
+                    await(store.set(command.get(1), command.get(2)), _ -> writeLine("+OK"));
                 } else {
-                    line("-ERR SET options are not supported; use SET key value");
+                    writeLine("-ERR SET options are not supported; use SET key value");
                 }
             }
             case "del" -> delete(command, 1, 0);
             case "ping", "echo" -> {
                 if (count == 0) {
-                    line("+PONG");
+                    writeLine("+PONG");
                 } else {
-                    bulk(command.get(1));
+                    writeBulkString(command.get(1));
                 }
             }
             case "select" -> {
-                if (word(command.get(1)).equals("0")) {
-                    line("+OK");
+                if (lowerCaseText(command.get(1)).equals("0")) {
+                    writeLine("+OK");
                 } else {
                     finish("-ERR DB index is out of range; use database 0");
                 }
@@ -137,11 +139,11 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
                     finish("-ERR transactions are not supported; send commands without MULTI");
             case "post", "host:" ->
                     finish("-ERR this port does not serve HTTP; use a Redis client");
-            default -> line("-ERR unknown command '" + name + "'; use GET, SET, DEL or PING");
+            default -> writeLine("-ERR unknown command '" + name + "'; use GET, SET, DEL or PING");
         }
     }
 
-    private static String word(byte[] bytes) {
+    private static String lowerCaseText(byte[] bytes) {
         return new String(bytes, 0, Math.min(bytes.length, MAX_NAME), UTF_8)
                 .toLowerCase(Locale.ROOT);
     }
@@ -158,7 +160,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
 
     private void delete(List<byte[]> command, int next, int deleted) {
         if (next == command.size()) {
-            line(":" + deleted);
+            writeLine(":" + deleted);
         } else {
             await(
                     store.delete(command.get(next)),
@@ -178,7 +180,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
                     if (failure == null) {
                         reply.accept(result);
                     } else {
-                        line(
+                        writeLine(
                                 "-ERR "
                                         + Objects.requireNonNullElse(failure.getCause(), failure)
                                                 .getMessage());
@@ -187,15 +189,15 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
                 });
     }
 
-    private void line(String text) {
+    private void writeLine(String text) {
         write(
                 channel.alloc()
                         .ioBuffer(text.length() + 2)
                         .writeBytes(text.replace('\r', ' ').replace('\n', ' ').getBytes(UTF_8)));
     }
 
-    private void bulk(byte[] value) {
-        line("$" + value.length);
+    private void writeBulkString(byte[] value) {
+        writeLine("$" + value.length);
         write(channel.alloc().ioBuffer(value.length + 2).writeBytes(value));
     }
 
@@ -207,7 +209,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
     /// unread input resets it, and the client could lose the reply.
     private void finish(String reply) {
         stop();
-        line(reply);
+        writeLine(reply);
         channel.write(Unpooled.EMPTY_BUFFER)
                 .addListener(_ -> {
                     var _ =

@@ -27,7 +27,8 @@ public final class RedisListener implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 10_000;
 
     /// Generous, because many clients send a whole pipeline before they read any reply.
-    private static final WriteBufferWaterMark UNREAD = new WriteBufferWaterMark(1 << 25, 1 << 26);
+    private static final WriteBufferWaterMark WRITE_WATER_MARK =
+            new WriteBufferWaterMark(1 << 25, 1 << 26);
 
     private final Client client;
     private final Set<RedisConnection> connections = new HashSet<>();
@@ -56,7 +57,7 @@ public final class RedisListener implements AutoCloseable {
 
     private ChannelHandler accept(Channel channel) {
         channel.config()
-                .setWriteBufferWaterMark(UNREAD)
+                .setWriteBufferWaterMark(WRITE_WATER_MARK)
                 .setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
         var connection = new RedisConnection(channel, new KeyValueClient(client));

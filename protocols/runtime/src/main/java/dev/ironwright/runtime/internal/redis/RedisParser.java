@@ -20,29 +20,29 @@ final class RedisParser {
     private static final int MAX_COMMAND = 1 << 24;
 
     private List<byte[]> arguments = List.of();
-    private int missing;
+    private int remainingArguments;
     private int bytes;
 
     /// Returns the next command, which is empty for a blank line, or null if it is incomplete.
     @Nullable List<byte[]> next(ByteBuf in) throws ProtocolException {
-        if (missing == 0) {
+        if (remainingArguments == 0) {
             int end = lineEnd(in);
             if (end < 0) {
                 return null;
             }
             if (in.getByte(in.readerIndex()) != '*') {
-                return inline(in.readSlice(end + 1 - in.readerIndex()));
+                return parseInline(in.readSlice(end + 1 - in.readerIndex()));
             }
             long count = length(in, end);
             if (count > MAX_ARGUMENTS) {
                 throw new ProtocolException("more than 65536 arguments; split the command");
             }
             in.readerIndex(end + 1);
-            missing = (int) count;
+            remainingArguments = (int) count;
             arguments = new ArrayList<>(3);
             bytes = 0;
         }
-        for (; missing > 0; missing--) {
+        for (; remainingArguments > 0; remainingArguments--) {
             if (!readArgument(in)) {
                 return null;
             }
@@ -89,8 +89,8 @@ final class RedisParser {
         int first = in.readerIndex() + 1;
         boolean valid = first < end - 1 && in.getByte(end - 1) == '\r';
         long length = 0;
-        for (int at = first; valid && at < end - 1; at++) {
-            int digit = in.getByte(at) - '0';
+        for (int index = first; valid && index < end - 1; index++) {
+            int digit = in.getByte(index) - '0';
             valid = digit >= 0 && digit <= 9;
             length = Math.min(10 * length + digit, Integer.MAX_VALUE);
         }
@@ -100,8 +100,8 @@ final class RedisParser {
         return length;
     }
 
-    /// Splits a line that ends with its line feed.
-    private static List<byte[]> inline(ByteBuf line) throws ProtocolException {
+    /// Splits an inline command into its arguments. The line must end with a line feed.
+    private static List<byte[]> parseInline(ByteBuf line) throws ProtocolException {
         var words = new ArrayList<byte[]>();
         while (line.isReadable()) {
             byte next = line.readByte();
@@ -131,17 +131,18 @@ final class RedisParser {
                 }
                 break;
             }
-            word.write(next == '\\' && (quote == '"' || following == quote) ? escape(line) : next);
+            word.write(
+                    next == '\\' && (quote == '"' || following == quote) ? readEscape(line) : next);
         }
         throw new ProtocolException("unbalanced quotes in request");
     }
 
-    private static int escape(ByteBuf line) {
+    private static int readEscape(ByteBuf line) {
         byte next = line.readByte();
-        int at = line.readerIndex();
+        int index = line.readerIndex();
         if (next == 'x'
-                && HexFormat.isHexDigit(line.getByte(at))
-                && HexFormat.isHexDigit(line.getByte(at + 1))) {
+                && HexFormat.isHexDigit(line.getByte(index))
+                && HexFormat.isHexDigit(line.getByte(index + 1))) {
             return 16 * HexFormat.fromHexDigit(line.readByte())
                     + HexFormat.fromHexDigit(line.readByte());
         }

@@ -78,8 +78,8 @@ public final class RegisteredSession implements ClientSession {
             var held = pending.remove(source);
             return new Heard(Optional.empty(), held == null ? List.of() : wrap(held));
         }
-        var heard = session.hear(source, message);
-        return new Heard(heard.answer(), wrap(heard.next()));
+        var reaction = session.hear(source, message);
+        return new Heard(reaction.answer(), wrap(reaction.next()));
     }
 
     @Override

@@ -94,12 +94,12 @@ public final class ReliableSession implements ClientSession {
         if (!isNew) {
             return new Heard(Optional.empty(), next);
         }
-        var heard = session.hear(source, frame.message());
-        if (heard.answer().isPresent() && session.takesFirstAnswer()) {
+        var reaction = session.hear(source, frame.message());
+        if (reaction.answer().isPresent() && session.takesFirstAnswer()) {
             channels.values().forEach(SessionChannel::withdraw);
         }
-        heard.next().forEach(message -> next.add(send(message)));
-        return new Heard(heard.answer(), next);
+        reaction.next().forEach(message -> next.add(send(message)));
+        return new Heard(reaction.answer(), next);
     }
 
     @Override

@@ -17,45 +17,45 @@ import java.util.function.Predicate;
 /// Tracks the pending request of one [ClientSession] and retries it with exponential backoff.
 public final class RequestTracker {
 
-    private static final long FIRST_PAUSE_NANOS = 250_000_000;
+    private static final long INITIAL_BACKOFF_NANOS = 250_000_000;
 
     /// Extends the timeout for large requests, whose retries would congest the connection.
     private static final long NANOS_PER_BYTE = 100;
 
-    private static final long LONGEST_PAUSE_NANOS = 2_000_000_000;
+    private static final long MAX_BACKOFF_NANOS = 2_000_000_000;
     private static final long MAX_TRANSFER_NANOS = 30_000_000_000L;
     private static final int MAX_TRANSFER_GROWTH = 64;
 
     private final ClientSession session;
     private final Predicate<Host.Sent> sender;
-    private final List<HostName> asked = new ArrayList<>();
+    private final List<HostName> recipients = new ArrayList<>();
     private final List<Host.Sent> unsent = new ArrayList<>();
     private final Set<HostName> contacted = new HashSet<>();
-    private @Nullable CompletableFuture<byte[]> answer;
-    private long pause;
+    private @Nullable CompletableFuture<byte[]> response;
+    private long backoffNanos;
 
     /// The time allowed for transferring the request. It grows faster than the pause, because on a
     /// slow link each retry delays the requests that follow.
-    private long transfer;
+    private long transferNanos;
 
-    private long maxTransfer;
-    private long askedAt;
+    private long maxTransferNanos;
+    private long sentAt;
     private long numberedFrom;
 
-    /// @param sender sends, and says whether there was a connection
+    /// @param sender sends a message, and returns false if there is no connection
     public RequestTracker(ClientSession session, Predicate<Host.Sent> sender) {
         this.session = session;
         this.sender = sender;
     }
 
     /// Starts a request. Fails it and returns false if the protocol cannot encode it.
-    public boolean ask(Question question, long now) {
-        answer = question.answer();
-        pause = FIRST_PAUSE_NANOS;
-        transfer = question.request().length * NANOS_PER_BYTE;
-        maxTransfer = Math.min(MAX_TRANSFER_GROWTH * transfer, MAX_TRANSFER_NANOS);
+    public boolean start(PendingRequest pending, long now) {
+        response = pending.response();
+        backoffNanos = INITIAL_BACKOFF_NANOS;
+        transferNanos = pending.request().length * NANOS_PER_BYTE;
+        maxTransferNanos = Math.min(MAX_TRANSFER_GROWTH * transferNanos, MAX_TRANSFER_NANOS);
         try {
-            send(session.ask(question.request()), now);
+            send(session.ask(pending.request()), now);
             return true;
         } catch (IllegalArgumentException e) {
             fail(e);
@@ -64,26 +64,26 @@ public final class RequestTracker {
     }
 
     /// A client request and the future for its response.
-    public record Question(
+    public record PendingRequest(
             @SuppressWarnings("ArrayRecordComponent") byte[] request,
-            CompletableFuture<byte[]> answer) {}
+            CompletableFuture<byte[]> response) {}
 
-    private void askAgain(long now) {
-        pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS);
-        transfer = Math.min(4 * transfer, maxTransfer);
+    private void retransmit(long now) {
+        backoffNanos = Math.min(2 * backoffNanos, MAX_BACKOFF_NANOS);
+        transferNanos = Math.min(4 * transferNanos, maxTransferNanos);
         send(session.askAgain(), now);
     }
 
     private void send(List<Host.Sent> messages, long now) {
-        askedAt = now;
-        asked.clear();
+        sentAt = now;
+        recipients.clear();
         unsent.clear();
-        pass(messages);
+        transmitAll(messages);
     }
 
-    private void pass(List<Host.Sent> messages) {
+    private void transmitAll(List<Host.Sent> messages) {
         for (var message : messages) {
-            asked.add(message.to());
+            recipients.add(message.to());
             if (!transmit(message)) {
                 unsent.add(message);
             }
@@ -116,53 +116,54 @@ public final class RequestTracker {
     }
 
     private boolean isAwaited() {
-        return answer != null && !answer.isDone();
+        return response != null && !response.isDone();
     }
 
     /// Returns whether the caller has cancelled the request or let it time out.
     boolean isAbandoned() {
-        return answer != null && answer.isDone();
+        return response != null && response.isDone();
     }
 
-    /// Asks again when the answer is late.
+    /// Retransmits the request if its response is overdue.
     public void tick(long now) {
-        if (isAwaited() && now - askedAt >= pause + transfer) {
-            askAgain(now);
+        if (isAwaited() && now - sentAt >= backoffNanos + transferNanos) {
+            retransmit(now);
         }
     }
 
-    /// There is a connection to this server: sends what could not be sent.
+    /// Sends the messages that were waiting for a connection to this server.
     public void connected(HostName server) {
         if (isAwaited()) {
             unsent.removeIf(message -> message.to().equals(server) && transmit(message));
         }
     }
 
-    /// The connection to this server ended, perhaps with the request or its answer.
+    /// Retransmits the request if it or its response may have been lost with the connection.
     public void disconnected(HostName server, long now) {
-        if (isAwaited() && asked.contains(server)) {
-            askAgain(now);
+        if (isAwaited() && recipients.contains(server)) {
+            retransmit(now);
         }
     }
 
-    /// Takes what a server says.
+    /// Handles a message from a server.
     ///
-    /// @return what to do when this was the answer; the conversation is free before that is done
-    @Nullable Runnable hear(HostName server, byte[] message) {
-        var heard = session.hear(server, message);
-        if (!isAbandoned() || heard.answer().isPresent()) {
-            pass(heard.next());
+    /// @return a task that completes the request, or null if this was not its response; the
+    ///     session can be reused before the task runs
+    @Nullable Runnable receive(HostName server, byte[] message) {
+        var reaction = session.hear(server, message);
+        if (!isAbandoned() || reaction.answer().isPresent()) {
+            transmitAll(reaction.next());
         }
-        var waits = answer;
-        if (heard.answer().isEmpty() || waits == null) {
+        var future = response;
+        if (reaction.answer().isEmpty() || future == null) {
             return null;
         }
-        answer = null;
-        var bytes = heard.answer().get();
-        return () -> waits.complete(bytes);
+        response = null;
+        var bytes = reaction.answer().get();
+        return () -> future.complete(bytes);
     }
 
-    /// True when nobody waits for what other servers say to the same request.
+    /// Returns whether the first reply from any server completes a request.
     boolean takesFirstAnswer() {
         return session.takesFirstAnswer();
     }
@@ -175,11 +176,11 @@ public final class RequestTracker {
         return session.leader();
     }
 
-    /// Ends the wait for the answer.
-    void fail(Throwable why) {
-        if (answer != null) {
-            answer.completeExceptionally(why);
-            answer = null;
+    /// Fails the pending request, if any.
+    void fail(Throwable cause) {
+        if (response != null) {
+            response.completeExceptionally(cause);
+            response = null;
         }
     }
 }

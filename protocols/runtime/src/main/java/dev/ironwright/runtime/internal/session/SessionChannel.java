@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /// One end of the numbered message streams between a client session and a server.
 final class SessionChannel {
 
-    /// The number of messages after which an acknowledgement stops waiting for a frame to join.
+    /// The number of unacknowledged messages at which a separate acknowledgement is sent.
     private static final int ACKNOWLEDGE_AFTER = 8;
 
     private final Outbox outbox = new Outbox();
@@ -21,7 +21,7 @@ final class SessionChannel {
     private long received;
 
     /// Later messages that were delivered out of order.
-    private final TreeSet<Long> ahead = new TreeSet<>();
+    private final TreeSet<Long> outOfOrder = new TreeSet<>();
 
     /// @param after at least the highest number that an earlier channel of this name has sent
     SessionChannel(long after) {
@@ -58,7 +58,7 @@ final class SessionChannel {
     boolean isNew(SessionFrame frame) {
         return frame.kind() == SessionFrame.DATA
                 && frame.number() > received
-                && !ahead.contains(frame.number());
+                && !outOfOrder.contains(frame.number());
     }
 
     boolean followsGap(SessionFrame frame) {
@@ -71,9 +71,9 @@ final class SessionChannel {
     boolean accept(SessionFrame frame) {
         outbox.removeBefore(frame.acknowledged() + 1);
         received = Math.max(received, frame.first() - 1);
-        ahead.add(frame.number());
-        while (!ahead.isEmpty() && ahead.first() <= received + 1) {
-            received = Math.max(received, ahead.removeFirst());
+        outOfOrder.add(frame.number());
+        while (!outOfOrder.isEmpty() && outOfOrder.first() <= received + 1) {
+            received = Math.max(received, outOfOrder.removeFirst());
         }
         return frame.kind() == SessionFrame.POLL
                 || frame.number() - frame.first() >= ACKNOWLEDGE_AFTER;
@@ -82,18 +82,18 @@ final class SessionChannel {
     void write(ByteWriter out) {
         out.putNumber(outbox.first() - 1).putNumber(outbox.end() - outbox.first());
         outbox.messages().forEach(out::putBytes);
-        out.putNumber(received).putNumber(ahead.size());
-        ahead.forEach(out::putNumber);
+        out.putNumber(received).putNumber(outOfOrder.size());
+        outOfOrder.forEach(out::putNumber);
     }
 
     static SessionChannel read(ByteReader in) throws IOException {
         var channel = new SessionChannel(in.readNumber());
-        for (int left = in.readInt(); left > 0; left--) {
+        for (int remaining = in.readInt(); remaining > 0; remaining--) {
             channel.outbox.add(in.readBytes());
         }
         channel.received = in.readNumber();
-        for (int left = in.readInt(); left > 0; left--) {
-            channel.ahead.add(in.readNumber());
+        for (int remaining = in.readInt(); remaining > 0; remaining--) {
+            channel.outOfOrder.add(in.readNumber());
         }
         return channel;
     }

@@ -51,7 +51,7 @@ public final class SessionHost implements Host {
     public SessionHost(HostSetup setup, Host host) {
         this.setup = setup;
         this.host = host;
-        collect();
+        collectOutput();
     }
 
     public static SessionHost restore(HostSetup setup, byte[] state) throws IOException {
@@ -116,7 +116,7 @@ public final class SessionHost implements Host {
             legacy.add(client);
             var _ = channel(client);
         }
-        collect();
+        collectOutput();
         return reception;
     }
 
@@ -156,7 +156,7 @@ public final class SessionHost implements Host {
 
     private Reception deliver(HostName source, byte[] message, long now) {
         var reception = host.receive(source, message, now);
-        collect();
+        collectOutput();
         return reception;
     }
 
@@ -178,7 +178,7 @@ public final class SessionHost implements Host {
         if (frame.kind() == SessionFrame.POLL) {
             channel.retransmit(bytes -> outgoing.add(new Sent(client, bytes)));
         }
-        collect();
+        collectOutput();
         return Reception.TAKEN;
     }
 
@@ -201,8 +201,9 @@ public final class SessionHost implements Host {
         return sessions.computeIfAbsent(client, _ -> new SessionChannel(replies));
     }
 
-    /// Runs after every step, because a replay calls [#drain] at other times than the first run.
-    private void collect() {
+    /// Moves the wrapped host's output to the outgoing queue, numbering messages to clients.
+    /// Must run after every step, because a replay calls [#drain] at different times.
+    private void collectOutput() {
         for (var sent : host.drain()) {
             if (setup.code().toleratesDuplicates()
                     || setup.hosts().contains(sent.to())
@@ -218,7 +219,7 @@ public final class SessionHost implements Host {
     @Override
     public boolean act(long now) {
         boolean acted = host.act(now);
-        collect();
+        collectOutput();
         return acted;
     }
 

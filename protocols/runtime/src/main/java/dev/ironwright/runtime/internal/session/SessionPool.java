@@ -6,7 +6,7 @@ import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.ServerConnections;
 import dev.ironwright.runtime.SessionExpiredException;
-import dev.ironwright.runtime.internal.session.RequestTracker.Question;
+import dev.ironwright.runtime.internal.session.RequestTracker.PendingRequest;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ import java.util.Optional;
 /// A name is never reused: a model's client sends no request while another is outstanding.
 public final class SessionPool implements ServerConnections.Listener {
 
-    /// A session makes fewer requests a millisecond than this power of two.
+    /// The base-2 logarithm of the request numbers that a session may use per millisecond.
     private static final int NUMBERS_PER_MILLI_BITS = 12;
 
     private final HostCode code;
@@ -31,13 +31,13 @@ public final class SessionPool implements ServerConnections.Listener {
     private final Runnable onAvailable;
 
     /// Indexed by session number; null once the session has ended.
-    private final List<@Nullable RequestTracker> conversations = new ArrayList<>();
+    private final List<@Nullable RequestTracker> trackers = new ArrayList<>();
 
     /// The most recently used session, which is last, is the most likely to know the leader.
-    private final Deque<RequestTracker> free = new ArrayDeque<>();
+    private final Deque<RequestTracker> idle = new ArrayDeque<>();
 
     private @Nullable ClientSession abandoned;
-    private int open;
+    private int openSessions;
 
     /// Added to the clock's request numbers after a server has rejected them as too old.
     private long correction;
@@ -59,22 +59,22 @@ public final class SessionPool implements ServerConnections.Listener {
     }
 
     public int inFlight() {
-        return open - free.size();
+        return openSessions - idle.size();
     }
 
     public boolean isExhausted() {
-        return free.isEmpty() && conversations.size() == connections.sessions();
+        return idle.isEmpty() && trackers.size() == connections.sessions();
     }
 
     /// Starts a request. The pool must not be exhausted.
-    public void ask(Question question) {
-        var conversation = free.isEmpty() ? openSession() : free.removeLast();
+    public void startRequest(PendingRequest pending) {
+        var tracker = idle.isEmpty() ? openSession() : idle.removeLast();
         if (code.boundsSessions()) {
             // An idle session may have been evicted. A recent number is admitted again.
-            conversation.renumber(firstNumber(), 1000L << NUMBERS_PER_MILLI_BITS);
+            tracker.renumber(firstNumber(), 1000L << NUMBERS_PER_MILLI_BITS);
         }
-        if (!conversation.ask(question, System.nanoTime())) {
-            free.add(conversation);
+        if (!tracker.start(pending, System.nanoTime())) {
+            idle.add(tracker);
         }
     }
 
@@ -83,7 +83,7 @@ public final class SessionPool implements ServerConnections.Listener {
     }
 
     private RequestTracker openSession() {
-        var name = connections.session(conversations.size());
+        var name = connections.session(trackers.size());
         var session =
                 ClientSession.open(code, name, configuration.servers(), configuration.parameters());
         session.startAfter(firstNumber());
@@ -91,49 +91,50 @@ public final class SessionPool implements ServerConnections.Listener {
             session.replace(abandoned);
             abandoned = null;
         }
-        var conversation =
+        var tracker =
                 new RequestTracker(
                         session, sent -> connections.send(name, sent.to(), sent.message()));
-        conversations.add(conversation);
-        open++;
-        return conversation;
+        trackers.add(tracker);
+        openSessions++;
+        return tracker;
     }
 
-    /// Returns a copy, since a request's callback may open further sessions.
-    private List<RequestTracker> live() {
-        return conversations.stream().filter(Objects::nonNull).toList();
+    /// Returns the open sessions as a copy, because a request's callback may open further
+    /// ones.
+    private List<RequestTracker> openTrackers() {
+        return trackers.stream().filter(Objects::nonNull).toList();
     }
 
     public Optional<HostName> leader() {
-        return live().stream().flatMap(each -> each.leader().stream()).findFirst();
+        return openTrackers().stream().flatMap(each -> each.leader().stream()).findFirst();
     }
 
     /// Retransmits late requests and ends the sessions of abandoned ones.
     public void tick(long now) {
-        for (var conversation : live()) {
-            if (conversation.isAbandoned()) {
-                abandoned = conversation.session();
-                end(conversation);
+        for (var tracker : openTrackers()) {
+            if (tracker.isAbandoned()) {
+                abandoned = tracker.session();
+                end(tracker);
             } else {
-                conversation.tick(now);
+                tracker.tick(now);
             }
         }
     }
 
-    private void end(RequestTracker conversation) {
-        int number = conversations.indexOf(conversation);
-        conversations.set(number, null);
-        free.remove(conversation);
-        open--;
+    private void end(RequestTracker tracker) {
+        int number = trackers.indexOf(tracker);
+        trackers.set(number, null);
+        idle.remove(tracker);
+        openSessions--;
         if (code.expiresSessions()) {
-            for (var server : conversation.contacted()) {
+            for (var server : tracker.contacted()) {
                 connections.send(connections.session(number), server, SessionEnvelope.END.bytes());
             }
         }
     }
 
     public void close() {
-        var ended = live();
+        var ended = openTrackers();
         ended.forEach(this::end);
         ended.forEach(each -> each.fail(new IllegalStateException("the client is closed")));
         connections.retire();
@@ -142,49 +143,49 @@ public final class SessionPool implements ServerConnections.Listener {
     @Override
     public void connected(HostName server) {
         if (code.expiresSessions()) {
-            // They may have expired, which would fail their next requests.
-            free.stream()
+            // Idle sessions with this server may have expired, which would fail their next
+            // requests.
+            idle.stream()
                     .filter(each -> each.contacted().contains(server))
                     .toList()
                     .forEach(this::end);
         }
-        live().forEach(conversation -> conversation.connected(server));
+        openTrackers().forEach(tracker -> tracker.connected(server));
         onAvailable.run();
     }
 
     @Override
     public void disconnected(HostName server) {
         long now = System.nanoTime();
-        live().forEach(conversation -> conversation.disconnected(server, now));
+        openTrackers().forEach(tracker -> tracker.disconnected(server, now));
     }
 
     @Override
     public boolean received(HostName server, HostName session, byte[] message) {
         int number = connections.number(session);
-        var conversation = number < conversations.size() ? conversations.get(number) : null;
-        if (conversation == null) {
+        var tracker = number < trackers.size() ? trackers.get(number) : null;
+        if (tracker == null) {
             // Late replies must not silence a server that other sessions depend on.
-            return number < conversations.size();
+            return number < trackers.size();
         }
         try {
-            return hear(conversation, server, message);
+            return deliver(tracker, server, message);
         } catch (SessionExpiredException e) {
             correction += Math.max(0, e.floor() - firstNumber());
-            end(conversation);
-            conversation.fail(e);
+            end(tracker);
+            tracker.fail(e);
             onAvailable.run();
             return true;
         }
     }
 
-    private boolean hear(RequestTracker conversation, HostName server, byte[] message) {
-        var answer = conversation.hear(server, message);
-        if (answer != null) {
-            free.add(conversation);
+    private boolean deliver(RequestTracker tracker, HostName server, byte[] message) {
+        var completion = tracker.receive(server, message);
+        if (completion != null) {
+            idle.add(tracker);
             onAvailable.run();
-            answer.run();
+            completion.run();
         }
-        return (answer != null && !conversation.isRedundant(server))
-                || !conversation.takesFirstAnswer();
+        return (completion != null && !tracker.isRedundant(server)) || !tracker.takesFirstAnswer();
     }
 }

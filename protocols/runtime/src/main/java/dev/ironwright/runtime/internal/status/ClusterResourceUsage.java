@@ -12,9 +12,9 @@ import java.util.Optional;
 /// The total CPU time and resident memory of a local cluster, read from its status pages.
 public record ClusterResourceUsage(long processorMicros, long residentBytes) {
 
-    private static final int PATIENCE_MILLIS = 5_000;
+    private static final int TIMEOUT_MILLIS = 5_000;
 
-    /// Asks each server; empty when one has no status page on this machine.
+    /// Queries every server. Returns empty if one has no status page on this machine.
     public static Optional<ClusterResourceUsage> now(ClusterConfiguration configuration) {
         if (configuration.status().isEmpty()) {
             return Optional.empty();
@@ -23,9 +23,9 @@ public record ClusterResourceUsage(long processorMicros, long residentBytes) {
         long residentBytes = 0;
         for (var server : configuration.servers()) {
             try {
-                var use = of(configuration.statusPort(server));
-                processorMicros += use.processorMicros;
-                residentBytes += use.residentBytes;
+                var usage = of(configuration.statusPort(server));
+                processorMicros += usage.processorMicros;
+                residentBytes += usage.residentBytes;
             } catch (IOException e) {
                 return Optional.empty();
             }
@@ -36,8 +36,8 @@ public record ClusterResourceUsage(long processorMicros, long residentBytes) {
     private static ClusterResourceUsage of(int port) throws IOException {
         var page = URI.create("http://127.0.0.1:%d/status.json".formatted(port)).toURL();
         var connection = page.openConnection();
-        connection.setConnectTimeout(PATIENCE_MILLIS);
-        connection.setReadTimeout(PATIENCE_MILLIS);
+        connection.setConnectTimeout(TIMEOUT_MILLIS);
+        connection.setReadTimeout(TIMEOUT_MILLIS);
         try (var in = connection.getInputStream()) {
             var text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             var process = JsonParser.parseString(text).getAsJsonObject().getAsJsonObject("process");

@@ -16,52 +16,53 @@ public final class Metrics {
 
     public static String of(Map<String, Object> status) {
         var metrics = new Metrics();
-        metrics.single(
+        metrics.addMetric(
                 "ironwright_uptime_seconds",
                 "Time since the server started.",
                 status.get("upSeconds"));
         if (status.get("leader") instanceof Boolean leader) {
-            metrics.single(
+            metrics.addMetric(
                     "ironwright_is_leader", "Whether this server is the leader.", leader ? 1 : 0);
         }
-        part(status, "counters")
+        section(status, "counters")
                 .forEach((name, value) ->
-                        metrics.single(
+                        metrics.addMetric(
                                 "ironwright_%s_total".formatted(snakeCase(name)),
                                 "Count of %s.".formatted(snakeCase(name).replace('_', ' ')),
                                 value));
-        var process = part(status, "process");
-        metrics.single(
+        var process = section(status, "process");
+        metrics.addMetric(
                 "process_cpu_seconds_total", "CPU time.", seconds(process.get("processorMicros")));
-        metrics.single(
+        metrics.addMetric(
                 "process_resident_memory_bytes", "Resident memory.", process.get("residentBytes"));
-        metrics.single("ironwright_heap_bytes", "Heap in use.", process.get("heapBytes"));
-        metrics.network(status);
-        metrics.journal(part(status, "journalMicros"));
+        metrics.addMetric("ironwright_heap_bytes", "Heap in use.", process.get("heapBytes"));
+        metrics.addNetworkMetrics(status);
+        metrics.addJournalMetrics(section(status, "journalMicros"));
         return metrics.text.toString();
     }
 
-    private void network(Map<String, Object> status) {
-        var network = part(status, "network");
-        single("ironwright_clients", "Open client connections.", network.get("clients"));
+    private void addNetworkMetrics(Map<String, Object> status) {
+        var network = section(status, "network");
+        addMetric("ironwright_clients", "Open client connections.", network.get("clients"));
         var closed =
                 family("ironwright_connections_closed_total", "counter", "Closed connections.");
-        part(network, "closed")
+        section(network, "closed")
                 .forEach((reason, count) ->
                         sample(closed + label("reason", snakeCase(reason)), count));
         var up = family("ironwright_peer_up", "gauge", "Whether a peer is connected and accepted.");
-        part(status, "peers")
-                .forEach((peer, is) -> sample(up + label("peer", peer), is.equals(true) ? 1 : 0));
+        section(status, "peers")
+                .forEach((peer, isUp) ->
+                        sample(up + label("peer", peer), isUp.equals(true) ? 1 : 0));
         var queue =
                 family(
                         "ironwright_peer_queue_bytes",
                         "gauge",
                         "Unacknowledged messages to a peer.");
-        part(status, "queuedBytes")
+        section(status, "queuedBytes")
                 .forEach((peer, bytes) -> sample(queue + label("peer", peer), bytes));
     }
 
-    private void journal(Map<?, ?> micros) {
+    private void addJournalMetrics(Map<?, ?> micros) {
         var name =
                 family(
                         "ironwright_journal_sync_seconds",
@@ -73,7 +74,7 @@ public final class Metrics {
         sample(name + "_count", micros.get("count"));
     }
 
-    private void single(String name, String help, @Nullable Object value) {
+    private void addMetric(String name, String help, @Nullable Object value) {
         if (value != null) {
             sample(family(name, name.endsWith("_total") ? "counter" : "gauge", help), value);
         }
@@ -90,7 +91,7 @@ public final class Metrics {
         }
     }
 
-    /// Label values are identifiers or numbers, which need no escaping.
+    /// Formats a label. Its value is an identifier or a number, and so needs no escaping.
     private static String label(String name, Object value) {
         return "{%s=\"%s\"}".formatted(name, value);
     }
@@ -99,8 +100,8 @@ public final class Metrics {
         return micros instanceof Number number ? number.doubleValue() / MICROS_PER_SECOND : null;
     }
 
-    private static Map<?, ?> part(Map<?, ?> status, String key) {
-        return status.get(key) instanceof Map<?, ?> part ? part : Map.of();
+    private static Map<?, ?> section(Map<?, ?> status, String key) {
+        return status.get(key) instanceof Map<?, ?> section ? section : Map.of();
     }
 
     private static String snakeCase(Object name) {

@@ -24,8 +24,8 @@ public final class ServerEvents {
                     CloseReason.BAD_FRAME,
                     CloseReason.TOO_MANY);
 
-    /// Reasons can quote whatever the other side sent.
-    private static final int REASON_LENGTH = 300;
+    /// Limits a logged rejection, which can quote arbitrary input from the peer.
+    private static final int MAX_REASON_LENGTH = 300;
 
     private final Consumer<String> log;
     private final Counters counters;
@@ -50,16 +50,16 @@ public final class ServerEvents {
         }
     }
 
-    public void closed(Connection connection, CloseReason why, String detail) {
+    public void closed(Connection connection, CloseReason reason, String detail) {
         var peer = connection.peer();
         var name =
                 peer == null || peer.host().role().equals(ConnectionRegistry.CLIENT)
                         ? ""
                         : " with " + peer.host();
-        if (REJECTIONS.contains(why)) {
+        if (REJECTIONS.contains(reason)) {
             var message = "connection%s rejected: %s".formatted(name, detail);
-            log.accept(message.substring(0, Math.min(message.length(), REASON_LENGTH)));
-        } else if (!name.isEmpty() && connection.isAccepted() && why != CloseReason.HERE) {
+            log.accept(message.substring(0, Math.min(message.length(), MAX_REASON_LENGTH)));
+        } else if (!name.isEmpty() && connection.isAccepted() && reason != CloseReason.HERE) {
             log.accept("connection%s lost: %s".formatted(name, detail));
         }
     }

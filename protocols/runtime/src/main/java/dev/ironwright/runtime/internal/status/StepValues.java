@@ -69,7 +69,7 @@ public final class StepValues {
         return switch (value) {
             case null -> JsonNull.INSTANCE;
             case Number number -> new JsonPrimitive(number);
-            case Boolean truth -> new JsonPrimitive(truth);
+            case Boolean flag -> new JsonPrimitive(flag);
             case Enum<?> constant -> new JsonPrimitive(constant.name());
             case Optional<?> optional -> of(optional.stream().toList());
             case Map<?, ?> map -> {
@@ -105,7 +105,8 @@ public final class StepValues {
         return object;
     }
 
-    /// Each generated project declares its own `HostId` class.
+    /// Returns whether the record identifies a host. `HostId` is matched by name, because
+    /// each generated project declares its own.
     private static boolean isHost(Record value) {
         return value instanceof HostName || value.getClass().getSimpleName().equals("HostId");
     }

@@ -86,15 +86,14 @@ class WirePropertiesTest {
                     new Greeting(
                             cluster,
                             host,
-                            random.nextInt(1, Greeting.MOST_NAMES),
+                            random.nextInt(1, Greeting.MAX_NAMES),
                             random.nextLong());
             var bytes = greeting.bytes();
             assertEquals(greeting, Greeting.read(bytes));
             bytes[random.nextInt(bytes.length)] = (byte) "\n=-9\0é".charAt(random.nextInt(6));
             try {
                 var read = Greeting.read(bytes);
-                assertTrue(
-                        read.names() >= 1 && read.names() <= Greeting.MOST_NAMES, "seed " + seed);
+                assertTrue(read.names() >= 1 && read.names() <= Greeting.MAX_NAMES, "seed " + seed);
                 assertTrue(read.host().index() >= 0 && read.host().index() + read.names() > 0);
             } catch (RefusedException _) {
                 rejected++;

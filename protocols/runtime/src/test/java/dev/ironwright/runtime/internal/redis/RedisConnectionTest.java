@@ -63,7 +63,7 @@ final class RedisConnectionTest {
     }
 
     @Test
-    void inputMayBeSplitAnywhere() {
+    void repliesAreSameWhereverInputIsSplit() {
         var input =
                 """
                 ping

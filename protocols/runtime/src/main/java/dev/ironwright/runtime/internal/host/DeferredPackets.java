@@ -12,69 +12,69 @@ import java.util.TreeSet;
 ///
 /// A short queue is retried after every state change. A long queue is retried with exponential
 /// backoff, because most of its packets are stale.
-final class WaitingPackets {
+final class DeferredPackets {
 
-    private static final int FEW = 8;
+    private static final int SHORT_QUEUE = 8;
 
     /// A packet that was skipped after this pause, in milliseconds, is stale.
-    private static final long LONGEST_PAUSE = 1024;
+    private static final long MAX_RETRY_DELAY = 1024;
 
-    /// What a packet costs besides its bytes, about.
+    /// The approximate memory overhead per packet, in bytes.
     private static final int OVERHEAD = 64;
 
-    private static final Comparator<Waiting> BY_AGE =
+    private static final Comparator<DeferredPacket> BY_AGE =
             Comparator.comparingLong(packet -> packet.number);
 
-    private final List<Waiting> packets = new ArrayList<>();
+    private final List<DeferredPacket> packets = new ArrayList<>();
 
-    /// The same packets, the one that is to be offered next first.
-    private final TreeSet<Waiting> byTime = new TreeSet<>();
+    /// The same packets, ordered by their next retry time.
+    private final TreeSet<DeferredPacket> byTime = new TreeSet<>();
 
     private long bytes;
     private long added;
 
     /// A deferred packet and its retry schedule.
-    static final class Waiting implements Comparable<Waiting> {
+    static final class DeferredPacket implements Comparable<DeferredPacket> {
         final HostName source;
         final byte[] message;
         private final long number;
-        private long next;
-        private long pause;
+        private long retryAt;
+        private long retryDelay;
 
-        private Waiting(HostName source, byte[] message, long number, long now) {
+        private DeferredPacket(HostName source, byte[] message, long number, long now) {
             this.source = source;
             this.message = message;
             this.number = number;
-            next = now;
+            retryAt = now;
         }
 
         boolean isStale() {
-            return pause >= LONGEST_PAUSE;
+            return retryDelay >= MAX_RETRY_DELAY;
         }
 
         @Override
-        public int compareTo(Waiting other) {
-            return next == other.next
+        public int compareTo(DeferredPacket other) {
+            return retryAt == other.retryAt
                     ? Long.compare(number, other.number)
-                    : Long.compare(next, other.next);
+                    : Long.compare(retryAt, other.retryAt);
         }
     }
 
     void add(HostName source, byte[] message, long now) {
-        var packet = new Waiting(source, message, added++, now);
+        var packet = new DeferredPacket(source, message, added++, now);
         packets.add(packet);
         byTime.add(packet);
         bytes += message.length + OVERHEAD;
     }
 
-    Waiting remove(int index) {
+    DeferredPacket remove(int index) {
         var removed = packets.remove(index);
         byTime.remove(removed);
         bytes -= removed.message.length + OVERHEAD;
         return removed;
     }
 
-    Waiting get(int index) {
+    DeferredPacket get(int index) {
         return packets.get(index);
     }
 
@@ -86,7 +86,7 @@ final class WaitingPackets {
         return bytes;
     }
 
-    boolean holds(HostName source) {
+    boolean containsFrom(HostName source) {
         for (var packet : packets) {
             if (packet.source.equals(source)) {
                 return true;
@@ -95,19 +95,20 @@ final class WaitingPackets {
         return false;
     }
 
-    /// The packets to offer again, the oldest first.
+    /// Returns the packets that are due for a retry, oldest first.
     ///
-    /// @param changed true when the host may take what it has skipped
-    List<Waiting> due(boolean changed, long now) {
-        if (byTime.isEmpty() || (byTime.first().next > now && !(changed && isFew()))) {
+    /// @param changed whether the host's state has changed, so that it may accept a skipped
+    ///     packet
+    List<DeferredPacket> due(boolean changed, long now) {
+        if (byTime.isEmpty() || (byTime.first().retryAt > now && !(changed && isShort()))) {
             return List.of();
         }
-        if (isFew()) {
+        if (isShort()) {
             return all();
         }
-        var due = new ArrayList<Waiting>();
+        var due = new ArrayList<DeferredPacket>();
         for (var packet : byTime) {
-            if (packet.next > now) {
+            if (packet.retryAt > now) {
                 break;
             }
             due.add(packet);
@@ -116,25 +117,25 @@ final class WaitingPackets {
         return due;
     }
 
-    /// All packets, the oldest first.
-    List<Waiting> all() {
+    /// Returns all packets, oldest first.
+    List<DeferredPacket> all() {
         return List.copyOf(packets);
     }
 
-    private boolean isFew() {
-        return packets.size() <= FEW;
+    private boolean isShort() {
+        return packets.size() <= SHORT_QUEUE;
     }
 
-    int index(Waiting packet) {
+    int index(DeferredPacket packet) {
         return Collections.binarySearch(packets, packet, BY_AGE);
     }
 
-    /// Skipped once more: four times the pause.
-    void postpone(Waiting packet, long now) {
-        if (packet.next <= now) {
+    /// Quadruples the retry delay of a packet that was skipped again.
+    void postpone(DeferredPacket packet, long now) {
+        if (packet.retryAt <= now) {
             byTime.remove(packet);
-            packet.pause = Math.min(LONGEST_PAUSE, Math.max(1, 4 * packet.pause));
-            packet.next = now + packet.pause;
+            packet.retryDelay = Math.min(MAX_RETRY_DELAY, Math.max(1, 4 * packet.retryDelay));
+            packet.retryAt = now + packet.retryDelay;
             byTime.add(packet);
         }
     }

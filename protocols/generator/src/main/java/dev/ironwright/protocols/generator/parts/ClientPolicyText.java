@@ -11,14 +11,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /// Writes the methods that specify how the runtime treats clients, where defaults do not apply.
-record ClientFacts(Setup setup, List<BoundsType.Bound> parameters) {
+record ClientPolicyText(Setup setup, List<BoundsType.Bound> parameters) {
 
     List<String> methods() {
         var methods = new ArrayList<String>();
         if (setup.serves() && !setup.toleratesDuplicates()) {
             methods.add(method("boolean toleratesDuplicates()", "false"));
         }
-        if (setup.programs().filter(ClientFacts::hasFarewell).isPresent()) {
+        if (setup.programs().filter(ClientPolicyText::hasFarewell).isPresent()) {
             methods.add(method("boolean expiresSessions()", "true"));
         }
         if (setup.boundsSessions()) {

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// The outcome of an action, in a form that allows comparing the model with generated code.
-sealed interface Answer {
+sealed interface ActionResult {
 
-    record Skipped(String reason) implements Answer {
+    record Skipped(String reason) implements ActionResult {
 
         @Override
         public String toString() {
@@ -15,7 +15,7 @@ sealed interface Answer {
     }
 
     /// The alternative transitions of an enabled action.
-    record Moves(List<Move> moves) implements Answer {
+    record Moves(List<Move> moves) implements ActionResult {
 
         @Override
         public String toString() {
@@ -24,11 +24,11 @@ sealed interface Answer {
     }
 
     /// An exception thrown by the generated method.
-    record Threw(String what) implements Answer {
+    record Threw(String exception) implements ActionResult {
 
         @Override
         public String toString() {
-            return "throws " + what;
+            return "throws " + exception;
         }
     }
 

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /// Generates the adapter between a host class and the server runtime. The adapter dispatches
 /// packets, tries the other actions and serializes the state.
-record RunningFile(
+record HostAdapterFile(
         Layout layout, Messages messages, HostCode code, Instance instance, TypeNames types) {
 
     static String name(Role role) {
@@ -36,13 +36,13 @@ record RunningFile(
     String text() {
         var members = new ArrayList<String>();
         members.add(fields());
-        members.add(saved());
-        members.add(starting());
-        members.add(goingOn());
-        members.add(receiving());
-        members.add(acting());
-        members.add(remembering());
-        members.add(coding());
+        members.add(savedRecord());
+        members.add(initialConstructor());
+        members.add(restoringConstructor());
+        members.add(receiveMethod());
+        members.add(tryAllMethod());
+        members.add(accessorMethods());
+        members.add(codecMethods());
         ReplicaViewText.of(this).ifPresent(members::add);
         return """
         /// Adapts [%s] to the server runtime.
@@ -66,15 +66,15 @@ record RunningFile(
 
     private String fields() {
         var received =
-                readTypes().isEmpty()
+                inboxMessageTypes().isEmpty()
                         ? ""
-                        : "\nprivate final %s<%s> received;".formatted(keptType(), root());
+                        : "\nprivate final %s<%s> received;".formatted(receivedClass(), root());
         return "private final Local at;\nprivate final Bounds bounds;\nprivate final %s host;%s"
                 .formatted(role().host(), received);
     }
 
-    /// The messages that actions look back on.
-    List<Class<?>> readTypes() {
+    /// Returns the message types that `ReadInbox` actions read.
+    List<Class<?>> inboxMessageTypes() {
         return code.actions().stream()
                 .map(this::type)
                 .filter(action -> ReadInbox.class.isAssignableFrom(action.record()))
@@ -83,13 +83,14 @@ record RunningFile(
                 .toList();
     }
 
-    /// The name under which the packets are saved that actions look back on.
-    static String received(Role role) {
+    /// Returns the name of the persisted component that holds the packets for `ReadInbox`
+    /// actions.
+    static String receivedComponentName(Role role) {
         return Names.pick(Set.copyOf(role.fields()), "received", "packets");
     }
 
-    /// What keeps these packets.
-    String keptType() {
+    /// Returns the name of the support class that stores received packets.
+    String receivedClass() {
         return types.runtime("Received");
     }
 
@@ -105,33 +106,35 @@ record RunningFile(
         return messages.isEmpty() ? types.runtime("Message") : messages.root();
     }
 
-    private String saved() {
+    private String savedRecord() {
         var components = new ArrayList<String>();
         if (role().hasFields()) {
             for (var each : Records.components(role().state().type())) {
-                var type = values().text(TypeToken.of(each.getGenericType()));
+                var type = codecValues().genericTypeName(TypeToken.of(each.getGenericType()));
                 components.add(type + " " + each.getName());
             }
         } else {
             components.add(role().state().name() + " " + role().whole());
         }
-        if (!readTypes().isEmpty()) {
-            components.add("%s.Kept<%s> %s".formatted(keptType(), root(), received(role())));
+        if (!inboxMessageTypes().isEmpty()) {
+            components.add(
+                    "%s.Kept<%s> %s"
+                            .formatted(receivedClass(), root(), receivedComponentName(role())));
         }
         return "/// The host's persistent state.\nrecord %s(%s) {}"
                 .formatted(SAVED, String.join(", ", components));
     }
 
-    /// Knows what the types of the model are called outside of hosts.
-    private CodecValues values() {
+    /// Returns a helper that names model types as they are written outside host classes.
+    private CodecValues codecValues() {
         return new CodecValues(layout, messages, CodecFile.name(layout), "");
     }
 
-    private String starting() {
+    private String initialConstructor() {
         var arguments =
                 code.start().parameters().stream()
                         .map(StartText.Given::type)
-                        .map(this::given)
+                        .map(this::argumentFor)
                         .collect(Collectors.joining(", "));
         return """
         /// Creates a host in its initial state.
@@ -147,14 +150,14 @@ record RunningFile(
                         role().host(),
                         code.start().name(),
                         arguments,
-                        readTypes().isEmpty() ? "" : received("at.self()"));
+                        inboxMessageTypes().isEmpty() ? "" : receivedInitializer("at.self()"));
     }
 
-    private String received(String arguments) {
-        return "\n    this.received = new %s<>(%s);".formatted(keptType(), arguments);
+    private String receivedInitializer(String arguments) {
+        return "\n    this.received = new %s<>(%s);".formatted(receivedClass(), arguments);
     }
 
-    private String given(String type) {
+    private String argumentFor(String type) {
         if (type.equals("Local")) {
             return "at";
         }
@@ -164,7 +167,7 @@ record RunningFile(
         return type.equals(types.runtime("Choice")) ? "choice" : "bounds";
     }
 
-    private String goingOn() {
+    private String restoringConstructor() {
         var arguments = new ArrayList<>(List.of("at"));
         if (code.sends()) {
             arguments.add("out");
@@ -189,23 +192,27 @@ record RunningFile(
                         types.runtime("ByteReader"),
                         types.runtime("MalformedMessageException"),
                         CodecFile.name(layout),
-                        CodecFile.saved(role()),
+                        CodecFile.stateMethodSuffix(role()),
                         name(role()),
                         role().host(),
                         String.join(", ", arguments),
-                        readTypes().isEmpty()
+                        inboxMessageTypes().isEmpty()
                                 ? ""
-                                : received("at.self(), saved.%s()".formatted(received(role()))));
+                                : receivedInitializer(
+                                        "at.self(), saved.%s()"
+                                                .formatted(receivedComponentName(role()))));
     }
 
-    private String receiving() {
+    private String receiveMethod() {
         var cases = new ArrayList<String>();
         for (var message : messages.records()) {
-            var takers = takers(message);
-            if (!takers.isEmpty()) {
+            var calls = receiveCalls(message);
+            if (!calls.isEmpty()) {
                 cases.add(
                         "case %s it -> %s;"
-                                .formatted(values().simple(message), String.join(" || ", takers)));
+                                .formatted(
+                                        codecValues().shortName(message),
+                                        String.join(" || ", calls)));
             }
         }
         if (cases.size() < messages.records().size() || cases.isEmpty()) {
@@ -222,22 +229,23 @@ record RunningFile(
                 .formatted(
                         types.runtime("HostId"),
                         root(),
-                        keeping(),
+                        storeReceivedPacket(),
                         Indent.by(8, String.join("\n", cases)),
-                        readTypes().isEmpty() ? "" : " || isRead");
+                        inboxMessageTypes().isEmpty() ? "" : " || isRead");
     }
 
-    /// Statements that keep what actions look back on.
-    private String keeping() {
-        if (readTypes().isEmpty()) {
+    /// Generates the statements that store a received packet if a `ReadInbox` action reads
+    /// its type.
+    private String storeReceivedPacket() {
+        if (inboxMessageTypes().isEmpty()) {
             return "";
         }
         var isRead =
-                readTypes().stream()
+                inboxMessageTypes().stream()
                         .map(type ->
                                 type.getSimpleName().equals(root())
                                         ? "true"
-                                        : "message instanceof " + values().simple(type))
+                                        : "message instanceof " + codecValues().shortName(type))
                         .collect(Collectors.joining(" || "));
         return """
             var isRead = %s;
@@ -248,16 +256,17 @@ record RunningFile(
                 .formatted(isRead);
     }
 
-    /// The calls of the actions that receive such a message.
-    private List<String> takers(Class<?> message) {
+    /// Generates a call of each `Receive` action that accepts the message type.
+    private List<String> receiveCalls(Class<?> message) {
         return code.actions().stream()
                 .filter(action -> Receive.class.isAssignableFrom(type(action).record()))
                 .filter(action -> type(action).message().orElseThrow().isAssignableFrom(message))
-                .map(action -> turns().any(action, type(action), "packet(source, it)"))
+                .map(action ->
+                        actionLoops().callUntilAccepted(action, type(action), "packet(source, it)"))
                 .toList();
     }
 
-    private ActionLoops turns() {
+    private ActionLoops actionLoops() {
         return new ActionLoops(layout, instance, types);
     }
 
@@ -265,31 +274,33 @@ record RunningFile(
         return instance.model().action(action.action()).orElseThrow();
     }
 
-    private String acting() {
-        var turns =
+    private String tryAllMethod() {
+        var calls =
                 code.actions().stream()
                         .filter(action -> !Receive.class.isAssignableFrom(type(action).record()))
-                        .map(this::turn)
+                        .map(this::tryAction)
                         .toList();
         return "@Override\nprotected void tryAll() "
-                + (turns.isEmpty() ? "{}" : Indent.braced(turns));
+                + (calls.isEmpty() ? "{}" : Indent.braced(calls));
     }
 
-    private String turn(ActionText action) {
+    private String tryAction(ActionText action) {
         var read =
                 Optional.of(type(action))
                         .filter(each -> ReadInbox.class.isAssignableFrom(each.record()))
                         .flatMap(ActionType::message)
-                        .map(type -> "received.inbox(%s.class)".formatted(values().simple(type)));
-        return turns().all(action, type(action), read);
+                        .map(type ->
+                                "received.inbox(%s.class)"
+                                        .formatted(codecValues().shortName(type)));
+        return actionLoops().callForAllValues(action, type(action), read);
     }
 
-    private String remembering() {
+    private String accessorMethods() {
         var values =
                 role().fields().stream()
                         .map(field -> "host." + HostFile.accessor(code, field) + "()")
                         .collect(Collectors.toCollection(ArrayList::new));
-        if (!readTypes().isEmpty()) {
+        if (!inboxMessageTypes().isEmpty()) {
             values.add("received.kept()");
         }
         return """
@@ -306,7 +317,7 @@ record RunningFile(
                 .formatted(SAVED, SAVED, String.join(", ", values));
     }
 
-    private String coding() {
+    private String codecMethods() {
         return """
         @Override
         protected void write(@ByteWriter@ to, @Saved@ saved) {
@@ -329,6 +340,6 @@ record RunningFile(
                 .replace("@Saved@", SAVED)
                 .replace("@Codec@", CodecFile.name(layout))
                 .replace("@Root@", root())
-                .replace("@of@", CodecFile.saved(role()));
+                .replace("@of@", CodecFile.stateMethodSuffix(role()));
     }
 }
