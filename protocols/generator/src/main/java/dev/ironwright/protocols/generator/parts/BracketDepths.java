@@ -19,13 +19,15 @@ final class BracketDepths {
         var depths = new int[text.length()];
         int depth = 0;
         char quote = 0;
+        boolean isEscaped = false;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (quote != 0) {
                 depths[i] = IN_STRING;
-                if (c == quote && text.charAt(i - 1) != '\\') {
+                if (c == quote && !isEscaped) {
                     quote = 0;
                 }
+                isEscaped = c == '\\' && !isEscaped;
                 continue;
             }
             if (c == '"' || c == '\'') {
