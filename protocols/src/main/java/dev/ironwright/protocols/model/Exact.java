@@ -9,42 +9,44 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/// Overflow-checked casts and sums that [Math] lacks. They throw `ArithmeticException`, and the
-/// loader substitutes them for the unchecked operations in a model.
+/// Overflow-checked casts and sums that [Math] lacks. They throw `ArithmeticException`, and
+/// replace the unchecked operations in a model and in the code generated from it.
 public final class Exact {
 
     private Exact() {}
 
-    public static int toInt(long value) {
-        return Math.toIntExact(value);
-    }
-
-    public static int toInt(float value) {
-        return toInt((double) value);
-    }
-
+    /// Truncates toward zero, like a cast.
     public static int toInt(double value) {
-        return (int) within(value, -0x1p31, 0x1p31, "int");
+        return (int) requireInRange(value, -0x1p31, 0x1p31, "int");
     }
 
-    public static long toLong(float value) {
-        return toLong((double) value);
-    }
-
+    /// Truncates toward zero, like a cast.
     public static long toLong(double value) {
-        return (long) within(value, -0x1p63, 0x1p63, "long");
+        return (long) requireInRange(value, -0x1p63, 0x1p63, "long");
     }
 
-    public static byte toByte(int value) {
-        return (byte) within(value, Byte.MIN_VALUE, Byte.MAX_VALUE, "byte");
+    public static byte toByte(double value) {
+        return toByte(toLong(value));
     }
 
-    public static short toShort(int value) {
-        return (short) within(value, Short.MIN_VALUE, Short.MAX_VALUE, "short");
+    public static byte toByte(long value) {
+        return (byte) requireInRange(value, Byte.MIN_VALUE, Byte.MAX_VALUE, "byte");
     }
 
-    public static char toChar(int value) {
-        return (char) within(value, Character.MIN_VALUE, Character.MAX_VALUE, "char");
+    public static short toShort(double value) {
+        return toShort(toLong(value));
+    }
+
+    public static short toShort(long value) {
+        return (short) requireInRange(value, Short.MIN_VALUE, Short.MAX_VALUE, "short");
+    }
+
+    public static char toChar(double value) {
+        return toChar(toLong(value));
+    }
+
+    public static char toChar(long value) {
+        return (char) requireInRange(value, Character.MIN_VALUE, Character.MAX_VALUE, "char");
     }
 
     /// As `IntStream.sum`.
@@ -92,20 +94,46 @@ public final class Exact {
         return Collectors.reducing(0L, mapper::applyAsLong, Math::addExact);
     }
 
-    private static int within(int value, int least, int most, String type) {
-        if (value < least || value > most) {
-            throw new ArithmeticException("%s overflow: %d is out of range".formatted(type, value));
+    private static long requireInRange(long value, long min, long max, String type) {
+        if (value < min || value > max) {
+            throw new ArithmeticException("%s overflow: %s is out of range".formatted(type, value));
         }
         return value;
     }
 
-    /// Returns the value if its integer part is in the range of the target type, and otherwise
-    /// throws an `ArithmeticException`. The fraction is ignored, as in a cast.
-    private static double within(double value, double least, double beyond, String type) {
+    /// Returns the value if its integer part is at least `min` and less than `limit`.
+    private static double requireInRange(double value, double min, double limit, String type) {
         double whole = value < 0 ? Math.ceil(value) : Math.floor(value);
-        if (!(whole >= least && whole < beyond)) {
+        if (!(whole >= min && whole < limit)) {
             throw new ArithmeticException("%s overflow: %s is out of range".formatted(type, value));
         }
         return value;
+    }
+
+    // Checker only: these overloads have the operand types of the JVM's conversion instructions.
+    // Generated projects omit them, because a server's code digest covers the chosen overload.
+
+    public static int toInt(long value) {
+        return Math.toIntExact(value);
+    }
+
+    public static int toInt(float value) {
+        return toInt((double) value);
+    }
+
+    public static long toLong(float value) {
+        return toLong((double) value);
+    }
+
+    public static byte toByte(int value) {
+        return toByte((long) value);
+    }
+
+    public static short toShort(int value) {
+        return toShort((long) value);
+    }
+
+    public static char toChar(int value) {
+        return toChar((long) value);
     }
 }

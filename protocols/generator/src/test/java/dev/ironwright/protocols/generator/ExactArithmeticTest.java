@@ -73,6 +73,33 @@ class ExactArithmeticTest {
         return start.invoke(null, new Object[start.getParameterCount()]);
     }
 
+    /// Another overload would change the code digest of servers whose model has a narrowing cast.
+    @Test
+    void generatedExactClassOmitsCheckerOverloads() throws ReflectiveOperationException {
+        var project = Generator.generate(Models.of("Metering.java", METER));
+        var classes = InMemory.compile(project.sources()).classes();
+        var exact =
+                new MemoryLoader(classes, getClass().getClassLoader())
+                        .loadClass("metering.runtime.Exact");
+        var casts =
+                Arrays.stream(exact.getDeclaredMethods())
+                        .filter(method -> method.getName().startsWith("to"))
+                        .map(method -> method.getName() + " " + method.getParameterTypes()[0])
+                        .sorted()
+                        .toList();
+        assertEquals(
+                List.of(
+                        "toByte double",
+                        "toByte long",
+                        "toChar double",
+                        "toChar long",
+                        "toInt double",
+                        "toLong double",
+                        "toShort double",
+                        "toShort long"),
+                casts);
+    }
+
     @Test
     void generatedActionUsesMathExactMethods() {
         var project = Generator.generate(Models.of("Metering.java", METER));

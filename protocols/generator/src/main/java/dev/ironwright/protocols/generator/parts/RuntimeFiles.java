@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator.parts;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 
 import java.io.IOException;
@@ -26,12 +27,9 @@ final class RuntimeFiles {
                     "Choice",
                     "Outcome",
                     "Rule",
-                    "Exact",
                     "ByteWriter",
                     "ByteReader",
                     "ByteStrings",
-                    "KeyValueRequest",
-                    "SessionTable",
                     "MalformedMessageException",
                     "SeededChoice",
                     "AbstractHost",
@@ -41,21 +39,28 @@ final class RuntimeFiles {
                     "ConversationSession",
                     "Clock");
 
-    /// The classes that the checker runs too.
-    private static final List<String> SHARED =
-            List.of(
-                    "ValueOrder",
-                    "SortingIterator",
-                    "StableSet",
-                    "StableMap",
-                    "StableHashSet",
-                    "StableHashMap");
+    private static final String TEMPLATES = "/dev/ironwright/protocols/generator/runtime/";
+    private static final String API = "/META-INF/ironwright/sources/dev/ironwright/protocols/";
+    private static final String COLLECTIONS = "/dev/ironwright/protocols/internal/collect/";
+
+    /// The classes that the checker runs too, each with the resource folder of its source.
+    private static final Map<String, String> SHARED =
+            ImmutableMap.of(
+                    "Exact", API + "model/",
+                    "KeyValueRequest", API,
+                    "SessionTable", API,
+                    "ValueOrder", COLLECTIONS,
+                    "SortingIterator", COLLECTIONS,
+                    "StableSet", COLLECTIONS,
+                    "StableMap", COLLECTIONS,
+                    "StableHashSet", COLLECTIONS,
+                    "StableHashMap", COLLECTIONS);
 
     /// The source of each file by the name of its class.
     private final Map<String, String> sources = new LinkedHashMap<>();
 
     RuntimeFiles(Layout layout) {
-        var names = Iterables.concat(NAMES, SHARED);
+        var names = Iterables.concat(NAMES, SHARED.keySet());
         for (var name : names) {
             var text = read(name);
             for (var other : names) {
@@ -69,16 +74,18 @@ final class RuntimeFiles {
     }
 
     private static String read(String name) {
-        if (!SHARED.contains(name)) {
-            return resource("generator/runtime/" + name);
+        var folder = SHARED.get(name);
+        if (folder == null) {
+            return resource(TEMPLATES + name + ".java");
         }
-        // Generated projects do not depend on JSpecify.
-        return resource("internal/collect/" + name)
-                .replaceAll("(?m)^(package |import org\\.jspecify\\.).*\\R+|@Nullable\\s+", "");
+        return resource(folder + name + ".java")
+                // Generated projects do not depend on JSpecify.
+                .replaceAll("(?m)^(package |import org\\.jspecify\\.).*\\R+|@Nullable\\s+", "")
+                // This comment starts a class's last members, which servers must not have.
+                .replaceFirst("(?s)\\s+// Checker only:.*", "\n}\n");
     }
 
-    private static String resource(String name) {
-        var path = "/dev/ironwright/protocols/" + name + ".java";
+    private static String resource(String path) {
         try (var stream = RuntimeFiles.class.getResourceAsStream(path)) {
             if (stream == null) {
                 throw new IllegalStateException(
