@@ -18,6 +18,7 @@ import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,14 +34,14 @@ class AgreementTest {
     @ParameterizedTest
     @EnumSource
     void checkerAgreesWithReferenceOnRandomProtocols(Network network) {
-        LongStream.range(0, 12).forEach(seed -> assertSameFindings(seed, network));
+        LongStream.range(0, 12).map(Seeds::of).forEach(seed -> assertSameFindings(seed, network));
     }
 
     @Tag("long")
     @ParameterizedTest
     @EnumSource
     void checkerAgreesWithReferenceOnManyRandomProtocols(Network network) {
-        LongStream.range(12, 300).forEach(seed -> assertSameFindings(seed, network));
+        LongStream.range(12, 300).map(Seeds::of).forEach(seed -> assertSameFindings(seed, network));
     }
 
     private static void assertSameFindings(long seed, Network network) {
@@ -68,6 +69,7 @@ class AgreementTest {
     @EnumSource
     void stepperAndReferenceComputeSameSuccessors(Network network) {
         LongStream.range(0, 40)
+                .map(Seeds::of)
                 .forEach(seed ->
                         assertSameSuccessorsOnRandomWalk(
                                 RandomProtocols.instance(seed, network), seed));

@@ -14,6 +14,7 @@ import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Variant;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,7 +125,7 @@ class ScenariosTest {
     }
 
     private static Trace randomWalk(Stepper stepper) {
-        var random = new SplittableRandom(1);
+        var random = new SplittableRandom(Seeds.of(1));
         var trace = new Trace(stepper.initial().getFirst(), List.of());
         for (int i = 0; i < 15; i++) {
             var successors = stepper.successors(trace.last());

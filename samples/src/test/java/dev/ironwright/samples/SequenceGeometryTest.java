@@ -16,6 +16,7 @@ import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.Variant;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,7 +68,7 @@ class SequenceGeometryTest {
     @Test
     void randomTracesAreReadable() {
         for (int seed = 0; seed < 40; seed++) {
-            assertReadable(random(new SplittableRandom(seed)));
+            assertReadable(random(new SplittableRandom(Seeds.of(seed))));
         }
     }
 

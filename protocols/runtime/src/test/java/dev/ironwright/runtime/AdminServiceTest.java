@@ -1,6 +1,7 @@
 package dev.ironwright.runtime;
 
 import static dev.ironwright.runtime.LocalCluster.TIMEOUT;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.testing.Seeds;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,7 +90,7 @@ class ConfigurationPropertiesTest {
     @Test
     void whitespaceAndLineOrderDoNotChangeConfiguration() throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
-            var random = new Random(seed);
+            var random = Seeds.random(seed);
             var entries = entries(random);
             var configuration = read(entries, random);
             assertEquals(configuration, read(entries, random), "seed " + seed);
@@ -118,7 +120,7 @@ class ConfigurationPropertiesTest {
     void corruptedFileIsValidOrRejectedWithItsPathInError() throws IOException {
         int rejected = 0;
         for (int seed = 0; seed < 4 * SEEDS; seed++) {
-            var random = new Random(seed);
+            var random = Seeds.random(seed);
             var entries = entries(random);
             var key = List.copyOf(entries.keySet()).get(random.nextInt(entries.size()));
             var value = entries.remove(key);

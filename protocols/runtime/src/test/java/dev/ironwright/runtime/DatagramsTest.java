@@ -1,10 +1,13 @@
 package dev.ironwright.runtime;
 
 import static dev.ironwright.runtime.LocalCluster.TIMEOUT;
+
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +22,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -53,7 +55,7 @@ final class DatagramsTest {
             }
             assertTrue(count(cluster, 0, "sent") >= before + 20);
             var large = new byte[1 << 20];
-            new Random(1).nextBytes(large);
+            Seeds.random(1).nextBytes(large);
             assertArrayEquals(large, client.ask(large, TIMEOUT));
             cluster.stop(1);
             cluster.start(1);
@@ -68,7 +70,7 @@ final class DatagramsTest {
                 var client = Client.connect(ECHO, cluster.configuration());
                 var socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             awaitUdp(cluster);
-            var random = new Random(1);
+            var random = Seeds.random(1);
             for (int length : new int[] {0, 1, 11, 12, 13, 1400, 60_000}) {
                 long before = count(cluster, 0, "dropped");
                 var bytes = new byte[length];
@@ -113,7 +115,7 @@ final class DatagramsTest {
     }
 
     private static void relayWithFaults(DatagramSocket network, InetSocketAddress to) {
-        var random = new Random(1);
+        var random = Seeds.random(1);
         var delayed = new ArrayDeque<DatagramPacket>();
         try {
             while (true) {

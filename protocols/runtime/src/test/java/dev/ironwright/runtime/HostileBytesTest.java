@@ -1,8 +1,11 @@
 package dev.ironwright.runtime;
 
 import static dev.ironwright.runtime.LocalCluster.TIMEOUT;
+
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +14,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.Random;
 
 /// Tests that malformed input closes its own connection without affecting others.
 final class HostileBytesTest {
@@ -84,7 +86,7 @@ final class HostileBytesTest {
     void serverKeepsServingAfterConnectionsSendRandomBytes() throws Exception {
         try (var cluster = new LocalCluster(ECHO, 2);
                 var client = Client.connect(ECHO, cluster.configuration())) {
-            var random = new Random(1);
+            var random = Seeds.random(1);
             for (int i = 0; i < 200; i++) {
                 var bytes = new byte[random.nextInt(100)];
                 random.nextBytes(bytes);

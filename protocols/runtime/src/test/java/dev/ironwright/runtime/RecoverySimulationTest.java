@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ironwright.runtime.simulation.Faults;
 import dev.ironwright.runtime.simulation.Simulation;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Test;
 
@@ -33,17 +34,17 @@ class RecoverySimulationTest {
     void recoveryWithDamagedFilesOrEditedCodeFailsOrLosesNothing() {
         int rejected = 0;
         for (long seed = 0; seed < 50; seed++) {
-            rejected += simulation(seed).runWithRecoveryFaults(Simulation::isQuiet);
+            rejected += simulation(Seeds.of(seed)).runWithRecoveryFaults(Simulation::isQuiet);
         }
         assertTrue(rejected > 100, "rejected=" + rejected);
     }
 
     @Test
     void onlyServerWithAnotherClustersDataDirectoryStops() {
-        var staging = simulation(1000);
+        var staging = simulation(Seeds.of(1000));
         staging.run(Simulation::isQuiet);
         for (int seed = 0; seed < 20; seed++) {
-            var production = simulation(seed);
+            var production = simulation(Seeds.of(seed));
             production.run(Simulation::isQuiet);
             var log = List.copyOf(((ReplicatedLog.Replica) production.servers().getFirst()).log());
             production.restartWithDiskOf(staging, seed % 3);

@@ -9,6 +9,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.ironwright.runtime.simulation.Faults;
 import dev.ironwright.runtime.simulation.Flaw;
 import dev.ironwright.runtime.simulation.Simulation;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,7 +96,7 @@ class SimulationTest {
     void newestMessageIsDeliveredWhenQueueOverflowDropsOthers() {
         long lost = 0;
         for (long seed = 0; seed < 100; seed++) {
-            lost += simulateBeacons(seed);
+            lost += simulateBeacons(Seeds.of(seed));
         }
         assertTrue(lost > 0, "nothing was lost");
     }
@@ -103,7 +104,7 @@ class SimulationTest {
     @Test
     void replicatedLogsAgreeUnderRandomFaults() {
         for (long seed = 0; seed < 200; seed++) {
-            replicateLog(seed);
+            replicateLog(Seeds.of(seed));
         }
     }
 
@@ -126,8 +127,8 @@ class SimulationTest {
     @Tag("long")
     void replicatedLogsAgreeUnderRandomFaultsForManySeeds() {
         for (long seed = 1000; seed < 11_000; seed++) {
-            replicateLog(seed);
-            var _ = simulateBeacons(seed);
+            replicateLog(Seeds.of(seed));
+            var _ = simulateBeacons(Seeds.of(seed));
         }
     }
 }

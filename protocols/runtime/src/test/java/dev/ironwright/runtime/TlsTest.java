@@ -1,11 +1,13 @@
 package dev.ironwright.runtime;
 
 import static dev.ironwright.runtime.LocalCluster.TIMEOUT;
+
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.ironwright.runtime.ClusterConfiguration.Certificates;
+import dev.ironwright.testing.Seeds;
 
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -19,7 +21,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 
 import javax.net.ssl.SSLSocket;
 
@@ -143,7 +144,7 @@ final class TlsTest {
             try (var first = Client.connect(ECHO, cluster.configuration(client))) {
                 for (int i = 0; i < 12; i++) {
                     var request = new byte[i < 10 ? 10 : 3_000_000];
-                    new Random(i).nextBytes(request);
+                    Seeds.random(i).nextBytes(request);
                     assertArrayEquals(request, first.newSibling().ask(request, TIMEOUT));
                 }
             }

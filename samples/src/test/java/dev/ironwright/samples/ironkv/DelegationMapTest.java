@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.samples.ironkv.KeyPlus.KeyInf;
 import dev.ironwright.samples.ironkv.KeyPlus.KeyZero;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +24,7 @@ class DelegationMapTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void rangeMapMatchesPerKeyMapAfterRandomDelegations(long seed) {
-        var random = new SplittableRandom(seed);
+        var random = new SplittableRandom(Seeds.of(seed));
         var map = DelegationMap.allTo(host(0));
         var plain = new HashMap<Integer, HostId>();
         KEYS.forEach(key -> plain.put(key, host(0)));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.SessionTable;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,7 @@ import java.util.SplittableRandom;
 class SessionEvictionTest {
     @Test
     void retriedRequestIsNotExecutedTwiceDespiteSessionEviction() {
-        var random = new SplittableRandom(1);
+        var random = new SplittableRandom(Seeds.of(1));
         var state = Application.COUNTER.initialize(4);
         var requests = new ArrayList<Request>();
         var results = new HashMap<Request, String>();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.protocols.generator.compile.MemoryLoader;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,6 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Random;
 
 /// Tests that generated code compiles without warnings, and runs its codec and generated tests.
 class GeneratedCodeTest {
@@ -77,7 +77,7 @@ class GeneratedCodeTest {
         messages.setAccessible(true);
         var samples = (List<?>) messages.invoke(null);
         for (int seed = 0; seed < 2_000; seed++) {
-            var random = new Random(seed);
+            var random = Seeds.random(seed);
             var bytes = (byte[]) encode.invoke(null, samples.get(seed % samples.size()));
             bytes[random.nextInt(bytes.length)] =
                     (byte) (random.nextInt() >> random.nextInt(24, 32));

@@ -11,6 +11,7 @@ import dev.ironwright.protocols.generator.compile.MemoryLoader;
 import dev.ironwright.protocols.internal.collect.StableHashMap;
 import dev.ironwright.protocols.internal.collect.StableHashSet;
 import dev.ironwright.protocols.internal.collect.StableMap;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.TreeMap;
 
 /// Expressions have the same, fixed result in a loaded model and in its generated code.
@@ -180,7 +180,7 @@ class IterationOrderTest {
 
     @Test
     void stableHashMapMatchesTreeMapUnderRandomOperations() {
-        var random = new Random(1);
+        var random = Seeds.random(1);
         var expected = new TreeMap<Integer, Integer>();
         var actual = new StableHashMap<Integer, Integer>();
         for (int i = 0; i < 2000; i++) {

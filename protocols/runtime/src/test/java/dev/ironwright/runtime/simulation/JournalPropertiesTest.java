@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.runtime.disk.Disk;
 import dev.ironwright.runtime.disk.DiskJournal;
 import dev.ironwright.runtime.disk.Journal;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Test;
 
@@ -106,7 +107,7 @@ class JournalPropertiesTest {
     void replayReturnsTheLastSnapshotAndLaterRecords() throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             var disk = new SimulatedDisk(true);
-            var expected = write(disk, new Random(seed));
+            var expected = write(disk, Seeds.random(seed));
             assertEquals(expected, replay(open(disk)), "seed " + seed);
         }
     }
@@ -115,7 +116,7 @@ class JournalPropertiesTest {
     void oneDamagedFileIsRejectedOrLosesNothing() throws IOException {
         int rejected = 0;
         for (int seed = 0; seed < 4 * SEEDS; seed++) {
-            var random = new Random(seed);
+            var random = Seeds.random(seed);
             var disk = new SimulatedDisk(true);
             var expected = write(disk, random);
             damage(disk, random);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.runtime.internal.io.ByteReader;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +47,7 @@ class HelloPropertiesTest {
     void aHelloRoundTripsAndADamagedOneIsDecodedOrRejected() throws IOException {
         int rejected = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
-            var random = new Random(seed);
+            var random = Seeds.random(seed);
             var hello = hello(random);
             var frame = hello.write();
             assertEquals(hello, read(frame), "seed " + seed);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.internal.io.ByteReader;
 import dev.ironwright.runtime.internal.io.ByteWriter;
+import dev.ironwright.testing.Seeds;
 
 import io.netty.buffer.Unpooled;
 
@@ -36,7 +37,7 @@ class WirePropertiesTest {
     @Test
     void framesSurviveAnySegmentation() throws RefusedException {
         for (int seed = 0; seed < SEEDS; seed++) {
-            var random = new Random(seed);
+            var random = Seeds.random(seed);
             var stream = Unpooled.buffer();
             var sent = new ArrayList<Map.Entry<Integer, ByteBuffer>>();
             int bound = seed % 50 == 0 ? LIMIT : 20;
@@ -60,7 +61,7 @@ class WirePropertiesTest {
 
     @Test
     void aLengthOutsideTheLimitIsRejectedBeforeTheBody() throws RefusedException {
-        var random = new Random(0);
+        var random = Seeds.random(0);
         for (int round = 0; round < SEEDS; round++) {
             int length = random.nextInt() >> random.nextInt(20);
             var head = Unpooled.buffer().writeInt(length).writeInt(0);
@@ -77,7 +78,7 @@ class WirePropertiesTest {
     void aGreetingRoundTripsAndADamagedOneIsValidOrRejected() throws RefusedException {
         int rejected = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
-            var random = new Random(seed);
+            var random = Seeds.random(seed);
             var cluster =
                     new Greeting.Cluster(
                             "é=" + seed, "echo", "[replica0]", Map.of("size", "=" + seed));
@@ -115,7 +116,7 @@ class WirePropertiesTest {
     @Test
     void valuesRoundTripAndEveryTruncationIsRejected() throws IOException {
         for (int seed = 0; seed < SEEDS / 5; seed++) {
-            var random = new Random(seed);
+            var random = Seeds.random(seed);
             long number = random.nextLong() >>> random.nextInt(64);
             var content = bytes(random, 200);
             var name = new HostName("rôle", random.nextInt(Integer.MAX_VALUE));
@@ -140,7 +141,7 @@ class WirePropertiesTest {
     void randomBytesAreDecodedOrRejected() {
         int rejected = 0;
         for (int seed = 0; seed < 5 * SEEDS; seed++) {
-            var bytes = bytes(new Random(seed), 400);
+            var bytes = bytes(Seeds.random(seed), 400);
             try {
                 assertTrue(((ByteBuffer) values(bytes).get(1)).remaining() < bytes.length);
             } catch (IOException _) {

@@ -10,6 +10,7 @@ import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.EchoCode;
 import dev.ironwright.runtime.KeyValueClient;
 import dev.ironwright.runtime.LocalCluster;
+import dev.ironwright.testing.Seeds;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -22,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.util.Map;
-import java.util.Random;
 
 /// Tests the protocol against a cluster that is down.
 final class RedisConnectionTest {
@@ -144,7 +144,7 @@ final class RedisConnectionTest {
 
     @Test
     void randomLinesAreConsumedOrRejected() {
-        var random = new Random(1);
+        var random = Seeds.random(1);
         for (int round = 0; round < 5_000; round++) {
             var line = Unpooled.buffer();
             random.ints(round % 9, 0, 7).forEach(i -> line.writeByte("\"'\\xf \r".charAt(i)));
