@@ -81,7 +81,8 @@ class ScenariosTest {
         var instance = scenario.instance(loaded.model(), suggested);
         var trace = new ScenarioReplayer(instance).follow(scenario).trace().orElseThrow();
         var rebuilt = Scenario.of(scenario.title(), "", scenario.model(), instance, trace);
-        var replayed = new ScenarioReplayer(rebuilt.instance(loaded.model(), suggested)).follow(rebuilt);
+        var replayed =
+                new ScenarioReplayer(rebuilt.instance(loaded.model(), suggested)).follow(rebuilt);
         assertEquals(trace, replayed.trace().orElseThrow());
     }
 
