@@ -105,10 +105,10 @@ public record Census(
     /// Estimates the probability that a fingerprint collision hid a state, using the birthday
     /// bound n(n-1)/2 · 2^-64 for uniformly random fingerprints. Returns 0 for an exact search.
     public double collisionProbability() {
-        return identity == Identity.EXACT ? 0 : byBirthdays();
+        return identity == Identity.EXACT ? 0 : birthdayBound();
     }
 
-    private double byBirthdays() {
+    private double birthdayBound() {
         return Math.min(1, (double) distinct * (distinct - 1) / 2 * 0x1p-64);
     }
 }

@@ -19,16 +19,16 @@ import java.util.Optional;
 public record Forecast(double states, double low, double high, double share, List<String> growing) {
 
     /// The maximum number of growth rates in the fit.
-    private static final int LATEST = 6;
+    private static final int MAX_FITTED_RATES = 6;
 
-    private static final int LEAST_LEVELS = 6;
-    private static final int FURTHEST = 100_000;
-    private static final double BEYOND = 1e18;
+    private static final int MIN_LEVELS = 6;
+    private static final int MAX_LEVELS = 100_000;
+    private static final double MAX_STATES = 1e18;
 
     /// The empirically calibrated width of the interval.
     private static final double WIDTH = 0.82;
 
-    private static final double LEAST_WIDTH = 0.6;
+    private static final double MIN_WIDTH = 0.6;
 
     public Forecast {
         growing = List.copyOf(growing);
@@ -58,20 +58,24 @@ public record Forecast(double states, double low, double high, double share, Lis
     /// Estimates the size from the sizes of the complete levels. Returns empty if there are
     /// fewer than six.
     public static Optional<Forecast> of(long[] levels) {
-        if (levels.length < LEAST_LEVELS) {
+        if (levels.length < MIN_LEVELS) {
             return Optional.empty();
         }
         double found = 0;
         for (long level : levels) {
             found += level;
         }
-        double states = found + beyond(levels);
+        double states = found + extrapolateRemaining(levels);
         if (Double.isInfinite(states)) {
             return Optional.of(new Forecast(states, found, states, 0));
         }
-        double off = Math.exp(WIDTH * (LEAST_WIDTH + Math.log(states / found)));
+        double errorFactor = Math.exp(WIDTH * (MIN_WIDTH + Math.log(states / found)));
         return Optional.of(
-                new Forecast(states, Math.max(found, states / off), states * off, found / states));
+                new Forecast(
+                        states,
+                        Math.max(found, states / errorFactor),
+                        states * errorFactor,
+                        found / states));
     }
 
     /// Returns a clause that explains why the state space is infinite, if the cause is known.
@@ -86,38 +90,38 @@ public record Forecast(double states, double low, double high, double share, Lis
 
     /// Returns this estimate raised to at least the number of states already found.
     public Forecast atLeast(long found) {
-        double most = Math.max(states, (double) found);
+        double estimate = Math.max(states, (double) found);
         return new Forecast(
-                most,
+                estimate,
                 Math.max(low, (double) found),
                 Math.max(high, (double) found),
-                Double.isInfinite(most) ? 0 : (double) found / most,
+                Double.isInfinite(estimate) ? 0 : (double) found / estimate,
                 growing);
     }
 
-    private static double beyond(long[] levels) {
-        int count = Math.min(LATEST, levels.length - 1);
+    private static double extrapolateRemaining(long[] levels) {
+        int count = Math.min(MAX_FITTED_RATES, levels.length - 1);
         int first = levels.length - count;
         double middle = first + (count - 1) / 2.0;
-        double height = 0;
+        double meanGrowth = 0;
         double slope = 0;
         double spread = 0;
         for (int i = first; i < levels.length; i++) {
             double growth = Math.log((double) levels[i] / levels[i - 1]);
-            height += growth / count;
+            meanGrowth += growth / count;
             slope += growth * (i - middle);
             spread += (i - middle) * (i - middle);
         }
         slope /= spread;
-        double more = 0;
+        double remaining = 0;
         double level = levels[levels.length - 1];
         for (int i = levels.length; level >= 1; i++) {
-            level *= Math.exp(height + slope * (i - middle));
-            more += level;
-            if (more > BEYOND || i > FURTHEST) {
+            level *= Math.exp(meanGrowth + slope * (i - middle));
+            remaining += level;
+            if (remaining > MAX_STATES || i > MAX_LEVELS) {
                 return Double.POSITIVE_INFINITY;
             }
         }
-        return more;
+        return remaining;
     }
 }

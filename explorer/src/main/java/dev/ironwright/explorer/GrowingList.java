@@ -15,21 +15,21 @@ final class GrowingList<E> extends AbstractList<E> implements RandomAccess {
 
     private final Object[] elements;
     private final int size;
-    private final AtomicInteger taken;
+    private final AtomicInteger claimed;
 
     private GrowingList(Object[] elements, int size) {
         this(elements, size, new AtomicInteger(size));
     }
 
-    private GrowingList(Object[] elements, int size, AtomicInteger taken) {
+    private GrowingList(Object[] elements, int size, AtomicInteger claimed) {
         this.elements = elements;
         this.size = size;
-        this.taken = taken;
+        this.claimed = claimed;
     }
 
     static <E> GrowingList<E> copyOf(Collection<? extends E> all) {
         if (all instanceof GrowingList<?>) {
-            @SuppressWarnings("unchecked") // it never changes
+            @SuppressWarnings("unchecked") // The list is immutable.
             var same = (GrowingList<E>) all;
             return same;
         }
@@ -40,11 +40,11 @@ final class GrowingList<E> extends AbstractList<E> implements RandomAccess {
         return new GrowingList<>(elements, elements.length);
     }
 
-    /// This list with one more element.
+    /// Returns this list with one more element appended.
     GrowingList<E> with(E next) {
-        if (size < elements.length && taken.compareAndSet(size, size + 1)) {
+        if (size < elements.length && claimed.compareAndSet(size, size + 1)) {
             elements[size] = next;
-            return new GrowingList<>(elements, size + 1, taken);
+            return new GrowingList<>(elements, size + 1, claimed);
         }
         var larger = Arrays.copyOf(elements, 2 * size + 4, Object[].class);
         Arrays.fill(larger, size, larger.length, null);
@@ -53,7 +53,7 @@ final class GrowingList<E> extends AbstractList<E> implements RandomAccess {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // nothing else was put there
+    @SuppressWarnings("unchecked") // The array holds only elements of type E.
     public E get(int index) {
         return (E) elements[Objects.checkIndex(index, size)];
     }

@@ -201,8 +201,8 @@ public record Plan(
     }
 
     /// Returns a plan that finds every violated claim (true) or stops at the first (false).
-    public Plan withKeepGoing(boolean further) {
-        return with(new Limits(limits.depth, limits.states, limits.time, limits.step, !further));
+    public Plan withKeepGoing(boolean keepGoing) {
+        return with(new Limits(limits.depth, limits.states, limits.time, limits.step, !keepGoing));
     }
 
     public Plan withDeadlock(boolean check) {
@@ -213,12 +213,12 @@ public record Plan(
         return new Plan(workers, limits, deadlock, other, storage, order);
     }
 
-    public Plan withSymmetry(Symmetry wanted) {
-        return with(new Reductions(wanted, partialOrder(), many(), optimizations()));
+    public Plan withSymmetry(Symmetry mode) {
+        return with(new Reductions(mode, partialOrder(), many(), optimizations()));
     }
 
-    public Plan withPartialOrder(PartialOrder wanted) {
-        return with(new Reductions(symmetry(), wanted, many(), optimizations()));
+    public Plan withPartialOrder(PartialOrder mode) {
+        return with(new Reductions(symmetry(), mode, many(), optimizations()));
     }
 
     /// Returns a plan whose `AUTO` reductions start at the given number of states.

@@ -21,8 +21,8 @@ public record Remarks(
         further = List.copyOf(further);
     }
 
-    /// True when a search that kept going after this verdict has explored every state.
-    boolean wholeAfter(Verdict verdict) {
+    /// Returns true if a keep-going search with this first verdict explored every state.
+    boolean exploredAllAfter(Verdict verdict) {
         return Stream.concat(Stream.of(verdict), further.stream())
                 .noneMatch(it -> it instanceof Verdict.HoldsWithin || it instanceof Verdict.Failed);
     }

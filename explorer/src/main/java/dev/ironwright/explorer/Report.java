@@ -94,7 +94,7 @@ public record Report(
             case Verdict.HoldsWithin within -> within.limit() == Verdict.Limit.UNSUPPORTED;
             case Verdict.Failed _ -> false;
             case Verdict.Violated _, Verdict.Deadlock _ ->
-                    plan.keepsGoing() && manner.remarks.wholeAfter(verdict);
+                    plan.keepsGoing() && manner.remarks.exploredAllAfter(verdict);
         };
     }
 
@@ -129,12 +129,12 @@ public record Report(
     /// Returns a copy with the given size estimate.
     public Report withForecast(Forecast other) {
         var remarks = manner.remarks.withForecast(other);
-        var told = new Manner(manner.symmetry, manner.partialOrder, remarks);
-        return new Report(instance, plan, verdict, census, reached, told);
+        var updated = new Manner(manner.symmetry, manner.partialOrder, remarks);
+        return new Report(instance, plan, verdict, census, reached, updated);
     }
 
     /// Returns a copy with the given plan.
-    public Report withPlan(Plan asked) {
-        return new Report(instance, asked, verdict, census, reached, manner);
+    public Report withPlan(Plan other) {
+        return new Report(instance, other, verdict, census, reached, manner);
     }
 }

@@ -15,11 +15,15 @@ public record Storage(
     /// The minimum memory limit in bytes, which allows for the JVM's own overhead.
     public static final long LEAST_MEMORY = 256L << 20;
 
-    private static final long ROOM = 64L << 20;
+    private static final long DEFAULT_QUEUE_BYTES = 64L << 20;
 
     /// Fingerprints, the default memory limit and no checkpoints.
     public static final Storage DEFAULT =
-            new Storage(Identity.FINGERPRINT, OptionalLong.empty(), ROOM, Optional.empty());
+            new Storage(
+                    Identity.FINGERPRINT,
+                    OptionalLong.empty(),
+                    DEFAULT_QUEUE_BYTES,
+                    Optional.empty());
 
     public Storage {
         if (memory.isPresent() && memory.getAsLong() < LEAST_MEMORY) {
@@ -43,8 +47,8 @@ public record Storage(
     /// Returns a copy with the given memory limit, of which unexpanded states may use at most
     /// one sixteenth.
     public Storage withMemory(long bytes) {
-        long less = Math.min(room, bytes / 16);
-        return new Storage(identity, OptionalLong.of(bytes), less, checkpoints);
+        long queueBytes = Math.min(room, bytes / 16);
+        return new Storage(identity, OptionalLong.of(bytes), queueBytes, checkpoints);
     }
 
     public Storage withRoom(long bytes) {

@@ -32,30 +32,31 @@ public final class Explanations {
         this.tables = tables;
     }
 
-    /// Every action that is not enabled in this state, by host, with its reason.
+    /// Returns every action that is disabled in this state, with the reason.
     public List<Disabled> disabled(int[] state) {
         var all = new ArrayList<Disabled>();
         synchronized (tables) {
             var rows = new Row[tables.rowsAtMost()];
-            int n = tables.rowsOf(state, rows);
-            Arrays.stream(rows, 0, n)
+            int rowCount = tables.rowsOf(state, rows);
+            Arrays.stream(rows, 0, rowCount)
                     .flatMap(row -> Arrays.stream(row.skipped))
                     .forEach(cell -> all.add(skipped(cell)));
-            Arrays.stream(rows, 0, n).forEach(row -> blocked(row, all));
+            Arrays.stream(rows, 0, rowCount).forEach(row -> addBlocked(row, all));
             for (int host = 0; host < tables.hosts(); host++) {
                 if (isUp(state, host)) {
-                    withoutPacket(state, host, all);
-                    withoutPartner(state, host, all);
+                    addMissingPacket(state, host, all);
+                    addMissingPartner(state, host, all);
                 } else {
-                    down(host, all);
+                    addCrashed(host, all);
                 }
             }
         }
         return List.copyOf(all);
     }
 
-    /// Adds the actions of which a full channel blocks every outcome.
-    private static void blocked(Row row, List<Disabled> into) {
+    /// Adds the actions that are disabled because all of their outcomes would overfill a
+    /// channel.
+    private static void addBlocked(Row row, List<Disabled> into) {
         for (var cell : row.cells) {
             if (!cell.moves().isEmpty()
                     && cell.moves().stream().allMatch(move -> row.blocked.contains(move.event()))
@@ -71,7 +72,7 @@ public final class Explanations {
     }
 
     private boolean isUp(int[] state, int host) {
-        return conditions(state).stream().allMatch(now -> now.isUp(host));
+        return conditions(state).stream().allMatch(current -> current.isUp(host));
     }
 
     private Optional<Conditions> conditions(int[] state) {
@@ -80,13 +81,14 @@ public final class Explanations {
                 : Optional.empty();
     }
 
-    /// An action that reads the clock is told once, with any tick.
-    private void down(int host, List<Disabled> into) {
+    /// Adds all actions of a crashed host as disabled. An action that reads the clock is
+    /// listed once, not once per tick.
+    private void addCrashed(int host, List<Disabled> into) {
         var instance = tables.instance();
-        var told = new HashSet<ActionType>();
+        var listed = new HashSet<ActionType>();
         for (var bound : instance.actions()) {
-            boolean again = Ticks.of(bound) != Ticks.ANY && !told.add(bound.type());
-            if (InboxActions.moves(bound, instance, host) && !again) {
+            boolean duplicate = Ticks.of(bound) != Ticks.ANY && !listed.add(bound.type());
+            if (InboxActions.appliesTo(bound, instance, host) && !duplicate) {
                 var name = Optional.of(instance.hosts().get(host));
                 var reason = "the host has crashed and not restarted";
                 into.add(new Disabled(name, bound.action(), Optional.empty(), reason));
@@ -105,7 +107,7 @@ public final class Explanations {
                         : tables.reason(cell.reason()));
     }
 
-    private void withoutPacket(int[] state, int host, List<Disabled> into) {
+    private void addMissingPacket(int[] state, int host, List<Disabled> into) {
         for (var action : tables.rowTable().receiving(host)) {
             if (conditions(state).stream().anyMatch(c -> !c.acts(host, Ticks.of(action)))) {
                 continue;
@@ -117,16 +119,17 @@ public final class Explanations {
                                 Optional.of(tables.instance().hosts().get(host)),
                                 action.action(),
                                 Optional.empty(),
-                                whyNone(state, host, message).formatted(message.getSimpleName())));
+                                missingPacketReason(state, host, message)
+                                        .formatted(message.getSimpleName())));
             }
         }
     }
 
-    private void withoutPartner(int[] state, int host, List<Disabled> into) {
+    private void addMissingPartner(int[] state, int host, List<Disabled> into) {
         var instance = tables.instance();
         for (var action : instance.actions()) {
             if (action.action() instanceof PairAction<?, ?>
-                    && InboxActions.moves(action, instance, host)
+                    && InboxActions.appliesTo(action, instance, host)
                     && conditions(state).stream().allMatch(c -> c.acts(host, Ticks.of(action)))) {
                 var kind = action.type().other().orElseThrow();
                 var partners =
@@ -135,7 +138,8 @@ public final class Explanations {
                                 .filter(other ->
                                         kind.isAssignableFrom(instance.role(other).state()))
                                 .toArray();
-                if (Arrays.stream(partners).noneMatch(other -> canMeet(state, host, other))) {
+                if (Arrays.stream(partners)
+                        .noneMatch(other -> canActTogether(state, host, other))) {
                     into.add(
                             new Disabled(
                                     Optional.of(instance.hosts().get(host)),
@@ -149,15 +153,17 @@ public final class Explanations {
         }
     }
 
-    private boolean canMeet(int[] state, int host, int other) {
+    private boolean canActTogether(int[] state, int host, int other) {
         return conditions(state).stream()
-                .allMatch(now ->
-                        now.isUp(other) && now.connects(other, host) && now.connects(host, other));
+                .allMatch(current ->
+                        current.isUp(other)
+                                && current.connects(other, host)
+                                && current.connects(host, other));
     }
 
-    private String whyNone(int[] state, int host, Class<?> message) {
+    private String missingPacketReason(int[] state, int host, Class<?> message) {
         var waiting =
-                into(host)
+                channelsTo(host)
                         .filter(channel ->
                                 channel.packets(state[channel.slot()]).stream()
                                         .anyMatch(p -> message.isInstance(p.message())))
@@ -172,17 +178,17 @@ public final class Explanations {
 
     private boolean connects(int[] state, Channel channel) {
         return conditions(state).stream()
-                .allMatch(now -> now.connects(channel.from(), channel.to()));
+                .allMatch(current -> current.connects(channel.from(), channel.to()));
     }
 
-    private Stream<Channel> into(int host) {
+    private Stream<Channel> channelsTo(int host) {
         return Arrays.stream(tables.channels()).filter(channel -> channel.to() == host);
     }
 
-    /// The packets to a host that could be received next.
+    /// Returns the packets that a host could receive next.
     private Stream<Packet<?>> deliverable(int[] state, int host) {
         boolean ordered = tables.instance().setup().network().ordered();
-        return into(host)
+        return channelsTo(host)
                 .filter(channel -> connects(state, channel))
                 .map(channel -> channel.packets(state[channel.slot()]))
                 .flatMap(queue -> ordered ? queue.stream().limit(1) : queue.stream());

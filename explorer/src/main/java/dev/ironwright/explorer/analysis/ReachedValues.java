@@ -20,33 +20,33 @@ public final class ReachedValues {
         this.tables = tables;
     }
 
-    /// The difference in fingerprint between two contents of a channel.
+    /// Returns the fingerprint delta between two contents of a channel.
     public long change(Channel channel, int before, int after) {
         return channel.word(after) - channel.word(before);
     }
 
-    /// The packets of a channel's content: sorted by first occurrence, or in the order sent.
+    /// See [Channel#packets].
     public List<Packet<?>> packets(Channel channel, int content) {
         synchronized (tables) {
             return channel.packets(content);
         }
     }
 
-    /// Every state that a host was ever in, by id.
+    /// Returns every state that a host has been in, by id.
     public List<Object> everIn(int host) {
         synchronized (tables) {
             return tables.states(host).values();
         }
     }
 
-    /// What was left of the hosts that crashed.
+    /// Returns the outcome of every crash evaluated so far.
     public List<HostCrash> crashes() {
         synchronized (tables) {
             return tables.rowTable().crashes();
         }
     }
 
-    /// Every packet that was ever sent.
+    /// Returns every packet that has been sent.
     public List<Packet<?>> everSent() {
         synchronized (tables) {
             return Arrays.stream(tables.channels())
@@ -55,7 +55,7 @@ public final class ReachedValues {
         }
     }
 
-    /// A content with only those packets of another that are wanted.
+    /// Returns the id of a content restricted to the packets that match.
     public int contentOnly(Channel channel, int content, Predicate<Packet<?>> wanted) {
         synchronized (tables) {
             return channel.contentOf(

@@ -18,7 +18,7 @@ public final class ValueCounts {
 
     private ValueCounts() {}
 
-    /// All parts of the states found so far.
+    /// Returns the counts for the states found so far.
     public static Shares of(Tables tables) {
         synchronized (tables) {
             var hosts = new ArrayList<Shares.Host>();
@@ -53,7 +53,7 @@ public final class ValueCounts {
         return new Shares.Host(tables.instance().hosts().get(host), states.size(), fields);
     }
 
-    /// The components of a record; none for what is no record.
+    /// Returns the components of a record by name, or an empty map for any other value.
     private static Map<String, Object> fields(Object state) {
         var components = state.getClass().getRecordComponents();
         var fields = new LinkedHashMap<String, Object>();

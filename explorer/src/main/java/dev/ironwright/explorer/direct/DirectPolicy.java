@@ -73,7 +73,7 @@ public final class DirectPolicy {
         long statesBefore;
 
         /// The number of interned values that are known to be plain.
-        int plain;
+        int plainCount;
 
         Slot(int index, Interner values, int minValues) {
             this.minValues = minValues;
@@ -187,17 +187,19 @@ public final class DirectPolicy {
         return changed ? Optional.of(direct.toArray()) : Optional.empty();
     }
 
-    /// Returns true if all steps that read the slot can be evaluated directly. Crashes cannot.
+    /// Returns true if all steps that read the slot can be evaluated without the transition
+    /// tables. This is false for a host that can crash.
     private boolean hasInputs(Slot slot) {
         return tables.rowSources().stream()
                 .allMatch(source -> source.input() != null || !source.reads(slot.index));
     }
 
     private boolean isPlain(Slot slot) {
-        while (slot.plain < slot.values.size() && hash.isPlain(slot.values.value(slot.plain))) {
-            slot.plain++;
+        while (slot.plainCount < slot.values.size()
+                && hash.isPlain(slot.values.value(slot.plainCount))) {
+            slot.plainCount++;
         }
-        return slot.plain == slot.values.size() && !slot.values.hasCollisions();
+        return slot.plainCount == slot.values.size() && !slot.values.hasCollisions();
     }
 
     /// Checks the values that were interned in slots that have been direct. The workers must be

@@ -89,32 +89,32 @@ public final class DirectSteps {
 
     /// Evaluates the actions of a source, and collects their transitions in the order of its row.
     ///
-    /// @param acting the index of the acting host, or -1
+    /// @param actingHost the index of the acting host, or -1
     /// @throws dev.ironwright.protocols.model.MistakeException if an action fails
     /// @throws dev.ironwright.explorer.ids.PlainHash.NotPlainException if a value for a direct slot is not plain
     /// @throws MalformedOutcomeException if an outcome is not valid for its action
-    public void evaluate(StepInput input, int acting, int[] from) {
+    public void evaluate(StepInput input, int actingHost, int[] from) {
         state = from;
-        host = acting;
+        host = actingHost;
         otherSlot = -1;
         channel = null;
         var self = valueOf(ownSlot());
-        Object read;
+        Object extraInput;
         if (input instanceof StepInput.Other other) {
             otherSlot = other.slot();
-            read = otherSlot < tables.hosts() ? at(otherSlot) : valueOf(otherSlot);
+            extraInput = otherSlot < tables.hosts() ? at(otherSlot) : valueOf(otherSlot);
         } else if (input instanceof StepInput.Delivery delivery) {
             deliver(delivery, self);
             return;
         } else if (input instanceof StepInput.Inbox inbox) {
-            read = inbox.inboxes().value(inbox.inboxes().inbox(from));
+            extraInput = inbox.inboxes().value(inbox.inboxes().inbox(from));
         } else if (input instanceof StepInput.AllHosts all) {
-            read = new Hosts<>(IntStream.of(all.hosts()).mapToObj(this::at).toList());
+            extraInput = new Hosts<>(IntStream.of(all.hosts()).mapToObj(this::at).toList());
         } else {
-            read = self;
+            extraInput = self;
         }
         for (int action : input.actions()) {
-            step(counts[action], self, read);
+            step(counts[action], self, extraInput);
         }
     }
 
@@ -149,34 +149,34 @@ public final class DirectSteps {
         return new At<>(tables.hostId(slot), valueOf(slot));
     }
 
-    private void step(ActionCounts counted, Object self, Object read) {
-        var action = counted.action().action();
+    private void step(ActionCounts actionCounts, Object self, Object extraInput) {
+        var action = actionCounts.action().action();
         var at = tables.local(Math.max(0, host));
-        var answer = invoker.invoke(action, self, read, at);
-        long evaluations = counted.countEvaluation();
+        var unconstrained = invoker.invoke(action, self, extraInput, at);
+        long evaluations = actionCounts.countEvaluation();
         if (evaluations <= ALWAYS_CHECKED || evaluations % CHECKED_ONE_IN == 0) {
-            checkPurity(action, self, read, at, answer);
+            checkPurity(action, self, extraInput, at, unconstrained);
         }
-        var outcome = invoker.applyStepConstraints(action, self, read, at, answer);
+        var outcome = invoker.applyStepConstraints(action, self, extraInput, at, unconstrained);
         if (outcome instanceof Outcome.Skip<?> skip) {
-            counted.countSkip(skip.reason());
+            actionCounts.countSkip(skip.reason());
         } else if (outcome instanceof Move<?> move) {
-            add(counted, move, read);
-        } else if (outcome instanceof Outcome.OneOf<?> several) {
-            if (several.moves().isEmpty()) {
-                counted.countSkip(StepMistakes.NO_OUTCOMES);
+            add(actionCounts, move, extraInput);
+        } else if (outcome instanceof Outcome.OneOf<?> choice) {
+            if (choice.moves().isEmpty()) {
+                actionCounts.countSkip(StepMistakes.NO_OUTCOMES);
             }
-            for (var move : several.moves()) {
-                add(counted, move, read);
+            for (var move : choice.moves()) {
+                add(actionCounts, move, extraInput);
             }
         } else {
-            counted.countStay();
-            add(counted, Outcome.to(self), read);
+            actionCounts.countStay();
+            add(actionCounts, Outcome.to(self), extraInput);
         }
     }
 
     private void checkPurity(
-            Action<?> action, Object self, Object read, Local at, Outcome<?> answer) {
+            Action<?> action, Object self, Object extraInput, Local at, Outcome<?> unconstrained) {
         boolean unchanged =
                 values.isUnchanged(ownSlot(), state[ownSlot()])
                         && (otherSlot < 0 || values.isUnchanged(otherSlot, state[otherSlot]))
@@ -184,15 +184,15 @@ public final class DirectSteps {
         if (!unchanged) {
             throw StepMistakes.modifiedInput(invoker.site(action, self, at));
         }
-        var again = invoker.invoke(action, self, read, at);
-        if (!again.equals(answer)) {
-            throw StepMistakes.unstable(invoker.site(action, self, at), answer, again);
+        var repeated = invoker.invoke(action, self, extraInput, at);
+        if (!repeated.equals(unconstrained)) {
+            throw StepMistakes.unstable(invoker.site(action, self, at), unconstrained, repeated);
         }
     }
 
-    private void add(ActionCounts counted, Move<?> move, Object read) {
-        counted.countTransition();
-        moves.begin(counted.type());
+    private void add(ActionCounts actionCounts, Move<?> move, Object extraInput) {
+        actionCounts.countTransition();
+        moves.begin(actionCounts.type());
         values.write(state, ownSlot(), move.next(), moves);
         if (move.shared().isPresent()) {
             writeOther(move.shared().get());
@@ -205,7 +205,7 @@ public final class DirectSteps {
             move.sent().forEach(this::send);
         }
         if (ghost != null && host >= 0) {
-            observe(ghost, counted.action().action(), move, read);
+            observe(ghost, actionCounts.action().action(), move, extraInput);
         }
     }
 
@@ -249,8 +249,9 @@ public final class DirectSteps {
         }
     }
 
-    private void observe(Ghost<?> first, Action<?> action, Move<?> move, Object read) {
-        var received = Optional.<Packet<?>>ofNullable(read instanceof Packet<?> it ? it : null);
+    private void observe(Ghost<?> first, Action<?> action, Move<?> move, Object extraInput) {
+        var received =
+                Optional.<Packet<?>>ofNullable(extraInput instanceof Packet<?> it ? it : null);
         var sent = move.sent().stream().<Packet<?>>map(this::packet).toList();
         var step = new Step.Taken(tables.hostId(host), action, received, sent);
         if (invoker.sees(first, step)) {

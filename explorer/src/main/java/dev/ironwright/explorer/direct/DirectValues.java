@@ -105,9 +105,9 @@ public final class DirectValues implements SlotValues {
 
     /// Returns the id of a value, and locks the tables only if it is new.
     public static int intern(Tables tables, int slot, Object value) {
-        int known = tables.values(slot).find(value);
-        if (known != PairMap.ABSENT) {
-            return known;
+        int cached = tables.values(slot).find(value);
+        if (cached != PairMap.ABSENT) {
+            return cached;
         }
         synchronized (tables) {
             return tables.values(slot).id(value);
@@ -139,17 +139,17 @@ public final class DirectValues implements SlotValues {
     }
 
     private int id(int slot, Object value) {
-        var known = recent[slot];
-        if (known != null) {
+        var cached = recent[slot];
+        if (cached != null) {
             try {
 
                 long word = hash.of(value);
                 int index = (int) word & RecentIds.SIZE - 1;
-                if (known.words[index] != word || known.ids[index] == 0) {
-                    known.ids[index] = intern(tables, slot, value) + 1;
-                    known.words[index] = word;
+                if (cached.words[index] != word || cached.ids[index] == 0) {
+                    cached.ids[index] = intern(tables, slot, value) + 1;
+                    cached.words[index] = word;
                 }
-                return known.ids[index] - 1;
+                return cached.ids[index] - 1;
             } catch (NotPlainException _) {
                 recent[slot] = null;
             }

@@ -14,14 +14,14 @@ public final class Conditions {
     private final Environment environment;
     private final boolean[] up;
     private final int[] ticks;
-    private final boolean @Nullable [][] hears;
+    private final boolean @Nullable [][] receivesFrom;
     private final boolean[] mayCrash;
 
     Conditions(Environment environment, List<HostId> hosts) {
         this.environment = environment;
         up = new boolean[hosts.size()];
         ticks = new int[hosts.size()];
-        hears = environment.groups().isEmpty() ? null : hears(environment, hosts);
+        receivesFrom = environment.groups().isEmpty() ? null : connectivity(environment, hosts);
         mayCrash = new boolean[hosts.size()];
         var crashes = environment.left().crashes();
         for (int host = 0; host < hosts.size(); host++) {
@@ -31,7 +31,7 @@ public final class Conditions {
         }
     }
 
-    private static boolean[][] hears(Environment environment, List<HostId> hosts) {
+    private static boolean[][] connectivity(Environment environment, List<HostId> hosts) {
         var all = new boolean[hosts.size()][hosts.size()];
         for (int to = 0; to < all.length; to++) {
             for (int from = 0; from < all.length; from++) {
@@ -57,7 +57,7 @@ public final class Conditions {
 
     /// Returns true unless a partition blocks packets from one host to the other.
     public boolean connects(int from, int to) {
-        return hears == null || hears[to][from];
+        return receivesFrom == null || receivesFrom[to][from];
     }
 
     /// Returns true if the host is running and its role's crash budget is not exhausted.

@@ -74,84 +74,86 @@ public final class Environments {
 
     /// Returns the enabled steps that involve only the environment: restarts, partition changes
     /// and ticks.
-    public List<Next> after(Environment now) {
+    public List<Next> after(Environment current) {
         var all = new ArrayList<Next>();
-        for (var host : now.down()) {
-            var up = ImmutableSet.copyOf(Sets.difference(now.down(), Set.of(host)));
-            var next = new Environment(now.left(), up, now.groups(), now.clocks());
+        for (var host : current.down()) {
+            var up = ImmutableSet.copyOf(Sets.difference(current.down(), Set.of(host)));
+            var next = new Environment(current.left(), up, current.groups(), current.clocks());
             all.add(new Next(new Step.Restart(host), next));
         }
-        if (!now.groups().isEmpty()) {
-            var whole = new Environment(now.left(), now.down(), Set.of(), now.clocks());
-            all.add(new Next(new Step.Heal(), whole));
-        } else if (now.left().partitions() > 0) {
+        if (!current.groups().isEmpty()) {
+            var healed =
+                    new Environment(current.left(), current.down(), Set.of(), current.clocks());
+            all.add(new Next(new Step.Heal(), healed));
+        } else if (current.left().partitions() > 0) {
             new Partitions(instance.hosts(), faults.kinds())
                     .all()
-                    .forEach(groups -> all.add(partition(now, groups)));
+                    .forEach(groups -> all.add(partition(current, groups)));
         }
-        faults.clocks().ifPresent(clocks -> all.addAll(ticks(now, clocks)));
+        faults.clocks().ifPresent(clocks -> all.addAll(ticks(current, clocks)));
         return all;
     }
 
-    private static Next partition(Environment now, Set<Set<HostId>> groups) {
-        var left = now.left();
-        var spent =
+    private static Next partition(Environment current, Set<Set<HostId>> groups) {
+        var left = current.left();
+        var reducedBudget =
                 new Budget(left.crashes(), left.drops(), left.duplicates(), left.partitions() - 1);
         return new Next(
                 new Step.Partition(groups),
-                new Environment(spent, now.down(), groups, now.clocks()));
+                new Environment(reducedBudget, current.down(), groups, current.clocks()));
     }
 
-    private List<Next> ticks(Environment now, Faults.Clocks clocks) {
+    private List<Next> ticks(Environment current, Faults.Clocks clocks) {
         var all = new ArrayList<Next>();
-        int slowest = now.clocks().values().stream().mapToInt(Clock::tick).min().orElse(0);
+        int slowest = current.clocks().values().stream().mapToInt(Clock::tick).min().orElse(0);
         for (var host : instance.hosts()) {
-            int tick = now.clock(host).tick() + 1;
+            int tick = current.clock(host).tick() + 1;
             if (tick <= clocks.last() && tick - slowest <= clocks.skew()) {
-                var later = new LinkedHashMap<>(now.clocks());
+                var later = new LinkedHashMap<>(current.clocks());
                 later.put(host, new Clock(tick));
                 all.add(
                         new Next(
                                 new Step.Tick(host),
-                                new Environment(now.left(), now.down(), now.groups(), later)));
+                                new Environment(
+                                        current.left(), current.down(), current.groups(), later)));
             }
         }
         return all;
     }
 
-    /// The environment after a host has crashed.
-    public static Environment crashed(Environment now, HostId host) {
+    /// Returns the environment after a host crashes.
+    public static Environment crashed(Environment current, HostId host) {
         var crashes = ImmutableMap.<String, Integer>builder();
-        now.left()
+        current.left()
                 .crashes()
                 .forEach((role, left) ->
                         crashes.put(role, role.equals(host.role()) ? left - 1 : left));
-        var left = now.left();
-        var spent =
+        var left = current.left();
+        var reducedBudget =
                 new Budget(
                         crashes.buildOrThrow(), left.drops(), left.duplicates(), left.partitions());
-        var down = ImmutableSet.<HostId>builder().addAll(now.down()).add(host).build();
-        return new Environment(spent, down, now.groups(), now.clocks());
+        var down = ImmutableSet.<HostId>builder().addAll(current.down()).add(host).build();
+        return new Environment(reducedBudget, down, current.groups(), current.clocks());
     }
 
-    /// The environment after a packet was dropped.
-    public static Environment dropped(Environment now) {
-        var left = now.left();
-        return with(
-                now,
+    /// Returns the environment after a packet is dropped.
+    public static Environment dropped(Environment current) {
+        var left = current.left();
+        return withBudget(
+                current,
                 new Budget(left.crashes(), left.drops() - 1, left.duplicates(), left.partitions()));
     }
 
     /// Returns the environment after a packet is duplicated.
-    public static Environment doubled(Environment now) {
-        var left = now.left();
-        return with(
-                now,
+    public static Environment doubled(Environment current) {
+        var left = current.left();
+        return withBudget(
+                current,
                 new Budget(left.crashes(), left.drops(), left.duplicates() - 1, left.partitions()));
     }
 
-    private static Environment with(Environment now, Budget left) {
-        return new Environment(left, now.down(), now.groups(), now.clocks());
+    private static Environment withBudget(Environment current, Budget left) {
+        return new Environment(left, current.down(), current.groups(), current.clocks());
     }
 
     /// Returns the crash specification of each role that can crash, by role name.

@@ -22,33 +22,34 @@ record Partitions(List<HostId> hosts, Set<Faults.Partition> kinds) {
                         switch (kind) {
                             case COMPLETE -> complete(Set.of());
                             case PARTIAL ->
-                                    groups(hosts)
-                                            .filter(both -> !both.isEmpty())
+                                    subsets(hosts)
+                                            .filter(overlap -> !overlap.isEmpty())
                                             .flatMap(this::complete);
                             case ONE_WAY ->
-                                    groups(hosts)
+                                    subsets(hosts)
                                             .filter(group ->
                                                     !group.isEmpty() && group.size() < hosts.size())
                                             .map(ImmutableSet::of);
                         });
     }
 
-    /// Splits the hosts into two groups, the one with the first host first; these are in both.
-    private Stream<Set<Set<HostId>>> complete(Set<HostId> both) {
-        var rest = hosts.stream().filter(host -> !both.contains(host)).toList();
-        return groups(rest)
-                .filter(group -> !group.isEmpty() && !group.contains(rest.getFirst()))
+    /// Returns all splits of the hosts into two groups that overlap exactly in `overlap`. The
+    /// group with the first of the other hosts is listed first.
+    private Stream<Set<Set<HostId>>> complete(Set<HostId> overlap) {
+        var others = hosts.stream().filter(host -> !overlap.contains(host)).toList();
+        return subsets(others)
+                .filter(group -> !group.isEmpty() && !group.contains(others.getFirst()))
                 .map(group ->
                         ImmutableSet.of(
                                 inOrder(host -> !group.contains(host)),
-                                inOrder(host -> group.contains(host) || both.contains(host))));
+                                inOrder(host -> group.contains(host) || overlap.contains(host))));
     }
 
     private Set<HostId> inOrder(Predicate<HostId> chosen) {
         return hosts.stream().filter(chosen).collect(toImmutableSet());
     }
 
-    private static Stream<Set<HostId>> groups(List<HostId> hosts) {
+    private static Stream<Set<HostId>> subsets(List<HostId> hosts) {
         return Sets.powerSet(ImmutableSet.copyOf(hosts)).stream().map(ImmutableSet::copyOf);
     }
 }

@@ -8,14 +8,14 @@ import dev.ironwright.protocols.model.Records;
 /// clock is instantiated once per tick.
 public final class Ticks {
 
-    /// Of an action that reads no clock.
+    /// The tick of an action that reads no clock.
     public static final int ANY = -1;
 
     private static final int NEVER = -2;
 
     private Ticks() {}
 
-    /// The tick at which this action may be taken, or [#ANY].
+    /// Returns the tick at which this action may be taken, or [#ANY].
     public static int of(BoundAction action) {
         var ticks =
                 Records.components(action.type().record()).stream()

@@ -221,7 +221,7 @@ final class CodeIndex {
 
     private boolean printsDirectly(ClassDesc symbol) {
         return calls.get("valueOf(Ljava/lang/Object;)Ljava/lang/String;").stream()
-                        .anyMatch(site -> takes(site, symbol) && !isMessage(site))
+                        .anyMatch(site -> lastOperandHasType(site, symbol) && !isMessage(site))
                 || calls.get("toString()Ljava/lang/String;").stream()
                         .anyMatch(site ->
                                 switch (site.element()) {
@@ -234,7 +234,7 @@ final class CodeIndex {
     }
 
     /// Returns true if the last operand of an instruction is declared with this type.
-    private static boolean takes(Site site, ClassDesc type) {
+    private static boolean lastOperandHasType(Site site, ClassDesc type) {
         return site.body.code.subList(0, site.index).reversed().stream()
                 .filter(Instruction.class::isInstance)
                 .limit(1)
@@ -253,7 +253,8 @@ final class CodeIndex {
                         });
     }
 
-    /// Returns true if the expression ends as the reason of a `skip`, or in an exception.
+    /// Returns true if the string built at this site is used only as the reason of a `skip` or
+    /// as an exception message.
     private static boolean isMessage(Site site) {
         for (var next : site.body.code.subList(site.index, site.body.code.size())) {
             if (next instanceof ThrowInstruction

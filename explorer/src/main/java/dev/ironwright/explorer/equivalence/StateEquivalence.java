@@ -85,7 +85,7 @@ public final class StateEquivalence extends Equivalence<Object> {
         if (!a.equals(b)) {
             return false;
         }
-        if (same(a, b, null)) {
+        if (indistinguishable(a, b, null)) {
             return true;
         }
         hasDistinguished = true;
@@ -121,8 +121,10 @@ public final class StateEquivalence extends Equivalence<Object> {
                 || !isObserved(field, Aspect.ORDER);
     }
 
-    /// Compares two equal values that are held by the given field.
-    private boolean same(@Nullable Object a, @Nullable Object b, @Nullable Field field) {
+    /// Returns true if the model cannot distinguish two equal values that the given field
+    /// holds.
+    private boolean indistinguishable(
+            @Nullable Object a, @Nullable Object b, @Nullable Field field) {
         if (a == b || a == null || b == null) {
             return a == b;
         }
@@ -133,10 +135,11 @@ public final class StateEquivalence extends Equivalence<Object> {
             return true;
         }
         if (a instanceof Optional<?> x && b instanceof Optional<?> y) {
-            return same(x.orElse(null), y.orElse(null), null);
+            return indistinguishable(x.orElse(null), y.orElse(null), null);
         }
         if (a instanceof Map.Entry<?, ?> x && b instanceof Map.Entry<?, ?> y) {
-            return same(x.getKey(), y.getKey(), null) && same(x.getValue(), y.getValue(), null);
+            return indistinguishable(x.getKey(), y.getKey(), null)
+                    && indistinguishable(x.getValue(), y.getValue(), null);
         }
         var first = elements(a);
         var second = elements(b);
@@ -149,7 +152,7 @@ public final class StateEquivalence extends Equivalence<Object> {
         if (a instanceof List<?> || Iterables.elementsEqual(first, second)) {
             var others = second.iterator();
             for (var element : first) {
-                if (!same(element, others.next(), null)) {
+                if (!indistinguishable(element, others.next(), null)) {
                     return false;
                 }
             }
@@ -160,7 +163,8 @@ public final class StateEquivalence extends Equivalence<Object> {
         }
         var counterparts = new HashMap<Object, Object>();
         second.forEach(element -> counterparts.put(element, element));
-        return first.stream().allMatch(element -> same(element, counterparts.get(element), null));
+        return first.stream()
+                .allMatch(element -> indistinguishable(element, counterparts.get(element), null));
     }
 
     private boolean sameFields(Object a, Object b) {
@@ -174,7 +178,7 @@ public final class StateEquivalence extends Equivalence<Object> {
             var x = ValueOrder.read(field, a);
             var y = ValueOrder.read(field, b);
             if (Objects.deepEquals(x, y)
-                    ? !same(x, y, field)
+                    ? !indistinguishable(x, y, field)
                     : Modifier.isFinal(field.getModifiers()) && isObserved(field, Aspect.VALUE)) {
                 return false;
             }
@@ -192,7 +196,8 @@ public final class StateEquivalence extends Equivalence<Object> {
         return null;
     }
 
-    /// Indexing a built-in protocol would delay every start, so only its own class is searched.
+    /// Returns the classes whose static fields may hold constants of the model. For a built-in
+    /// protocol this is only its own class, because indexing its code would delay every start.
     private Stream<Class<?>> constantOwners() {
         if (this == STRICT || protocol.getClassLoader() == getClass().getClassLoader()) {
             return Stream.of(protocol);
@@ -245,7 +250,8 @@ public final class StateEquivalence extends Equivalence<Object> {
         };
     }
 
-    /// The order of a JDK hash collection from outside the model is arbitrary, and is ignored.
+    /// Returns true if a collection's iteration order is not determined by its elements. The
+    /// arbitrary order of a JDK hash collection from outside the model is ignored.
     private static boolean hasOwnOrder(Object value, Collection<?> elements) {
         return !value.getClass().getName().startsWith("java.")
                         && !(value instanceof StableSet<?> || value instanceof StableMap<?, ?>)

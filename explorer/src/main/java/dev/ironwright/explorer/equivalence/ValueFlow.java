@@ -113,7 +113,7 @@ final class ValueFlow {
                 int slot = StackEffect.of(function).popped();
                 for (var parameter : CodeIndex.functionType(function).parameterList()) {
                     if (CodeIndex.isCollection(parameter)) {
-                        passedToFunction(site, function, slot);
+                        trackFunctionArgument(site, function, slot);
                     }
                     slot += TypeKind.from(parameter).slotSize();
                 }
@@ -123,7 +123,9 @@ final class ValueFlow {
         }
     }
 
-    /// All paths through an expression lead to the same consumer, so one path is enough.
+    /// Finds the instruction that pops the tracked operand, and analyzes that use. Following
+    /// one branch is enough, because all paths through an expression lead to the same
+    /// consumer.
     private void findConsumer(Operand operand) {
         var body = operand.site.body();
         int above = operand.above;
@@ -138,7 +140,7 @@ final class ValueFlow {
             }
             var effect = StackEffect.of(element);
             if (effect.popped() > above) {
-                consumed(new Site(body, i), effect.popped() - above - 1);
+                analyzeUse(new Site(body, i), effect.popped() - above - 1);
                 return;
             }
             if (element instanceof ThrowInstruction || element instanceof ReturnInstruction) {
@@ -149,17 +151,19 @@ final class ValueFlow {
                 skipTo = jump.target();
             }
         }
-        escaped();
+        recordUnknownUse();
     }
 
-    /// @param slot the position of the tracked value among the words that the instruction takes
-    private void consumed(Site site, int slot) {
+    /// Analyzes an instruction that pops the tracked value.
+    ///
+    /// @param slot the position of the tracked value among the words that the instruction pops
+    private void analyzeUse(Site site, int slot) {
         switch ((Instruction) site.element()) {
             case StoreInstruction it -> trackLocal(site.body(), it.slot());
-            case ReturnInstruction _ -> returned(site.body());
-            case InvokeInstruction it -> passed(site, it, slot);
-            case InvokeDynamicInstruction it -> passedToFunction(site, it, slot);
-            case FieldInstruction it when it.opcode() == Opcode.PUTFIELD -> stored(it);
+            case ReturnInstruction _ -> trackReturn(site.body());
+            case InvokeInstruction it -> trackArgument(site, it, slot);
+            case InvokeDynamicInstruction it -> trackFunctionArgument(site, it, slot);
+            case FieldInstruction it when it.opcode() == Opcode.PUTFIELD -> trackStore(it);
             case OperatorInstruction _, ConvertInstruction _, TypeCheckInstruction _ -> track(site);
             case Instruction it -> {
                 switch (it.opcode()) {
@@ -170,18 +174,19 @@ final class ValueFlow {
                     }
                     case IFNULL, IFNONNULL -> observed |= aspect == Aspect.VALUE;
                     case IF_ACMPEQ, IF_ACMPNE -> observed = true;
-                    default -> escaped();
+                    default -> recordUnknownUse();
                 }
             }
         }
     }
 
-    /// Identity is observed only by `==`. Any other aspect may be observed by an unknown use.
-    private void escaped() {
+    /// Records an unknown use of the tracked value. This counts as observing every aspect
+    /// except identity, which only `==` can observe.
+    private void recordUnknownUse() {
         observed |= aspect != Aspect.IDENTITY;
     }
 
-    private void stored(FieldInstruction field) {
+    private void trackStore(FieldInstruction field) {
         // In another field, the value takes part in equals.
         observed |=
                 aspect == Aspect.VALUE
@@ -195,7 +200,7 @@ final class ValueFlow {
         code.reads(field.name().stringValue(), field.type().stringValue()).forEach(this::track);
     }
 
-    private void returned(Body body) {
+    private void trackReturn(Body body) {
         var method = body.method();
         boolean accessor =
                 method.parent().orElseThrow().fields().stream()
@@ -204,75 +209,85 @@ final class ValueFlow {
         if (!accessor
                 && !body.isStatic()
                 && (aspect == Aspect.VALUE || method.flags().has(AccessFlag.BRIDGE))) {
-            escaped(); // The checker or a library may be the caller.
+            recordUnknownUse(); // The checker or a library may be the caller.
         }
         for (var caller : code.callers(body)) {
             if (caller.element() instanceof InvokeDynamicInstruction) {
-                returnedByFunction(caller, method.methodTypeSymbol().returnType());
+                trackFunctionResult(caller, method.methodTypeSymbol().returnType());
             } else {
                 track(caller);
             }
         }
     }
 
-    private void returnedByFunction(Site function, ClassDesc type) {
+    private void trackFunctionResult(Site function, ClassDesc type) {
         if (aspect == Aspect.VALUE || aspect == Aspect.IDENTITY) {
-            escaped();
+            recordUnknownUse();
         } else if (CodeIndex.isCollection(type)) {
             trackElements();
-        } else if (type.displayName().equals("Stream") && calledAt(function, 1).equals("flatMap")) {
+        } else if (type.displayName().equals("Stream")
+                && adjacentCallName(function, 1).equals("flatMap")) {
             track(function);
         } else {
-            escaped();
+            recordUnknownUse();
         }
     }
 
-    private void passed(Site site, InvokeInstruction call, int slot) {
+    private void trackArgument(Site site, InvokeInstruction call, int slot) {
         var owner = call.owner().asInternalName();
         var name = call.name().stringValue();
-        if (enters(owner, name + call.type().stringValue(), slot)) {
+        if (trackIntoCallee(owner, name + call.type().stringValue(), slot)) {
             return;
         }
         if (neighbour(site, -1) instanceof InvokeDynamicInstruction function
                 && code.isStateful(function)) {
-            escaped();
+            recordUnknownUse();
         }
         boolean discarded = neighbour(site, 1).opcode() == Opcode.POP;
         boolean onReceiver = slot == 0 && call.opcode() != Opcode.INVOKESTATIC;
         apply(
                 new Aspect.Call(
-                        owner, name, call.typeSymbol(), onReceiver, calledAt(site, -1), discarded),
+                        owner,
+                        name,
+                        call.typeSymbol(),
+                        onReceiver,
+                        adjacentCallName(site, -1),
+                        discarded),
                 () -> track(site));
     }
 
-    private void passedToFunction(Site site, InvokeDynamicInstruction function, int slot) {
+    private void trackFunctionArgument(Site site, InvokeDynamicInstruction function, int slot) {
         var target = CodeIndex.target(function);
         if (target == null) {
             if (aspect == Aspect.VALUE) {
                 track(site);
             } else {
-                escaped();
+                recordUnknownUse();
             }
             return;
         }
         var owner = ClassFiles.internalName(target.owner());
         var name = target.methodName();
-        if (!enters(
+        if (!trackIntoCallee(
                 owner, name + target.lookupDescriptor(), name.equals("<init>") ? slot + 1 : slot)) {
             var type = target.invocationType();
             apply(
                     new Aspect.Call(owner, name, type, false, "", true),
-                    () -> returnedByFunction(site, type.returnType()));
+                    () -> trackFunctionResult(site, type.returnType()));
         }
     }
 
-    /// Tracks a parameter of a method of the model. Returns false for a library method.
-    private boolean enters(String owner, String signature, int slot) {
+    /// Continues tracking the value as a parameter of the called model method. Returns false
+    /// if the target is a library method.
+    private boolean trackIntoCallee(String owner, String signature, int slot) {
         var targets = code.methods(owner, signature);
         targets.forEach(body -> trackLocal(body, slot));
         // An interface may also be implemented by a lambda, and a receiver selects the override.
         if (code.isInterface(owner) || aspect == Aspect.VALUE && slot == 0) {
-            targets.stream().filter(body -> !body.isStatic()).findAny().ifPresent(_ -> escaped());
+            targets.stream()
+                    .filter(body -> !body.isStatic())
+                    .findAny()
+                    .ifPresent(_ -> recordUnknownUse());
         }
         return !targets.isEmpty();
     }
@@ -285,7 +300,7 @@ final class ValueFlow {
         }
     }
 
-    private static String calledAt(Site site, int direction) {
+    private static String adjacentCallName(Site site, int direction) {
         return neighbour(site, direction) instanceof InvokeInstruction call
                 ? call.name().stringValue()
                 : "";

@@ -16,8 +16,8 @@ final class ClaimReads {
 
     private final Instance instance;
     private final BitSet hosts = new BitSet();
-    private final Set<Class<?>> each = new HashSet<>();
-    private final Set<Class<?>> together = new HashSet<>();
+    private final Set<Class<?>> readIndividually = new HashSet<>();
+    private final Set<Class<?>> readTogether = new HashSet<>();
     private boolean ghost;
 
     ClaimReads(Instance instance, List<ClaimType> claims) {
@@ -30,7 +30,7 @@ final class ClaimReads {
         claim.witness()
                 .ifPresent(witness -> {
                     if (witness instanceof Component.Packets(var message)) {
-                        together.add(message);
+                        readTogether.add(message);
                     } else {
                         add(witness);
                     }
@@ -39,14 +39,14 @@ final class ClaimReads {
 
     private void add(Component component) {
         switch (component) {
-            case Component.Hosts(var state) -> role(state);
-            case Component.AllHosts(var state) -> role(state);
-            case Component.Packets(var message) -> each.add(message);
-            case Component.AllPackets(var message) -> together.add(message);
-            case Component.AllCopies(var message) -> together.add(message);
-            case Component.Inboxes(var message) -> together.add(message);
-            case Component.Abstraction(var _, var refinement) -> wholly(refinement);
-            case Component.Changes(var state) -> changes(state);
+            case Component.Hosts(var state) -> addRole(state);
+            case Component.AllHosts(var state) -> addRole(state);
+            case Component.Packets(var message) -> readIndividually.add(message);
+            case Component.AllPackets(var message) -> readTogether.add(message);
+            case Component.AllCopies(var message) -> readTogether.add(message);
+            case Component.Inboxes(var message) -> readTogether.add(message);
+            case Component.Abstraction(var _, var refinement) -> addAbstraction(refinement);
+            case Component.Changes(var state) -> addChanges(state);
             case Component.GhostVariables _ -> ghost = true;
             case Component.SharedVariables _,
                     Component.TheEnvironment _,
@@ -55,21 +55,22 @@ final class ClaimReads {
         }
     }
 
-    /// What an abstraction makes of packets is more than what it makes of each.
-    private void wholly(ClaimType refinement) {
+    /// Adds the reads of a refinement's abstraction function. Its packets count as read
+    /// together, because the abstract state depends on the whole set.
+    private void addAbstraction(ClaimType refinement) {
         var read = new ClaimReads(instance, List.of(refinement));
         hosts.or(read.hosts);
-        together.addAll(read.each);
-        together.addAll(read.together);
+        readTogether.addAll(read.readIndividually);
+        readTogether.addAll(read.readTogether);
         ghost |= read.ghost;
     }
 
-    private void changes(Class<?> state) {
-        role(state);
+    private void addChanges(Class<?> state) {
+        addRole(state);
         ghost |= instance.setup().ghost().filter(state::isInstance).isPresent();
     }
 
-    private void role(Class<?> state) {
+    private void addRole(Class<?> state) {
         IntStream.range(0, instance.hosts().size())
                 .filter(host -> state.isAssignableFrom(instance.role(host).state()))
                 .forEach(hosts::set);
@@ -83,13 +84,15 @@ final class ClaimReads {
         return ghost;
     }
 
-    /// True when packets like this one are read.
+    /// Returns true if some claim reads messages of this type.
     boolean reads(Message message) {
-        return readsTogether(message) || each.stream().anyMatch(type -> type.isInstance(message));
+        return readsTogether(message)
+                || readIndividually.stream().anyMatch(type -> type.isInstance(message));
     }
 
-    /// True when packets like this one are read as a whole, in which one more may mend something.
+    /// Returns true if some claim reads all packets of this type as one collection, so that an
+    /// additional packet could end a violation.
     boolean readsTogether(Message message) {
-        return together.stream().anyMatch(type -> type.isInstance(message));
+        return readTogether.stream().anyMatch(type -> type.isInstance(message));
     }
 }

@@ -24,12 +24,13 @@ final class Conflicts {
     /// The dependencies and visibility of one host step.
     ///
     /// @param others the steps of the same host that do not commute with it
-    /// @param seen true if ghost variables may observe it
-    /// @param hidden true if it is invisible to state claims
-    /// @param hiddenStep true if it is invisible to step claims
-    record Conflict(BitSet others, boolean seen, boolean hidden, boolean hiddenStep) {}
+    /// @param observed true if ghost variables may observe it
+    /// @param invisibleToStates true if it is invisible to state claims
+    /// @param invisibleToSteps true if it is invisible to step claims
+    record Conflict(
+            BitSet others, boolean observed, boolean invisibleToStates, boolean invisibleToSteps) {}
 
-    /// With what an element that is possible in this state conflicts.
+    /// Returns the conflicts of an element that is enabled in this host state.
     Conflict of(int host, int state, int element) {
         return new Search(host, element).from(state);
     }
@@ -37,57 +38,60 @@ final class Conflicts {
     private final class Search {
         private final int host;
         private final int element;
-        private final HostGraph at;
+        private final HostGraph hostGraph;
         private final BitSet others = new BitSet();
-        private boolean seen;
-        private boolean hidden = true;
-        private boolean hiddenStep = true;
+        private boolean observed;
+        private boolean invisibleToStates = true;
+        private boolean invisibleToSteps = true;
 
         Search(int host, int element) {
             this.host = host;
             this.element = element;
-            at = graph.host(host);
+            hostGraph = graph.host(host);
         }
 
-        /// Visits the states that the host comes to by what commutes with the element.
+        /// Collects the conflicts in all host states that are reachable through steps that
+        /// commute with the element.
         Conflict from(int start) {
-            var known = new BitSet();
-            var open = new ArrayDeque<Integer>();
-            known.set(start);
-            open.add(start);
-            while (!open.isEmpty()) {
-                int state = open.remove();
-                look(state);
-                var able = at.able(state);
-                for (int e = able.nextSetBit(0); e >= 0; e = able.nextSetBit(e + 1)) {
-                    if (e == element || others.get(e) || excluded(e)) {
+            var visited = new BitSet();
+            var queue = new ArrayDeque<Integer>();
+            visited.set(start);
+            queue.add(start);
+            while (!queue.isEmpty()) {
+                int state = queue.remove();
+                recordVisibility(state);
+                var enabled = hostGraph.effectiveIn(state);
+                for (int e = enabled.nextSetBit(0); e >= 0; e = enabled.nextSetBit(e + 1)) {
+                    if (e == element || others.get(e) || isBlockedBehind(e)) {
                         continue;
                     }
                     if (!commute(state, element, e)) {
                         others.set(e);
                         continue;
                     }
-                    for (var move : at.cell(state, e).moves()) {
-                        if (!known.get(move.next())) {
-                            known.set(move.next());
-                            open.add(move.next());
+                    for (var move : hostGraph.cell(state, e).moves()) {
+                        if (!visited.get(move.next())) {
+                            visited.set(move.next());
+                            queue.add(move.next());
                         }
                     }
                 }
             }
-            return new Conflict(others, seen, hidden, hiddenStep);
+            return new Conflict(others, observed, invisibleToStates, invisibleToSteps);
         }
 
-        private void look(int state) {
-            for (var move : at.cell(state, element).moves()) {
-                seen |= move.seen();
-                hidden &= visibility.hides(host, state, element, move);
-                hiddenStep &= visibility.hidesStep(host, state, element, move);
+        /// Accumulates the visibility of the element's moves in this host state.
+        private void recordVisibility(int state) {
+            for (var move : hostGraph.cell(state, element).moves()) {
+                observed |= move.observed();
+                invisibleToStates &= visibility.hides(host, state, element, move);
+                invisibleToSteps &= visibility.hidesStep(host, state, element, move);
             }
         }
 
-        /// Where packets keep their order, one that waits at the head lets none of its channel pass.
-        private boolean excluded(int other) {
+        /// Returns true if `other` cannot occur before the element, because both deliver from
+        /// the same ordered channel and the element's packet is at its head.
+        private boolean isBlockedBehind(int other) {
             int first = graph.packetOf(host, element);
             int second = graph.packetOf(host, other);
             return graph.network().ordered()
@@ -97,23 +101,24 @@ final class Conflicts {
         }
 
         private boolean commute(int state, int one, int other) {
-            var first = at.cell(state, one);
-            var second = at.cell(state, other);
+            var first = hostGraph.cell(state, one);
+            var second = hostGraph.cell(state, other);
             if (first.fails() || second.fails()) {
                 return false;
             }
             for (int i = 0; i < first.moves().size(); i++) {
                 var a = first.moves().get(i);
-                var thenOther = at.cellOrNull(a.next(), other);
-                if (thenOther == null || !similar(thenOther, second)) {
+                var thenOther = hostGraph.cellOrNull(a.next(), other);
+                if (thenOther == null || !sameOutcomeCount(thenOther, second)) {
                     return false;
                 }
                 for (int j = 0; j < second.moves().size(); j++) {
                     var b = second.moves().get(j);
-                    var thenOne = at.cellOrNull(b.next(), one);
+                    var thenOne = hostGraph.cellOrNull(b.next(), one);
                     if (thenOne == null
-                            || !similar(thenOne, first)
-                            || !same(a, thenOther.moves().get(j), b, thenOne.moves().get(i))) {
+                            || !sameOutcomeCount(thenOne, first)
+                            || !sameEffect(
+                                    a, thenOther.moves().get(j), b, thenOne.moves().get(i))) {
                         return false;
                     }
                 }
@@ -121,12 +126,13 @@ final class Conflicts {
             return true;
         }
 
-        private boolean similar(LocalOutcomes later, LocalOutcomes now) {
+        private boolean sameOutcomeCount(LocalOutcomes later, LocalOutcomes now) {
             return !later.fails() && later.moves().size() == now.moves().size();
         }
 
-        /// True when `a` and then `afterA` is as good as `b` and then `afterB`.
-        private boolean same(
+        /// Returns true if `a` followed by `afterA` has the same effect as `b` followed by
+        /// `afterB`, including on the ghost variables.
+        private boolean sameEffect(
                 LocalOutcomes.Move a,
                 LocalOutcomes.Move afterA,
                 LocalOutcomes.Move b,
@@ -134,19 +140,20 @@ final class Conflicts {
             if (afterA.next() != afterB.next()) {
                 return false;
             }
-            if (a.seen() || afterA.seen() || b.seen() || afterB.seen()) {
-                boolean both = (a.seen() || afterB.seen()) && (b.seen() || afterA.seen());
-                return !both && alike(a, afterB) && alike(b, afterA);
+            if (a.observed() || afterA.observed() || b.observed() || afterB.observed()) {
+                boolean both =
+                        (a.observed() || afterB.observed()) && (b.observed() || afterA.observed());
+                return !both && sameObservation(a, afterB) && sameObservation(b, afterA);
             }
-            return together(a, afterA).equals(together(b, afterB));
+            return combinedSends(a, afterA).equals(combinedSends(b, afterB));
         }
 
-        private boolean alike(LocalOutcomes.Move now, LocalOutcomes.Move later) {
-            return now.seen() == later.seen() && now.label().equals(later.label());
+        private boolean sameObservation(LocalOutcomes.Move now, LocalOutcomes.Move later) {
+            return now.observed() == later.observed() && now.label().equals(later.label());
         }
 
-        private ImmutableIntArray together(LocalOutcomes.Move first, LocalOutcomes.Move then) {
-            return graph.sends().together(first.sends(), then.sends());
+        private ImmutableIntArray combinedSends(LocalOutcomes.Move first, LocalOutcomes.Move then) {
+            return graph.sends().combinedSends(first.sends(), then.sends());
         }
     }
 }

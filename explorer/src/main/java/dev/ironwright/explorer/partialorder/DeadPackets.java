@@ -20,55 +20,60 @@ final class DeadPackets {
     private final LocalGraph graph;
     private final Visibility visibility;
     private final Tables tables;
-    private final boolean possible;
-    private final List<PairMap> kept = new ArrayList<>();
+    private final boolean applicable;
+    private final List<PairMap> liveContents = new ArrayList<>();
 
-    DeadPackets(Reduction.Known known, Tables tables) {
-        graph = known.graph();
-        visibility = known.visibility();
+    DeadPackets(Reduction.Snapshot cache, Tables tables) {
+        graph = cache.graph();
+        visibility = cache.visibility();
         this.tables = tables;
-        possible = !graph.network().ordered() && !graph.network().loses();
+        applicable = !graph.network().ordered() && !graph.network().loses();
     }
 
-    /// Takes them out of a state that was just reached.
+    /// Removes the dead packets from a newly reached state.
     ///
-    /// @return the difference that it makes to the fingerprint
+    /// @return the fingerprint delta of the removal
     long clear(Arrival state) {
         long change = 0;
-        if (possible) {
+        if (applicable) {
             for (var channel : tables.channels()) {
                 int content = state.state()[channel.slot()];
-                int rest = content == 0 ? 0 : rest(channel, state.state()[channel.to()], content);
-                if (rest != content) {
-                    state.write(channel.slot(), rest);
-                    change += new ReachedValues(tables).change(channel, content, rest);
+                int remaining =
+                        content == 0
+                                ? 0
+                                : withoutDeadPackets(channel, state.state()[channel.to()], content);
+                if (remaining != content) {
+                    state.write(channel.slot(), remaining);
+                    change += new ReachedValues(tables).change(channel, content, remaining);
                 }
             }
         }
         return change;
     }
 
-    private int rest(Channel channel, int receiver, int content) {
-        while (kept.size() <= channel.slot()) {
-            kept.add(new PairMap());
+    /// Returns the id of a channel content without the packets that are dead in the receiver's
+    /// state.
+    private int withoutDeadPackets(Channel channel, int receiver, int content) {
+        while (liveContents.size() <= channel.slot()) {
+            liveContents.add(new PairMap());
         }
-        var known = kept.get(channel.slot());
-        int rest = known.get(receiver, content);
-        if (rest == PairMap.ABSENT) {
-            rest =
+        var cache = liveContents.get(channel.slot());
+        int remaining = cache.get(receiver, content);
+        if (remaining == PairMap.ABSENT) {
+            remaining =
                     receiver < graph.states(channel.to())
                             ? new ReachedValues(tables)
-                                    .contentOnly(channel, content, it -> matters(it, receiver))
+                                    .contentOnly(channel, content, it -> isLive(it, receiver))
                             : content;
-            known.put(receiver, content, rest);
+            cache.put(receiver, content, remaining);
         }
-        return rest;
+        return remaining;
     }
 
-    private boolean matters(Packet<?> packet, int receiver) {
+    private boolean isLive(Packet<?> packet, int receiver) {
         int id = graph.packetId(packet);
         return id < 0
                 || !visibility.unread(id)
-                || graph.host(graph.receiver(id)).everAnswered(receiver).get(graph.elementOf(id));
+                || graph.host(graph.receiver(id)).everAccepted(receiver).get(graph.elementOf(id));
     }
 }

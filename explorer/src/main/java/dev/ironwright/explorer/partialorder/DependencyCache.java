@@ -12,57 +12,60 @@ final class DependencyCache {
 
     private final LocalGraph graph;
     private final Conflicts conflicts;
-    private final Map<Question, Conflict> conflictOf = new ConcurrentHashMap<>();
-    private final Map<Question, BitSet> enabling = new ConcurrentHashMap<>();
-    private final Map<Question, BitSet> sending = new ConcurrentHashMap<>();
+    private final Map<Key, Conflict> conflictOf = new ConcurrentHashMap<>();
+    private final Map<Key, BitSet> enabling = new ConcurrentHashMap<>();
+    private final Map<Key, BitSet> sending = new ConcurrentHashMap<>();
 
-    private record Question(int host, int state, int about) {}
+    private record Key(int host, int state, int target) {}
 
     DependencyCache(LocalGraph graph, Visibility visibility) {
         this.graph = graph;
         conflicts = new Conflicts(graph, visibility);
     }
 
-    /// With what an element that is possible conflicts.
+    /// Returns the conflicts of an element that is enabled in this host state.
     Conflict conflict(int host, int state, int element) {
         return conflictOf.computeIfAbsent(
-                new Question(host, state, element), q -> conflicts.of(q.host, q.state, q.about));
+                new Key(host, state, element),
+                query -> conflicts.of(query.host, query.state, query.target));
     }
 
-    /// The elements of a host of which one must come first for another to become possible.
+    /// Returns a necessary enabling set: the host's elements of which one must occur before
+    /// the given element can become enabled.
     BitSet enabling(int host, int state, int element) {
-        return enabling.computeIfAbsent(new Question(host, state, element), this::findEnabling);
+        return enabling.computeIfAbsent(new Key(host, state, element), this::findEnabling);
     }
 
-    private BitSet findEnabling(Question asked) {
-        var at = graph.host(asked.host);
+    private BitSet findEnabling(Key key) {
+        var hostGraph = graph.host(key.host);
         var first = new BitSet();
-        at.able(asked.state).stream()
-                .filter(e -> e != asked.about)
+        hostGraph.effectiveIn(key.state).stream()
+                .filter(e -> e != key.target)
                 .filter(e ->
-                        at.cell(asked.state, e).moves().stream()
-                                .anyMatch(m -> at.everEnabled(m.next()).get(asked.about)))
+                        hostGraph.cell(key.state, e).moves().stream()
+                                .anyMatch(m -> hostGraph.everEnabled(m.next()).get(key.target)))
                 .forEach(first::set);
         return first;
     }
 
-    /// The elements of a host of which one must come first for it to send a packet.
+    /// Returns the host's elements of which one must occur for the host to send the packet.
     BitSet sending(int host, int state, int packet) {
-        return sending.computeIfAbsent(new Question(host, state, packet), this::findSending);
+        return sending.computeIfAbsent(new Key(host, state, packet), this::findSending);
     }
 
-    private BitSet findSending(Question asked) {
-        var at = graph.host(asked.host);
+    private BitSet findSending(Key key) {
+        var hostGraph = graph.host(key.host);
         var first = new BitSet();
-        at.able(asked.state).stream()
+        hostGraph.effectiveIn(key.state).stream()
                 .filter(e ->
-                        at.cell(asked.state, e).moves().stream()
-                                .anyMatch(m -> leadsToSending(at, m, asked.about)))
+                        hostGraph.cell(key.state, e).moves().stream()
+                                .anyMatch(m -> leadsToSending(hostGraph, m, key.target)))
                 .forEach(first::set);
         return first;
     }
 
-    private static boolean leadsToSending(HostGraph at, LocalOutcomes.Move move, int packet) {
-        return move.sends().contains(packet) || at.everSent(move.next()).get(packet);
+    private static boolean leadsToSending(
+            HostGraph hostGraph, LocalOutcomes.Move move, int packet) {
+        return move.sends().contains(packet) || hostGraph.everSent(move.next()).get(packet);
     }
 }

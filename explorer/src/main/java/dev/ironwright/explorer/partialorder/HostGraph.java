@@ -21,68 +21,71 @@ final class HostGraph {
     private final StateEquivalence equivalence;
     private final Map<Object, Integer> ids = new HashMap<>();
     private final @Nullable LocalOutcomes[][] cells;
-    private final BitSet[] able;
+    private final BitSet[] effective;
     private final int[] component;
-    private final Ahead[] ahead;
+    private final Reachable[] reachable;
 
     /// The steps and packets that are reachable from a host state.
     ///
     /// @param enabled the steps that can eventually have an effect
-    /// @param answered the steps that can eventually be enabled, even without an effect
+    /// @param accepted the steps that can eventually be enabled, even without an effect
     /// @param sent the packets that can be sent
-    /// @param seen the steps that ghost variables can observe
-    private record Ahead(BitSet enabled, BitSet answered, BitSet sent, BitSet seen) {}
+    /// @param observed the steps that ghost variables can observe
+    private record Reachable(BitSet enabled, BitSet accepted, BitSet sent, BitSet observed) {}
 
     HostGraph(
             List<Object> states,
             List<Element> elements,
-            List<Map<Integer, LocalOutcomes>> filled,
-            List<BitSet> answers,
+            List<Map<Integer, LocalOutcomes>> outcomes,
+            List<BitSet> enabledElements,
             StateEquivalence equivalence) {
         this.equivalence = equivalence;
         this.states = List.copyOf(states);
         this.elements = List.copyOf(elements);
         cells = new LocalOutcomes[states.size()][elements.size()];
-        able = new BitSet[states.size()];
+        effective = new BitSet[states.size()];
         for (int state = 0; state < states.size(); state++) {
             ids.put(equivalence.wrap(states.get(state)), state);
-            able[state] = new BitSet(elements.size());
-            for (var each : filled.get(state).entrySet()) {
+            effective[state] = new BitSet(elements.size());
+            for (var each : outcomes.get(state).entrySet()) {
                 cells[state][each.getKey()] = each.getValue();
-                able[state].set(each.getKey());
+                effective[state].set(each.getKey());
             }
         }
-        var found = new StrongComponents(states.size(), this::forEachNext);
-        component = found.ofNode();
-        ahead = new Ahead[found.count()];
-        for (int each = 0; each < ahead.length; each++) {
-            ahead[each] = look(each, found.members(each), answers);
+        var components = new StrongComponents(states.size(), this::forEachNext);
+        component = components.ofNode();
+        reachable = new Reachable[components.count()];
+        for (int each = 0; each < reachable.length; each++) {
+            reachable[each] = reachableFrom(each, components.members(each), enabledElements);
         }
     }
 
     private void forEachNext(int state, IntConsumer visitor) {
-        able[state].stream()
+        effective[state].stream()
                 .forEach(e -> cell(state, e).moves().forEach(m -> visitor.accept(m.next())));
     }
 
-    /// Components are numbered so that all that lies ahead of one has a smaller number.
-    private Ahead look(int number, int[] members, List<BitSet> answers) {
-        var all = new Ahead(new BitSet(), new BitSet(), new BitSet(), new BitSet());
+    /// Computes the steps and packets that are reachable from a strongly connected component.
+    /// Its successor components have smaller numbers, so their results are already available.
+    private Reachable reachableFrom(int number, int[] members, List<BitSet> enabledElements) {
+        var all = new Reachable(new BitSet(), new BitSet(), new BitSet(), new BitSet());
         for (int state : members) {
-            all.enabled.or(able[state]);
-            all.answered.or(answers.get(state));
-            for (int e = able[state].nextSetBit(0); e >= 0; e = able[state].nextSetBit(e + 1)) {
+            all.enabled.or(effective[state]);
+            all.accepted.or(enabledElements.get(state));
+            for (int e = effective[state].nextSetBit(0);
+                    e >= 0;
+                    e = effective[state].nextSetBit(e + 1)) {
                 for (var move : cell(state, e).moves()) {
                     move.sends().forEach(all.sent::set);
-                    if (move.seen()) {
-                        all.seen.set(e);
+                    if (move.observed()) {
+                        all.observed.set(e);
                     }
                     if (component[move.next()] != number) {
-                        var next = ahead[component[move.next()]];
+                        var next = reachable[component[move.next()]];
                         all.enabled.or(next.enabled);
-                        all.answered.or(next.answered);
+                        all.accepted.or(next.accepted);
                         all.sent.or(next.sent);
-                        all.seen.or(next.seen);
+                        all.observed.or(next.observed);
                     }
                 }
             }
@@ -98,7 +101,7 @@ final class HostGraph {
         return states.get(id);
     }
 
-    /// The id of a state, or -1 when it was not thought possible.
+    /// Returns the id of a state, or -1 if it is not in the graph.
     int idOf(Object state) {
         return ids.getOrDefault(equivalence.wrap(state), -1);
     }
@@ -107,7 +110,7 @@ final class HostGraph {
         return elements;
     }
 
-    /// What an element does, which is [#able] to do something.
+    /// Returns the outcomes of an element that is enabled in the state.
     LocalOutcomes cell(int state, int element) {
         var cell = cells[state][element];
         if (cell == null) {
@@ -117,37 +120,39 @@ final class HostGraph {
         return cell;
     }
 
-    /// What an element does, or null when that is nothing.
+    /// Returns the outcomes of an element, or null if it has no effect in the state.
     @Nullable LocalOutcomes cellOrNull(int state, int element) {
         return cells[state][element];
     }
 
-    /// The elements that do something in a state.
-    BitSet able(int state) {
-        return able[state];
+    /// Returns the elements that have an effect in a state.
+    BitSet effectiveIn(int state) {
+        return effective[state];
     }
 
-    /// The elements that do something in a state or later.
+    /// Returns the elements that have an effect in a state or in one reachable from it.
     BitSet everEnabled(int state) {
-        return ahead[component[state]].enabled;
+        return reachable[component[state]].enabled;
     }
 
-    /// The elements that do not skip in a state or later.
-    BitSet everAnswered(int state) {
-        return ahead[component[state]].answered;
+    /// Returns the elements that are enabled, even without an effect, in a state or in one
+    /// reachable from it.
+    BitSet everAccepted(int state) {
+        return reachable[component[state]].accepted;
     }
 
-    /// The packets that may be sent from a state on.
+    /// Returns the packets that may be sent in a state or in one reachable from it.
     BitSet everSent(int state) {
-        return ahead[component[state]].sent;
+        return reachable[component[state]].sent;
     }
 
-    /// The elements that do something from a state on at which the ghost variables look.
-    BitSet everSeen(int state) {
-        return ahead[component[state]].seen;
+    /// Returns the elements that the ghost variables observe in a state or in one reachable
+    /// from it.
+    BitSet everObserved(int state) {
+        return reachable[component[state]].observed;
     }
 
-    /// True when there is no way back.
+    /// Returns true if the host cannot return from `next` to `state`.
     boolean leaves(int state, int next) {
         return component[state] != component[next];
     }

@@ -36,19 +36,19 @@ final class KnownLocalSteps {
     /// Not the invoker of the tables, because a hang on an unreachable input is no model error.
     private final ModelInvoker invoker;
 
-    private final int mostCells;
+    private final int maxEvaluations;
     private final SentPackets sends;
     private final List<Host> hosts = new ArrayList<>();
     private final StateEquivalence equivalence;
     private final Map<Object, Integer> packetIds = new HashMap<>();
     private final List<Packet<?>> packets = new ArrayList<>();
-    private int asked;
+    private int evaluations;
 
     /// Thrown when building the local state graphs exceeds the limit on action evaluations.
-    static final class TooMuchException extends RuntimeException {
+    static final class EvaluationLimitException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        TooMuchException(String reason) {
+        EvaluationLimitException(String reason) {
             super(reason);
         }
     }
@@ -57,14 +57,15 @@ final class KnownLocalSteps {
     private static final class Host {
         final Map<Object, Integer> ids = new HashMap<>();
         final List<Object> states = new ArrayList<>();
-        final List<Element> own = new ArrayList<>();
+        final List<Element> localActions = new ArrayList<>();
         final Map<Integer, Element> received = new HashMap<>();
 
-        /// By state, and then by the packet's id, or for own actions by -1, -2, and so on.
+        /// The outcomes by state id and element key. The key of a delivery is its packet id,
+        /// and local actions have the keys -1, -2 and so on.
         final List<Map<Integer, LocalOutcomes>> cells = new ArrayList<>();
 
-        /// What does not skip, by the same.
-        final List<Map<Integer, Boolean>> answers = new ArrayList<>();
+        /// Whether each element is enabled, even without an effect, indexed like `cells`.
+        final List<Map<Integer, Boolean>> accepted = new ArrayList<>();
     }
 
     /// Signals that a step produced a state or packet that the search has not reached yet.
@@ -72,10 +73,10 @@ final class KnownLocalSteps {
         private static final long serialVersionUID = 1;
     }
 
-    KnownLocalSteps(Instance instance, int mostCells) {
+    KnownLocalSteps(Instance instance, int maxEvaluations) {
         this.instance = instance;
         equivalence = StateEquivalence.of(instance.model());
-        this.mostCells = mostCells;
+        this.maxEvaluations = maxEvaluations;
         invoker = new ModelInvoker(instance);
         sends =
                 new SentPackets(
@@ -84,22 +85,22 @@ final class KnownLocalSteps {
         for (int host = 0; host < instance.hosts().size(); host++) {
             var at = new Host();
             for (var action : instance.actions()) {
-                if (action.action() instanceof HostAction<?> && moves(action, host)) {
-                    at.own.add(new Element(List.of(action), Optional.empty()));
+                if (action.action() instanceof HostAction<?> && appliesTo(action, host)) {
+                    at.localActions.add(new Element(List.of(action), Optional.empty()));
                 }
             }
             hosts.add(at);
         }
     }
 
-    private boolean moves(BoundAction action, int host) {
+    private boolean appliesTo(BoundAction action, int host) {
         return action.type().state().isAssignableFrom(instance.role(host).state());
     }
 
-    /// The local graphs of these states and packets.
+    /// Returns the local graphs of these host states and packets.
     ///
-    /// @param states of each host; those that are known already come first, in the same order
-    /// @throws TooMuchException when it is more than was agreed on
+    /// @param states the states of each host; those of the previous call must be a prefix
+    /// @throws TooMuchException if the limit on action evaluations is exceeded
     LocalGraph of(List<List<Object>> states, List<Packet<?>> sent) {
         for (int host = 0; host < hosts.size(); host++) {
             var all = states.get(host);
@@ -110,7 +111,7 @@ final class KnownLocalSteps {
         sent.forEach(this::addPacket);
         var graphs = new ArrayList<HostGraph>();
         for (int host = 0; host < hosts.size(); host++) {
-            fill(host);
+            evaluateMissing(host);
             graphs.add(graph(hosts.get(host)));
         }
         return new LocalGraph(instance, sends, graphs, packets);
@@ -120,7 +121,7 @@ final class KnownLocalSteps {
         at.ids.put(equivalence.wrap(state), at.states.size());
         at.states.add(state);
         at.cells.add(new HashMap<>());
-        at.answers.add(new HashMap<>());
+        at.accepted.add(new HashMap<>());
     }
 
     private void addPacket(Packet<?> packet) {
@@ -132,42 +133,43 @@ final class KnownLocalSteps {
         var receiving =
                 instance.actions().stream()
                         .filter(action -> action.action() instanceof Receive<?, ?>)
-                        .filter(action -> moves(action, to))
+                        .filter(action -> appliesTo(action, to))
                         .filter(action ->
                                 action.type().message().orElseThrow().isInstance(packet.message()))
                         .toList();
         hosts.get(to).received.put(packets.size() - 1, new Element(receiving, Optional.of(packet)));
     }
 
-    private void fill(int host) {
+    private void evaluateMissing(int host) {
         var at = hosts.get(host);
         for (int state = 0; state < at.states.size(); state++) {
-            for (int i = 0; i < at.own.size(); i++) {
-                fill(host, state, -1 - i, at.own.get(i));
+            for (int i = 0; i < at.localActions.size(); i++) {
+                evaluateMissing(host, state, -1 - i, at.localActions.get(i));
             }
             for (var each : at.received.entrySet()) {
-                fill(host, state, each.getKey(), each.getValue());
+                evaluateMissing(host, state, each.getKey(), each.getValue());
             }
         }
     }
 
-    private void fill(int host, int state, int key, Element element) {
+    private void evaluateMissing(int host, int state, int key, Element element) {
         var at = hosts.get(host);
-        var known = at.cells.get(state).get(key);
-        if (known != null ? known.fails() : !at.answers.get(state).containsKey(key)) {
-            var answered = new BitSet();
-            var cell = cell(host, at.states.get(state), element, answered);
-            at.answers.get(state).put(key, cell.fails() || !answered.isEmpty());
+        var cached = at.cells.get(state).get(key);
+        if (cached != null ? cached.fails() : !at.accepted.get(state).containsKey(key)) {
+            var anyEnabled = new BitSet();
+            var cell = cell(host, at.states.get(state), element, anyEnabled);
+            at.accepted.get(state).put(key, cell.fails() || !anyEnabled.isEmpty());
             if (cell.fails() || !cell.moves().isEmpty()) {
                 at.cells.get(state).put(key, cell);
             }
         }
     }
 
-    /// Elements are put in an order that does not depend on when their packets were met.
+    /// Builds a host's graph. Deliveries are sorted by message hash and sender, so that the
+    /// result does not depend on the order in which packets were discovered.
     private HostGraph graph(Host at) {
         var keys = new ArrayList<Integer>();
-        IntStream.range(0, at.own.size()).forEach(i -> keys.add(-1 - i));
+        IntStream.range(0, at.localActions.size()).forEach(i -> keys.add(-1 - i));
         at.received.keySet().stream()
                 .sorted(
                         Comparator.<Integer>comparingLong(
@@ -176,38 +178,41 @@ final class KnownLocalSteps {
                 .forEach(keys::add);
         var elements =
                 Stream.concat(
-                                at.own.stream(),
-                                keys.stream().skip(at.own.size()).map(at.received::get))
+                                at.localActions.stream(),
+                                keys.stream().skip(at.localActions.size()).map(at.received::get))
                         .toList();
         var cells = new ArrayList<Map<Integer, LocalOutcomes>>();
-        var answers = new ArrayList<BitSet>();
+        var accepted = new ArrayList<BitSet>();
         for (int state = 0; state < at.states.size(); state++) {
-            var filled = new HashMap<Integer, LocalOutcomes>();
-            var answered = new BitSet();
+            var outcomes = new HashMap<Integer, LocalOutcomes>();
+            var anyEnabled = new BitSet();
             for (int e = 0; e < keys.size(); e++) {
                 var cell = at.cells.get(state).get(keys.get(e));
                 if (cell != null) {
-                    filled.put(e, cell);
+                    outcomes.put(e, cell);
                 }
-                answered.set(e, at.answers.get(state).getOrDefault(keys.get(e), false));
+                anyEnabled.set(e, at.accepted.get(state).getOrDefault(keys.get(e), false));
             }
-            cells.add(filled);
-            answers.add(answered);
+            cells.add(outcomes);
+            accepted.add(anyEnabled);
         }
-        return new HostGraph(at.states, elements, cells, answers, equivalence);
+        return new HostGraph(at.states, elements, cells, accepted, equivalence);
     }
 
-    /// @param answered is not empty when some action does not skip
-    private LocalOutcomes cell(int host, Object state, Element element, BitSet answered) {
+    /// Evaluates all actions of an element in a host state. The result is `FAILING` if an
+    /// action throws or leaves the known graph.
+    ///
+    /// @param anyEnabled receives a set bit if some action is enabled
+    private LocalOutcomes cell(int host, Object state, Element element, BitSet anyEnabled) {
         var moves = new ArrayList<LocalOutcomes.Move>();
         try {
             for (var action : element.actions()) {
-                for (var move : answer(action.action(), state, element, host)) {
-                    answered.set(0);
-                    add(moves, host, state, new Chosen(action, move, element.packet()));
+                for (var move : movesOf(action.action(), state, element, host)) {
+                    anyEnabled.set(0);
+                    add(moves, host, state, new ActionMove(action, move, element.packet()));
                 }
             }
-        } catch (TooMuchException e) {
+        } catch (EvaluationLimitException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError _) {
             return LocalOutcomes.FAILING;
@@ -215,37 +220,40 @@ final class KnownLocalSteps {
         return new LocalOutcomes(List.copyOf(moves), false);
     }
 
-    private record Chosen(BoundAction action, Outcome.Move<?> move, Optional<Packet<?>> read) {}
+    private record ActionMove(BoundAction action, Outcome.Move<?> move, Optional<Packet<?>> read) {}
 
-    private void add(List<LocalOutcomes.Move> moves, int host, Object state, Chosen chosen) {
-        if (chosen.move.shared().isPresent()) {
+    private void add(
+            List<LocalOutcomes.Move> moves, int host, Object state, ActionMove actionMove) {
+        if (actionMove.move.shared().isPresent()) {
             throw new UnknownException();
         }
         var self = instance.hosts().get(host);
         var sent = new ArrayList<Packet<?>>();
-        for (var send : chosen.move.sent()) {
+        for (var send : actionMove.move.sent()) {
             sent.add(new Packet<>(self, send.to(), send.message()));
         }
-        var ids = sent.stream().mapToInt(packet -> known(packetIds, packet)).toArray();
-        var seen = seen(new Step.Taken(self, chosen.action.action(), chosen.read, sent));
-        var consumes = chosen.read.isPresent() && instance.setup().network().consumes();
-        if (!seen
+        var ids = sent.stream().mapToInt(packet -> requireKnownId(packetIds, packet)).toArray();
+        var observed =
+                isObservedByGhost(
+                        new Step.Taken(self, actionMove.action.action(), actionMove.read, sent));
+        var consumes = actionMove.read.isPresent() && instance.setup().network().consumes();
+        if (!observed
                 && !consumes
                 && ids.length == 0
-                && equivalence.equivalent(chosen.move.next(), state)) {
-            return; // a stutter is no step
+                && equivalence.equivalent(actionMove.move.next(), state)) {
+            return; // Stuttering steps are not part of the graph.
         }
-        int action = instance.actions().indexOf(chosen.action);
+        int action = instance.actions().indexOf(actionMove.action);
         moves.add(
                 new LocalOutcomes.Move(
-                        known(hosts.get(host).ids, chosen.move.next()),
+                        requireKnownId(hosts.get(host).ids, actionMove.move.next()),
                         sends.of(IntStream.of(ids)),
                         ImmutableIntArray.copyOf(
                                 IntStream.concat(IntStream.of(action), IntStream.of(ids))),
-                        seen));
+                        observed));
     }
 
-    private int known(Map<?, Integer> ids, Object value) {
+    private int requireKnownId(Map<?, Integer> ids, Object value) {
         var id = ids.get(equivalence.wrap(value));
         if (id == null) {
             throw new UnknownException();
@@ -253,16 +261,17 @@ final class KnownLocalSteps {
         return id;
     }
 
-    private boolean seen(Step.Taken step) {
+    private boolean isObservedByGhost(Step.Taken step) {
         return instance.setup().ghost().filter(ghost -> invoker.sees(ghost, step)).isPresent();
     }
 
-    private List<? extends Outcome.Move<?>> answer(
+    private List<? extends Outcome.Move<?>> movesOf(
             Action<?> action, Object state, Element element, int host) {
-        if (asked++ >= mostCells) {
-            throw new TooMuchException("the hosts have too many states for dependency analysis");
+        if (evaluations++ >= maxEvaluations) {
+            throw new EvaluationLimitException(
+                    "the hosts have too many states for dependency analysis");
         }
-        return switch (ask(action, state, element, host)) {
+        return switch (evaluate(action, state, element, host)) {
             case Outcome.Skip<?> _ -> List.of();
             case Outcome.Stay<?> _ -> List.of(Outcome.to(state));
             case Outcome.Move<?> move -> List.of(move);
@@ -270,10 +279,10 @@ final class KnownLocalSteps {
         };
     }
 
-    private Outcome<?> ask(Action<?> action, Object state, Element element, int host) {
+    private Outcome<?> evaluate(Action<?> action, Object state, Element element, int host) {
         var at = instance.local(host);
         var read = element.packet().<Object>map(packet -> packet).orElse(state);
-        var answer = invoker.invoke(action, state, read, at);
-        return invoker.applyStepConstraints(action, state, read, at, answer);
+        var outcome = invoker.invoke(action, state, read, at);
+        return invoker.applyStepConstraints(action, state, read, at, outcome);
     }
 }

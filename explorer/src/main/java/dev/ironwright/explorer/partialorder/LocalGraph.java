@@ -41,7 +41,7 @@ public final class LocalGraph {
     }
 
     private void index(HostGraph host) {
-        var own = new HashMap<Action<?>, Integer>();
+        var localElements = new HashMap<Action<?>, Integer>();
         var received = new int[host.elements().size()];
         for (int e = 0; e < received.length; e++) {
             var element = host.elements().get(e);
@@ -49,10 +49,10 @@ public final class LocalGraph {
             if (received[e] >= 0) {
                 elementOfPacket[received[e]] = e;
             } else {
-                own.put(element.actions().getFirst().action(), e);
+                localElements.put(element.actions().getFirst().action(), e);
             }
         }
-        ownElements.add(own);
+        ownElements.add(localElements);
         packetOfElement.add(received);
     }
 
@@ -68,7 +68,7 @@ public final class LocalGraph {
         return sends;
     }
 
-    /// The number of hosts.
+    /// Returns the number of hosts.
     public int hosts() {
         return hosts.size();
     }
@@ -96,37 +96,37 @@ public final class LocalGraph {
         return packets.get(id);
     }
 
-    /// The id of a packet, or -1 when it was not thought possible.
+    /// Returns the id of a packet, or -1 if it is not in the graph.
     int packetId(Packet<?> packet) {
         return packetIds.getOrDefault(equivalence.wrap(packet), -1);
     }
 
-    /// The element of the receiving host that delivers a packet.
+    /// Returns the element of the destination host that delivers a packet.
     int elementOf(int packet) {
         return elementOfPacket[packet];
     }
 
-    /// The packet that an element delivers, or -1 when it delivers none.
+    /// Returns the packet that an element delivers, or -1 for a local action.
     int packetOf(int host, int element) {
         return packetOfElement.get(host)[element];
     }
 
-    /// The element of a host's own action, or -1.
+    /// Returns the element of a host's local action, or -1.
     int ownElement(int host, Action<?> action) {
         return ownElements.get(host).getOrDefault(action, -1);
     }
 
-    /// The place of the host that sent a packet.
+    /// Returns the index of a packet's sender.
     int sender(int packet) {
         return instance.indexOf(packets.get(packet).source());
     }
 
-    /// The place of the host that a packet is for.
+    /// Returns the index of a packet's destination.
     int receiver(int packet) {
         return instance.indexOf(packets.get(packet).destination());
     }
 
-    /// The number of all hosts' states.
+    /// Returns the total number of host states.
     public int size() {
         return hosts.stream().mapToInt(HostGraph::size).sum();
     }

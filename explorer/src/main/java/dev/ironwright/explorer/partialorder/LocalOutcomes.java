@@ -20,6 +20,6 @@ record LocalOutcomes(List<Move> moves, boolean fails) {
     /// @param sends the ids of the packets sent, in canonical order
     /// @param label the action and packets by which ghost variables can distinguish this
     ///   outcome
-    /// @param seen true if the ghost variables observe the step
-    record Move(int next, ImmutableIntArray sends, ImmutableIntArray label, boolean seen) {}
+    /// @param observed true if the ghost variables observe the step
+    record Move(int next, ImmutableIntArray sends, ImmutableIntArray label, boolean observed) {}
 }

@@ -21,7 +21,7 @@ import java.util.Optional;
 /// Decides whether partial-order reduction is sound for a model's actions, faults and claims.
 public final class PartialOrderSupport {
 
-    /// Claims that are preserved; of no other is it known.
+    /// The kinds of claim that the reduction is known to preserve.
     private static final List<Class<? extends Claim>> PRESERVED =
             List.of(
                     Invariant.class,
@@ -32,7 +32,8 @@ public final class PartialOrderSupport {
 
     private PartialOrderSupport() {}
 
-    /// Why all orders of steps must be explored, if they must.
+    /// Returns the reason why all interleavings must be explored, or empty if the reduction is
+    /// sound.
     public static Optional<String> obstacle(Instance instance) {
         if (instance.setup().faults().happen()) {
             return Optional.of("faults and clocks make the steps of all hosts dependent");
@@ -54,7 +55,7 @@ public final class PartialOrderSupport {
         return instance.model().claims().stream()
                 .filter(claim -> PRESERVED.stream().noneMatch(claim::is))
                 .findFirst()
-                .map(PartialOrderSupport::sees);
+                .map(PartialOrderSupport::reasonFor);
     }
 
     /// True if losing a packet can end a deadlock, by unblocking a queue or by making the state
@@ -76,7 +77,7 @@ public final class PartialOrderSupport {
                 || component instanceof Component.Abstraction;
     }
 
-    private static String sees(ClaimType claim) {
+    private static String reasonFor(ClaimType claim) {
         return claim.is(Constraint.class)
                 ? "a constraint may prune only one of two equivalent interleavings: " + claim.name()
                 : "a claim may depend on the order of steps: " + claim.name();

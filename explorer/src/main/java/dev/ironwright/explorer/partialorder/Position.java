@@ -13,8 +13,8 @@ final class Position {
 
     private final LocalGraph graph;
     private final Tables tables;
-    private final int[] at;
-    private final BitSet[] own;
+    private final int[] hostStates;
+    private final BitSet[] localActions;
     private final BitSet[] deliverable;
     private final BitSet[] enabled;
     private final int[][] heads;
@@ -24,28 +24,28 @@ final class Position {
         this.graph = graph;
         this.tables = tables;
         int hosts = graph.hosts();
-        at = new int[hosts];
-        own = new BitSet[hosts];
+        hostStates = new int[hosts];
+        localActions = new BitSet[hosts];
         deliverable = new BitSet[hosts];
         enabled = new BitSet[hosts];
         heads = new int[hosts][hosts];
         for (int host = 0; host < hosts; host++) {
-            own[host] = new BitSet();
+            localActions[host] = new BitSet();
             for (int e = 0; e < graph.host(host).elements().size(); e++) {
-                own[host].set(e, graph.packetOf(host, e) < 0);
+                localActions[host].set(e, graph.packetOf(host, e) < 0);
             }
             deliverable[host] = new BitSet();
             enabled[host] = new BitSet();
         }
     }
 
-    /// Takes up a state.
+    /// Loads a global state.
     ///
-    /// @return false when something in it is not known
+    /// @return false if it contains a host state or packet that is not in the local graphs
     boolean set(int[] state) {
-        for (int host = 0; host < at.length; host++) {
-            at[host] = state[host];
-            if (at[host] >= graph.states(host)) {
+        for (int host = 0; host < hostStates.length; host++) {
+            hostStates[host] = state[host];
+            if (hostStates[host] >= graph.states(host)) {
                 return false;
             }
             deliverable[host].clear();
@@ -53,21 +53,21 @@ final class Position {
         }
         for (var channel : tables.channels()) {
             int content = state[channel.slot()];
-            if (content != 0 && !put(channel, packets(channel, content))) {
+            if (content != 0 && !markDeliverable(channel, packets(channel, content))) {
                 return false;
             }
         }
-        for (int host = 0; host < at.length; host++) {
-            var now = enabled[host];
-            now.clear();
-            now.or(own[host]);
-            now.or(deliverable[host]);
-            now.and(graph.host(host).able(at[host]));
+        for (int host = 0; host < hostStates.length; host++) {
+            var enabledNow = enabled[host];
+            enabledNow.clear();
+            enabledNow.or(localActions[host]);
+            enabledNow.or(deliverable[host]);
+            enabledNow.and(graph.host(host).effectiveIn(hostStates[host]));
         }
         return true;
     }
 
-    private boolean put(Channel channel, int[] packets) {
+    private boolean markDeliverable(Channel channel, int[] packets) {
         if (packets.length == 0) {
             return false;
         }
@@ -79,7 +79,8 @@ final class Position {
         return true;
     }
 
-    /// The packets of a content, by their ids; none when one is not known.
+    /// Returns the packet ids of a channel content, or an empty array if some packet is not in
+    /// the local graphs.
     int[] packets(Channel channel, int content) {
         int slot = channel.slot();
         if (slot >= contents.length) {
@@ -103,27 +104,27 @@ final class Position {
         return packets;
     }
 
-    /// The state of a host.
-    int at(int host) {
-        return at[host];
+    /// Returns the id of a host's state.
+    int stateOf(int host) {
+        return hostStates[host];
     }
 
-    /// The elements of a host that do something now.
+    /// Returns the elements of a host that are enabled and have an effect.
     BitSet enabled(int host) {
         return enabled[host];
     }
 
-    /// True when an element's packet can be delivered; always for a host's own action.
+    /// Returns true if the element is a local action or its packet can be delivered.
     boolean deliverable(int host, int element) {
-        return own[host].get(element) || deliverable[host].get(element);
+        return localActions[host].get(element) || deliverable[host].get(element);
     }
 
-    /// The elements of a host whose packets can be delivered.
+    /// Returns the elements of a host whose packets can be delivered.
     BitSet deliverable(int host) {
         return deliverable[host];
     }
 
-    /// The packet at the head of an ordered channel, or -1.
+    /// Returns the packet at the head of an ordered channel, or -1.
     int head(int from, int to) {
         return heads[to][from];
     }

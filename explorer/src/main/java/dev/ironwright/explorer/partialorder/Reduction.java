@@ -25,12 +25,12 @@ import java.util.stream.IntStream;
 public final class Reduction {
 
     private final Tables tables;
-    private final Function<LocalGraph, ClaimVisibility> sight;
+    private final Function<LocalGraph, ClaimVisibility> visibilityAnalysis;
     private final Effort effort;
-    private final KnownLocalSteps knowledge;
-    private volatile Known known;
+    private final KnownLocalSteps localSteps;
+    private volatile Snapshot snapshot;
     private long size;
-    private boolean learnt;
+    private boolean grown;
     private volatile boolean used;
 
     /// Limits on the dependency analysis for partial-order reduction.
@@ -43,7 +43,7 @@ public final class Reduction {
 
     /// A snapshot of the hosts' local state graphs, with the visibility and dependencies
     /// derived from them.
-    record Known(LocalGraph graph, Visibility visibility, DependencyCache prospects) {}
+    record Snapshot(LocalGraph graph, Visibility visibility, DependencyCache dependencies) {}
 
     /// Thrown when dependency analysis fails or exceeds its limits, so that the search must run
     /// without partial-order reduction.
@@ -55,57 +55,60 @@ public final class Reduction {
         }
     }
 
-    /// @param sight what the claims look at
-    public Reduction(Tables tables, Effort effort, Function<LocalGraph, ClaimVisibility> sight) {
+    /// @param visibilityAnalysis determines which host steps are visible to the claims
+    public Reduction(
+            Tables tables,
+            Effort effort,
+            Function<LocalGraph, ClaimVisibility> visibilityAnalysis) {
         this.tables = tables;
         this.effort = effort;
-        this.sight = sight;
-        knowledge = new KnownLocalSteps(tables.instance(), effort.cells);
-        known = known(List.of());
+        this.visibilityAnalysis = visibilityAnalysis;
+        localSteps = new KnownLocalSteps(tables.instance(), effort.cells);
+        snapshot = snapshot(List.of());
     }
 
-    /// Learns what the search has reached.
+    /// Extends the local graphs by the host states and packets that the search has reached.
     ///
-    /// @throws LearningException when it is too much
+    /// @throws LearningException if the analysis fails or exceeds its limits
     public void learn() {
         var packets = new ReachedValues(tables).everSent();
-        long now = packets.size();
+        long currentSize = packets.size();
         for (int host = 0; host < tables.hosts(); host++) {
-            now += new ReachedValues(tables).everIn(host).size();
+            currentSize += new ReachedValues(tables).everIn(host).size();
         }
-        if (now != size) {
-            size = now;
-            known = known(packets);
-            learnt = true;
+        if (currentSize != size) {
+            size = currentSize;
+            snapshot = snapshot(packets);
+            grown = true;
         }
     }
 
-    /// True when something was learnt since this was asked last.
-    public boolean hasLearnt() {
-        boolean answer = learnt;
-        learnt = false;
-        return answer;
+    /// Returns true if the local graphs have grown since the last call.
+    public boolean hasGrown() {
+        boolean result = grown;
+        grown = false;
+        return result;
     }
 
-    private Known known(List<Packet<?>> packets) {
+    private Snapshot snapshot(List<Packet<?>> packets) {
         var states = new ArrayList<List<Object>>();
         IntStream.range(0, tables.hosts())
                 .forEach(host -> states.add(new ReachedValues(tables).everIn(host)));
-        var graph = within(() -> knowledge.of(states, packets));
-        var visibility = new Visibility(graph, sight.apply(graph));
-        return new Known(graph, visibility, new DependencyCache(graph, visibility));
+        var graph = buildWithTimeout(() -> localSteps.of(states, packets));
+        var visibility = new Visibility(graph, visibilityAnalysis.apply(graph));
+        return new Snapshot(graph, visibility, new DependencyCache(graph, visibility));
     }
 
     /// Builds the graphs on a separate thread, because an action may not terminate on an
     /// unreachable input.
-    private LocalGraph within(Supplier<LocalGraph> task) {
+    private LocalGraph buildWithTimeout(Supplier<LocalGraph> task) {
         try {
             return Watchdog.callWithTimeout("learning", effort.time, task::get)
                     .orElseThrow(() -> new LearningException("the dependency analysis timed out"));
         } catch (ExecutionException e) {
             throw new LearningException(
-                    e.getCause() instanceof KnownLocalSteps.TooMuchException tooMuch
-                            ? String.valueOf(tooMuch.getMessage())
+                    e.getCause() instanceof KnownLocalSteps.EvaluationLimitException limitExceeded
+                            ? String.valueOf(limitExceeded.getMessage())
                             : "the dependency analysis failed: "
                                     + Throwables.getRootCause(e).getClass().getSimpleName());
         } catch (InterruptedException _) {
@@ -114,28 +117,29 @@ public final class Reduction {
         }
     }
 
-    /// Notes that a step or a packet was left out.
-    void use() {
+    /// Records that a step was pruned or a dead packet removed.
+    void markUsed() {
         if (!used) {
             used = true;
         }
     }
 
-    /// True when something was ever left out; otherwise what was explored is everything.
+    /// Returns true if anything was pruned. Otherwise the search explored the full state
+    /// space.
     public boolean used() {
         return used;
     }
 
-    Known known() {
-        return known;
+    Snapshot snapshot() {
+        return snapshot;
     }
 
     Tables tables() {
         return tables;
     }
 
-    /// For one worker.
-    public TransitionSelector chooser() {
+    /// Returns a new selector for use by one worker.
+    public TransitionSelector createSelector() {
         return new TransitionSelector(this);
     }
 }

@@ -28,8 +28,8 @@ record SentPackets(Network network, IntUnaryOperator channel) {
         return channel.applyAsInt(packet);
     }
 
-    /// Some packets and then others.
-    ImmutableIntArray together(ImmutableIntArray first, ImmutableIntArray then) {
+    /// Returns the normalized concatenation of two packet sequences.
+    ImmutableIntArray combinedSends(ImmutableIntArray first, ImmutableIntArray then) {
         if (then.isEmpty()) {
             return first;
         }

@@ -19,16 +19,16 @@ final class StubbornSet {
     private final DependencyCache cache;
     private final Visibility visibility;
     private final Position position;
-    private final BitSet[] taken;
+    private final BitSet[] members;
     private final BitSet[] dropped;
-    private final ArrayDeque<Integer> open = new ArrayDeque<>();
+    private final ArrayDeque<Integer> pending = new ArrayDeque<>();
 
-    StubbornSet(Reduction.Known known, Position position) {
-        graph = known.graph();
-        cache = known.prospects();
-        visibility = known.visibility();
+    StubbornSet(Reduction.Snapshot snapshot, Position position) {
+        graph = snapshot.graph();
+        cache = snapshot.dependencies();
+        visibility = snapshot.visibility();
         this.position = position;
-        taken = sets(graph.hosts());
+        members = sets(graph.hosts());
         dropped = sets(graph.hosts());
     }
 
@@ -36,126 +36,135 @@ final class StubbornSet {
         return IntStream.range(0, hosts).mapToObj(_ -> new BitSet()).toArray(BitSet[]::new);
     }
 
-    /// Starts with one element, and closes the set.
+    /// Computes the closure of one seed: an element, or the loss of its packet if `drop` is
+    /// true.
     void from(int host, int element, boolean drop) {
-        Arrays.stream(taken).forEach(BitSet::clear);
+        Arrays.stream(members).forEach(BitSet::clear);
         Arrays.stream(dropped).forEach(BitSet::clear);
         if (drop) {
             dropped[host].set(element);
         }
-        take(host, element);
-        while (!open.isEmpty()) {
-            int next = open.removeLast();
-            close(next % graph.hosts(), next / graph.hosts());
+        add(host, element);
+        while (!pending.isEmpty()) {
+            int next = pending.removeLast();
+            addDependencies(next % graph.hosts(), next / graph.hosts());
         }
     }
 
-    private void take(int host, int element) {
-        if (!taken[host].get(element)) {
-            taken[host].set(element);
-            open.add(element * graph.hosts() + host);
+    private void add(int host, int element) {
+        if (!members[host].get(element)) {
+            members[host].set(element);
+            pending.add(element * graph.hosts() + host);
         }
     }
 
-    private void takeAll(int host, BitSet elements) {
+    private void addAll(int host, BitSet elements) {
         for (int e = elements.nextSetBit(0); e >= 0; e = elements.nextSetBit(e + 1)) {
-            take(host, e);
+            add(host, e);
         }
     }
 
-    private void close(int host, int element) {
+    private void addDependencies(int host, int element) {
         if (position.enabled(host).get(element)) {
-            takeConflicts(host, element);
+            addConflicts(host, element);
         } else if (position.deliverable(host, element)) {
-            takeAll(host, enabling(host, element));
+            addAll(host, enabling(host, element));
         } else {
-            takeWhatDelivers(host, element);
+            addDeliveryEnablers(host, element);
         }
     }
 
-    private void takeConflicts(int host, int element) {
+    private void addConflicts(int host, int element) {
         var conflict = conflict(host, element);
-        takeAll(host, conflict.others());
-        if (conflict.seen()) {
+        addAll(host, conflict.others());
+        if (conflict.observed()) {
             for (int other = 0; other < graph.hosts(); other++) {
-                takeAll(other, graph.host(other).everSeen(position.at(other)));
+                addAll(other, graph.host(other).everObserved(position.stateOf(other)));
             }
         }
-        takeDrop(host, element);
+        addLoss(host, element);
     }
 
-    /// The network may lose what is delivered.
-    private void takeDrop(int host, int element) {
+    /// Adds the loss of an element's packet to the set if the network is lossy, because the
+    /// loss conflicts with the delivery.
+    private void addLoss(int host, int element) {
         if (graph.network().loses() && graph.packetOf(host, element) >= 0) {
             dropped[host].set(element);
         }
     }
 
-    private void takeWhatDelivers(int host, int element) {
+    /// Adds a necessary enabling set for a delivery whose packet is not deliverable: the steps
+    /// that make the packet available, or those that let the receiver accept it.
+    private void addDeliveryEnablers(int host, int element) {
         int packet = graph.packetOf(host, element);
         int sender = graph.sender(packet);
-        boolean able = graph.host(host).able(position.at(host)).get(element);
+        boolean accepts = graph.host(host).effectiveIn(position.stateOf(host)).get(element);
         int head = position.head(sender, host);
         if (graph.network().ordered() && head >= 0) {
             int first = graph.elementOf(head);
-            if (able || !taken[host].get(first) && more(host, enabling(host, element)) > 0) {
-                take(host, first);
-                takeDrop(host, first);
+            if (accepts
+                    || !members[host].get(first)
+                            && countMissing(host, enabling(host, element)) > 0) {
+                add(host, first);
+                addLoss(host, first);
             } else {
-                takeAll(host, enabling(host, element));
+                addAll(host, enabling(host, element));
             }
             return;
         }
-        var sending = cache.sending(sender, position.at(sender), packet);
-        if (able || more(sender, sending) <= more(host, enabling(host, element))) {
-            takeAll(sender, sending);
+        var sending = cache.sending(sender, position.stateOf(sender), packet);
+        if (accepts
+                || countMissing(sender, sending) <= countMissing(host, enabling(host, element))) {
+            addAll(sender, sending);
         } else {
-            takeAll(host, enabling(host, element));
+            addAll(host, enabling(host, element));
         }
     }
 
-    private int more(int host, BitSet wanted) {
-        int more = 0;
-        for (int e = wanted.nextSetBit(0); e >= 0; e = wanted.nextSetBit(e + 1)) {
-            more += taken[host].get(e) ? 0 : 1;
+    /// Returns how many of the given elements are not in the set yet.
+    private int countMissing(int host, BitSet elements) {
+        int missing = 0;
+        for (int e = elements.nextSetBit(0); e >= 0; e = elements.nextSetBit(e + 1)) {
+            missing += members[host].get(e) ? 0 : 1;
         }
-        return more;
+        return missing;
     }
 
     private BitSet enabling(int host, int element) {
-        return cache.enabling(host, position.at(host), element);
+        return cache.enabling(host, position.stateOf(host), element);
     }
 
     private Conflict conflict(int host, int element) {
-        return cache.conflict(host, position.at(host), element);
+        return cache.conflict(host, position.stateOf(host), element);
     }
 
-    /// How many of its elements are possible.
+    /// Returns the number of enabled steps and packet losses in the set.
     int size() {
         int size = 0;
-        for (int host = 0; host < taken.length; host++) {
+        for (int host = 0; host < members.length; host++) {
             size += dropped[host].cardinality();
             var enabled = position.enabled(host);
             for (int e = enabled.nextSetBit(0); e >= 0; e = enabled.nextSetBit(e + 1)) {
-                size += taken[host].get(e) ? 1 : 0;
+                size += members[host].get(e) ? 1 : 0;
             }
         }
         return size;
     }
 
-    /// True when taking nothing else loses no verdict: claims about steps notice none of it, and one
-    /// element that claims about states do not notice goes on to where there is no way back from.
-    boolean suffices() {
-        boolean key = false;
-        for (int host = 0; host < taken.length; host++) {
+    /// Returns true if exploring only this set preserves the verdict. All of its enabled steps
+    /// must be invisible to step claims, and one must be invisible to state claims and
+    /// irreversible, so that no pruned step is postponed forever.
+    boolean preservesVerdict() {
+        boolean hasKeyStep = false;
+        for (int host = 0; host < members.length; host++) {
             var enabled = position.enabled(host);
             for (int e = enabled.nextSetBit(0); e >= 0; e = enabled.nextSetBit(e + 1)) {
-                if (taken[host].get(e)) {
+                if (members[host].get(e)) {
                     var conflict = conflict(host, e);
-                    if (!conflict.hiddenStep()) {
+                    if (!conflict.invisibleToSteps()) {
                         return false;
                     }
-                    key |= conflict.hidden() && goesOn(host, e);
+                    hasKeyStep |= conflict.invisibleToStates() && isIrreversible(host, e);
                 }
             }
             var lost = dropped[host];
@@ -164,26 +173,28 @@ final class StubbornSet {
                 if (!visibility.hidesLossFromSteps(packet)) {
                     return false;
                 }
-                key |= visibility.hidesLoss(packet);
+                hasKeyStep |= visibility.hidesLoss(packet);
             }
         }
-        return key;
+        return hasKeyStep;
     }
 
-    /// True when an element has a move that is on no circle of moves like it: the host never comes
-    /// back, or the network never does.
-    private boolean goesOn(int host, int element) {
-        var at = graph.host(host);
-        int state = position.at(host);
+    /// Returns true if an element has a move that cannot lie on a cycle of such moves: the
+    /// host leaves its strongly connected component, consumes a packet without sending, or
+    /// adds a new packet to a duplicating network.
+    private boolean isIrreversible(int host, int element) {
+        var hostGraph = graph.host(host);
+        int state = position.stateOf(host);
         boolean consumes = graph.network().consumes() && graph.packetOf(host, element) >= 0;
-        return at.cell(state, element).moves().stream()
+        return hostGraph.cell(state, element).moves().stream()
                 .anyMatch(move ->
-                        at.leaves(state, move.next())
+                        hostGraph.leaves(state, move.next())
                                 || consumes && move.sends().isEmpty()
                                 || !graph.network().consumes() && sendsNew(move));
     }
 
-    /// True when it sends a packet that was not there and is not taken out at once.
+    /// Returns true if a move sends a packet that is neither in flight already nor removed as
+    /// dead.
     private boolean sendsNew(LocalOutcomes.Move move) {
         return move.sends().stream().anyMatch(this::isNew);
     }
@@ -192,13 +203,13 @@ final class StubbornSet {
         int to = graph.receiver(packet);
         int element = graph.elementOf(packet);
         return !position.deliverable(to, element)
-                && graph.host(to).everAnswered(position.at(to)).get(element);
+                && graph.host(to).everAccepted(position.stateOf(to)).get(element);
     }
 
     void copyTo(BitSet[] elements, BitSet[] drops) {
-        for (int host = 0; host < taken.length; host++) {
+        for (int host = 0; host < members.length; host++) {
             elements[host].clear();
-            elements[host].or(taken[host]);
+            elements[host].or(members[host]);
             drops[host].clear();
             drops[host].or(dropped[host]);
         }

@@ -20,7 +20,7 @@ public final class TransitionSelector {
     private final Reduction reduction;
     private final Tables tables;
     private final Arrival next;
-    private Reduction.Known known;
+    private Reduction.Snapshot snapshot;
     private LocalGraph graph;
     private DeadPackets deadPackets;
     private Position position;
@@ -35,80 +35,82 @@ public final class TransitionSelector {
         next = new Arrival(tables.width());
         elements = StubbornSet.sets(tables.hosts());
         drops = StubbornSet.sets(tables.hosts());
-        known = reduction.known();
-        graph = known.graph();
+        snapshot = reduction.snapshot();
+        graph = snapshot.graph();
         position = new Position(graph, tables);
-        stubborn = new StubbornSet(known, position);
-        deadPackets = new DeadPackets(known, tables);
+        stubborn = new StubbornSet(snapshot, position);
+        deadPackets = new DeadPackets(snapshot, tables);
     }
 
-    /// Takes up what was learnt meanwhile.
-    @SuppressWarnings("ReferenceEquality") // what is known is replaced as a whole
+    /// Switches to the latest local graphs, if they have changed.
+    @SuppressWarnings("ReferenceEquality") // Each update creates a new snapshot.
     public void refresh() {
-        var now = reduction.known();
-        if (now != known) {
-            known = now;
-            graph = known.graph();
+        var latest = reduction.snapshot();
+        if (latest != snapshot) {
+            snapshot = latest;
+            graph = snapshot.graph();
             position = new Position(graph, tables);
-            stubborn = new StubbornSet(known, position);
-            deadPackets = new DeadPackets(known, tables);
+            stubborn = new StubbornSet(snapshot, position);
+            deadPackets = new DeadPackets(snapshot, tables);
             elementsOfRows = new int[0][];
         }
     }
 
-    /// Chooses among the steps of a state.
+    /// Selects the smallest valid stubborn set of a state.
     ///
-    /// @return true when some need not be taken, see [#takes]
+    /// @return true if some transitions can be pruned; see [#takes]
     public boolean choose(int[] state) {
         if (!position.set(state)) {
             return false;
         }
-        int all = all();
-        int least = all;
-        for (int host = 0; host < graph.hosts() && least > 1; host++) {
+        int enabledCount = countEnabled();
+        int smallest = enabledCount;
+        for (int host = 0; host < graph.hosts() && smallest > 1; host++) {
             var enabled = position.enabled(host);
             for (int e = enabled.nextSetBit(0); e >= 0; e = enabled.nextSetBit(e + 1)) {
-                least = better(host, e, false, least);
+                smallest = selectIfSmaller(host, e, false, smallest);
             }
             if (graph.network().loses()) {
-                least = bestDrop(host, least);
+                smallest = bestDrop(host, smallest);
             }
         }
-        if (least < all) {
-            reduction.use();
+        if (smallest < enabledCount) {
+            reduction.markUsed();
         }
-        return least < all;
+        return smallest < enabledCount;
     }
 
-    private int all() {
-        int all = 0;
+    private int countEnabled() {
+        int enabledCount = 0;
         for (int host = 0; host < graph.hosts(); host++) {
-            all += position.enabled(host).cardinality();
-            all += graph.network().loses() ? position.deliverable(host).cardinality() : 0;
+            enabledCount += position.enabled(host).cardinality();
+            enabledCount += graph.network().loses() ? position.deliverable(host).cardinality() : 0;
         }
-        return all;
+        return enabledCount;
     }
 
-    private int bestDrop(int host, int least) {
-        int best = least;
-        var waiting = position.deliverable(host);
-        for (int e = waiting.nextSetBit(0); e >= 0; e = waiting.nextSetBit(e + 1)) {
-            best = better(host, e, true, best);
+    private int bestDrop(int host, int smallest) {
+        int best = smallest;
+        var deliverable = position.deliverable(host);
+        for (int e = deliverable.nextSetBit(0); e >= 0; e = deliverable.nextSetBit(e + 1)) {
+            best = selectIfSmaller(host, e, true, best);
         }
         return best;
     }
 
-    private int better(int host, int element, boolean drop, int least) {
+    /// Selects the stubborn set of this seed if it is valid and has fewer than `smallest` steps.
+    /// Returns the size of the selected set.
+    private int selectIfSmaller(int host, int element, boolean drop, int smallest) {
         stubborn.from(host, element, drop);
         int size = stubborn.size();
-        if (size >= least || !stubborn.suffices()) {
-            return least;
+        if (size >= smallest || !stubborn.preservesVerdict()) {
+            return smallest;
         }
         stubborn.copyTo(elements, drops);
         return size;
     }
 
-    /// True when a transition of a row is among those to be taken.
+    /// Returns true if a transition belongs to the selected set.
     public boolean takes(Row row, int transition) {
         int element = elementsOf(row)[transition];
         if (row.event(transition).step() instanceof Step.Drop) {
@@ -117,19 +119,19 @@ public final class TransitionSelector {
         return elements[row.host()].get(element);
     }
 
-    /// The difference in fingerprint that a transition makes to a state.
+    /// Returns the fingerprint delta of a transition, including the removal of dead packets.
     public long change(int[] state, Row row, int transition) {
         tables.apply(state, row, transition, next);
         return tables.change(state, row, transition) + deadPackets.clear(next);
     }
 
-    /// Takes out of a new state what means nothing any more.
+    /// Removes the dead packets from a newly reached state.
     ///
-    /// @return the difference that it makes to the fingerprint
-    public long settle(Arrival state) {
+    /// @return the fingerprint delta of the removal
+    public long removeDeadPackets(Arrival state) {
         long change = deadPackets.clear(state);
         if (change != 0) {
-            reduction.use();
+            reduction.markUsed();
         }
         return change;
     }
@@ -138,15 +140,15 @@ public final class TransitionSelector {
         if (row.id() >= elementsOfRows.length) {
             elementsOfRows = Arrays.copyOf(elementsOfRows, 2 * row.id() + 1);
         }
-        var known = elementsOfRows[row.id()];
-        if (known == null) {
-            known = new int[row.size()];
-            for (int t = 0; t < known.length; t++) {
-                known[t] = elementOf(row.event(t).step());
+        var snapshot = elementsOfRows[row.id()];
+        if (snapshot == null) {
+            snapshot = new int[row.size()];
+            for (int t = 0; t < snapshot.length; t++) {
+                snapshot[t] = elementOf(row.event(t).step());
             }
-            elementsOfRows[row.id()] = known;
+            elementsOfRows[row.id()] = snapshot;
         }
-        return known;
+        return snapshot;
     }
 
     private int elementOf(Step step) {

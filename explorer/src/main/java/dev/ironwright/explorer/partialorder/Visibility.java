@@ -16,25 +16,25 @@ final class Visibility {
 
     private final LocalGraph graph;
     private final ClaimVisibility visibility;
-    private final ClaimReads all;
-    private final ClaimReads ofStates;
-    private final ClaimReads ofSteps;
+    private final ClaimReads allReads;
+    private final ClaimReads stateClaimReads;
+    private final ClaimReads stepClaimReads;
     private final boolean watchesSteps;
 
     Visibility(LocalGraph graph, ClaimVisibility visibility) {
         this.graph = graph;
         this.visibility = visibility;
-        all = read(_ -> true);
-        ofStates =
+        allReads = read(_ -> true);
+        stateClaimReads =
                 read(claim ->
                         claim.is(Invariant.class)
                                 || claim.is(Witnessed.class)
                                 || claim.is(Reachable.class));
-        ofSteps = read(Visibility::isOfSteps);
-        watchesSteps = visibility.claims().stream().anyMatch(Visibility::isOfSteps);
+        stepClaimReads = read(Visibility::isStepClaim);
+        watchesSteps = visibility.claims().stream().anyMatch(Visibility::isStepClaim);
     }
 
-    private static boolean isOfSteps(ClaimType claim) {
+    private static boolean isStepClaim(ClaimType claim) {
         return claim.is(StepInvariant.class) || claim.is(Refinement.class);
     }
 
@@ -42,40 +42,40 @@ final class Visibility {
         return new ClaimReads(graph.instance(), visibility.claims().stream().filter(kind).toList());
     }
 
-    /// True when a state that breaks a claim or meets a goal still does after this move, wherever
-    /// else in the system things stand.
+    /// Returns true if a move is invisible to state claims: every global state that violates a
+    /// claim or satisfies a goal still does after the move.
     boolean hides(int host, int state, int element, LocalOutcomes.Move move) {
-        return (!move.seen() || !ofStates.readsGhost())
+        return (!move.observed() || !stateClaimReads.readsGhost())
                 && (state == move.next() || visibility.keeps(host, state, move.next()))
-                && move.sends().stream().noneMatch(p -> ofStates.readsTogether(message(p)))
-                && !takes(ofStates, host, element);
+                && move.sends().stream().noneMatch(p -> stateClaimReads.readsTogether(message(p)))
+                && !consumesReadPacket(stateClaimReads, host, element);
     }
 
-    /// True when claims about steps see nothing change in this move.
+    /// Returns true if a move changes nothing that a step claim reads.
     boolean hidesStep(int host, int state, int element, LocalOutcomes.Move move) {
         return !watchesSteps
-                || (!move.seen() || !ofSteps.readsGhost())
-                        && (state == move.next() || !ofSteps.readsHost(host))
-                        && move.sends().stream().noneMatch(p -> ofSteps.reads(message(p)))
-                        && !takes(ofSteps, host, element);
+                || (!move.observed() || !stepClaimReads.readsGhost())
+                        && (state == move.next() || !stepClaimReads.readsHost(host))
+                        && move.sends().stream().noneMatch(p -> stepClaimReads.reads(message(p)))
+                        && !consumesReadPacket(stepClaimReads, host, element);
     }
 
-    /// True when the loss of a packet is noticed by no claim about states.
+    /// Returns true if the loss of a packet is invisible to state claims.
     boolean hidesLoss(int packet) {
-        return !ofStates.reads(message(packet));
+        return !stateClaimReads.reads(message(packet));
     }
 
-    /// True when the loss of a packet is noticed by no claim about steps.
+    /// Returns true if the loss of a packet is invisible to step claims.
     boolean hidesLossFromSteps(int packet) {
-        return !ofSteps.reads(message(packet));
+        return !stepClaimReads.reads(message(packet));
     }
 
-    /// True when no claim of any kind reads packets like this.
+    /// Returns true if no claim reads packets of this type.
     boolean unread(int packet) {
-        return !all.reads(message(packet));
+        return !allReads.reads(message(packet));
     }
 
-    private boolean takes(ClaimReads read, int host, int element) {
+    private boolean consumesReadPacket(ClaimReads read, int host, int element) {
         int packet = graph.packetOf(host, element);
         return packet >= 0 && graph.network().consumes() && read.reads(message(packet));
     }

@@ -47,7 +47,7 @@ public final class Channel {
     private final Map<ImmutableIntArray, Integer> bundleIds = new HashMap<>();
     private final List<ImmutableIntArray> bundles = new ArrayList<>();
     private final PairMap after = new PairMap();
-    private final PairMap taken = new PairMap();
+    private final PairMap afterTakingCache = new PairMap();
     private final RowMap[] rows;
     private final RowMap[] packetRows;
     private final RowMap disturbed = new RowMap();
@@ -117,7 +117,7 @@ public final class Channel {
         content(ImmutableIntArray.of());
     }
 
-    /// The slot of a state's vector that holds the id of this channel's content.
+    /// Returns the state-vector slot that holds the id of this channel's content.
     public int slot() {
         return slot;
     }
@@ -132,7 +132,8 @@ public final class Channel {
         return to;
     }
 
-    /// The packets of a content: sorted by first occurrence, or in the order sent.
+    /// Returns the packets of a content: in send order on an ordered network, and otherwise by
+    /// message id.
     public List<Packet<?>> packets(int content) {
         return contents.get(content).stream().<Packet<?>>mapToObj(this::packet).toList();
     }
@@ -159,29 +160,29 @@ public final class Channel {
         return disturbed;
     }
 
-    /// The number of packets in a content. Needs no lock.
+    /// Returns the number of packets in a content.
     public int length(int content) {
         return lengths[content];
     }
 
-    /// The message ids of a content.
+    /// Returns the message ids of a content.
     public ImmutableIntArray content(int id) {
         return contents.get(id);
     }
 
-    /// True when a message of this type was ever sent here.
+    /// Returns true if a message of this type was ever sent on this channel.
     public boolean carries(Class<?> type) {
         synchronized (lock) {
             return kinds.stream().anyMatch(type::isAssignableFrom);
         }
     }
 
-    /// Every packet that was ever sent here, by message id.
+    /// Returns every packet that was ever sent on this channel, by message id.
     public List<Packet<?>> everSent() {
         return packets.toList().stream().<Packet<?>>map(it -> it.numbered.packet()).toList();
     }
 
-    /// The packet of a message id.
+    /// Returns the packet of a message id.
     public Packet<?> packet(int message) {
         return packets.get(message).numbered.packet();
     }
@@ -209,13 +210,14 @@ public final class Channel {
         }
     }
 
-    /// The id of several messages sent in one step, in the order sent.
+    /// Returns the id of a *bundle*: the messages that one step sends on this channel, in
+    /// order.
     public int bundle(List<Message> sent) {
         synchronized (lock) {
             var bundle = ImmutableIntArray.copyOf(sent.stream().mapToInt(this::message));
-            var known = bundleIds.putIfAbsent(bundle, bundles.size());
-            if (known != null) {
-                return known;
+            var cached = bundleIds.putIfAbsent(bundle, bundles.size());
+            if (cached != null) {
+                return cached;
             }
             bundles.add(bundle);
             var numbered = new int[bundle.length()];
@@ -248,12 +250,12 @@ public final class Channel {
 
     private void addToEverSent(int number) {
         if (number < PacketNumbers.BITS) {
-            var known = everSentBits;
-            boolean sameWord = known.length > 0 && known[known.length - 2] == number >>> 6;
-            var more = Arrays.copyOf(known, sameWord ? known.length : known.length + 2);
-            more[more.length - 2] = number / Long.SIZE;
-            more[more.length - 1] |= 1L << number;
-            everSentBits = more;
+            var cached = everSentBits;
+            boolean sameWord = cached.length > 0 && cached[cached.length - 2] == number >>> 6;
+            var extended = Arrays.copyOf(cached, sameWord ? cached.length : cached.length + 2);
+            extended[extended.length - 2] = number / Long.SIZE;
+            extended[extended.length - 1] |= 1L << number;
+            everSentBits = extended;
         }
     }
 
@@ -275,14 +277,14 @@ public final class Channel {
     /// Computes and caches the content after sending a bundle.
     public int computeAfterSending(int content, int bundle) {
         synchronized (lock) {
-            int known = after.get(content, bundle);
-            if (known != PairMap.ABSENT) {
-                return known;
+            int cached = after.get(content, bundle);
+            if (cached != PairMap.ABSENT) {
+                return cached;
             }
             var before = contents.get(content);
             var sent = bundles.get(bundle);
-            var grown = ImmutableIntArray.builder(before.length() + sent.length());
-            int id = content(normalize(grown.addAll(before).addAll(sent).build().toArray()));
+            var combined = ImmutableIntArray.builder(before.length() + sent.length());
+            int id = content(normalize(combined.addAll(before).addAll(sent).build().toArray()));
             after.put(content, bundle, id);
             return id;
         }
@@ -300,7 +302,8 @@ public final class Channel {
         }
     }
 
-    /// Converts messages in send order to a content. Overwrites the array.
+    /// Returns the canonical form of message ids in send order: sorted unless the network is
+    /// ordered, and without repeats on a duplicating network. Overwrites the array.
     private ImmutableIntArray normalize(int[] sent) {
         if (!network.ordered()) {
             Arrays.sort(sent);
@@ -321,14 +324,14 @@ public final class Channel {
 
     /// Returns the cached content after a deliverable message is received, or [PairMap#ABSENT].
     public int afterTaking(int content, int message) {
-        return taken.get(content, network.ordered() ? 0 : message);
+        return afterTakingCache.get(content, network.ordered() ? 0 : message);
     }
 
     /// Computes and caches the content after a deliverable message is received.
     public int computeAfterTaking(int content, int message) {
         synchronized (lock) {
             int id = without(content, contents.get(content).indexOf(message));
-            taken.put(content, network.ordered() ? 0 : message, id);
+            afterTakingCache.put(content, network.ordered() ? 0 : message, id);
             return id;
         }
     }
@@ -349,31 +352,31 @@ public final class Channel {
     }
 
     /// Returns the content with the packet at this index removed.
-    public int without(int content, int place) {
+    public int without(int content, int index) {
         synchronized (lock) {
             var all = contents.get(content);
-            var rest = ImmutableIntArray.builder(all.length() - 1);
+            var remaining = ImmutableIntArray.builder(all.length() - 1);
             for (int i = 0; i < all.length(); i++) {
-                if (i != place) {
-                    rest.add(all.get(i));
+                if (i != index) {
+                    remaining.add(all.get(i));
                 }
             }
-            return content(rest.build());
+            return content(remaining.build());
         }
     }
 
     /// Returns the content with the packet at this index duplicated.
-    public int twice(int content, int place) {
+    public int twice(int content, int index) {
         synchronized (lock) {
             var all = contents.get(content);
-            var more = ImmutableIntArray.builder(all.length() + 1);
-            more.addAll(all.subArray(0, place + 1));
-            more.addAll(all.subArray(place, all.length()));
-            return content(more.build());
+            var extended = ImmutableIntArray.builder(all.length() + 1);
+            extended.addAll(all.subArray(0, index + 1));
+            extended.addAll(all.subArray(index, all.length()));
+            return content(extended.build());
         }
     }
 
-    /// The content that holds these packets.
+    /// Returns the id of the content that results from sending these messages in order.
     public int contentOf(List<Message> sent) {
         synchronized (lock) {
             return content(normalize(sent.stream().mapToInt(this::message).toArray()));
@@ -383,10 +386,10 @@ public final class Channel {
     /// Returns the id of a normalized content. The caller must hold the lock on the tables.
     int content(ImmutableIntArray content) {
         assert Thread.holdsLock(lock);
-        var key = new Content(content, wordOf(content));
-        var known = ids.get(key);
-        if (known != null) {
-            return known;
+        var key = new Content(content, hashContent(content));
+        var cached = ids.get(key);
+        if (cached != null) {
+            return cached;
         }
         int id = contents.size();
         if (id == words.length) {
@@ -409,9 +412,9 @@ public final class Channel {
         ids.put(key, id);
         var next = deliverableOf(content);
         deliverable[id] = next;
-        boolean whole = network.consumes() || next.length == content.length();
-        int decides = whole ? id : content(ImmutableIntArray.copyOf(next));
-        receivable[id] = decides;
+        boolean allAffectDelivery = network.consumes() || next.length == content.length();
+        int relevantContent = allAffectDelivery ? id : content(ImmutableIntArray.copyOf(next));
+        receivable[id] = relevantContent;
         return id;
     }
 
@@ -440,7 +443,7 @@ public final class Channel {
         }
     }
 
-    /// True if some content so far has equal packets with a message of this type.
+    /// Returns true if some content so far has had two equal messages of this type.
     public boolean hadCopies(Class<?> type) {
         return repeatedKinds.stream().anyMatch(type::isAssignableFrom);
     }
@@ -451,8 +454,9 @@ public final class Channel {
         return receivable[content];
     }
 
-    /// The empty content adds nothing to a fingerprint, so a channel may appear at any time.
-    private long wordOf(ImmutableIntArray content) {
+    /// Returns the hash that a content adds to a state's fingerprint. It is 0 for the empty
+    /// content, so creating a channel changes no fingerprint.
+    private long hashContent(ImmutableIntArray content) {
         long hash = network.ordered() ? salt : 0;
         for (int i = 0; i < content.length(); i++) {
             int message = content.get(i);
@@ -468,10 +472,10 @@ public final class Channel {
         return words[content];
     }
 
-    /// The difference in fingerprint between two contents.
+    /// Returns the fingerprint delta between two contents.
     public long change(int before, int after) {
-        var known = words;
-        return known[after] - known[before];
+        var cached = words;
+        return cached[after] - cached[before];
     }
 
     /// Returns the content that consists of exactly one bundle.
@@ -481,17 +485,17 @@ public final class Channel {
         }
     }
 
-    /// The messages that were ever sent here.
+    /// Returns the messages that were ever sent on this channel.
     public Interner messages() {
         return messages;
     }
 
-    /// How many different messages were sent here so far; their ids are less than this.
+    /// Returns the number of distinct messages sent so far, which bounds their ids.
     public int sent() {
         return packets.size();
     }
 
-    /// The number of contents reached so far.
+    /// Returns the number of contents interned so far.
     public int size() {
         return contents.size();
     }

@@ -79,9 +79,9 @@ public final class Channels {
                                 message -> receives.test(to, message),
                                 kinds::incrementAndGet);
                 between[from][to] = channel;
-                var more = Arrays.copyOf(all, all.length + 1);
-                more[all.length] = channel;
-                all = more;
+                var extended = Arrays.copyOf(all, all.length + 1);
+                extended[all.length] = channel;
+                all = extended;
             }
             return between[from][to];
         }

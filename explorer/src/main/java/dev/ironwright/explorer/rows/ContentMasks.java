@@ -43,13 +43,13 @@ final class ContentMasks {
     /// Makes room for the next content. The caller must hold the lock on the tables.
     void reserve(int content) {
         assert Thread.holdsLock(lock);
-        var now = columns;
-        if (content == now.capacity) {
-            var masks = new long[now.masks.length][];
+        var current = columns;
+        if (content == current.capacity) {
+            var masks = new long[current.masks.length][];
             for (int i = 0; i < masks.length; i++) {
-                masks[i] = Arrays.copyOf(now.masks[i], 2 * content);
+                masks[i] = Arrays.copyOf(current.masks[i], 2 * content);
             }
-            columns = new Columns(now.words, masks, now.listed, 2 * content);
+            columns = new Columns(current.words, masks, current.listed, 2 * content);
         }
     }
 
@@ -57,39 +57,41 @@ final class ContentMasks {
     /// tables.
     void add(int content, int number) {
         assert Thread.holdsLock(lock);
-        var now = columns;
+        var current = columns;
         if (number >= PacketNumbers.BITS) {
             var listed =
-                    content < now.listed.length
-                            ? now.listed
-                            : Arrays.copyOf(now.listed, now.capacity);
-            var known = now.listed(content);
+                    content < current.listed.length
+                            ? current.listed
+                            : Arrays.copyOf(current.listed, current.capacity);
+            var existing = current.listed(content);
             listed[content] =
-                    Ints.contains(known, number) ? known : Ints.concat(known, new int[] {number});
-            columns = new Columns(now.words, now.masks, listed, now.capacity);
+                    Ints.contains(existing, number)
+                            ? existing
+                            : Ints.concat(existing, new int[] {number});
+            columns = new Columns(current.words, current.masks, listed, current.capacity);
             return;
         }
-        if (now.column(number >>> 6) < 0) {
-            var words = Ints.concat(now.words, new int[] {number >>> 6});
-            now =
+        if (current.column(number >>> 6) < 0) {
+            var words = Ints.concat(current.words, new int[] {number >>> 6});
+            current =
                     new Columns(
                             words,
-                            ObjectArrays.concat(now.masks, new long[now.capacity]),
-                            now.listed,
-                            now.capacity);
-            columns = now;
+                            ObjectArrays.concat(current.masks, new long[current.capacity]),
+                            current.listed,
+                            current.capacity);
+            columns = current;
         }
-        now.masks[now.column(number >>> 6)][content] |= 1L << number;
+        current.masks[current.column(number >>> 6)][content] |= 1L << number;
     }
 
     /// Adds the packets of a content to a set.
     void addAll(int content, PacketSet into) {
-        var now = columns;
-        for (int i = 0; i < now.words.length; i++) {
-            into.addBits(now.words[i], now.masks[i][content]);
+        var current = columns;
+        for (int i = 0; i < current.words.length; i++) {
+            into.addBits(current.words[i], current.masks[i][content]);
         }
-        if (now.listed.length > 0) {
-            for (int number : now.listed(content)) {
+        if (current.listed.length > 0) {
+            for (int number : current.listed(content)) {
                 into.addListed(number);
             }
         }
@@ -97,25 +99,25 @@ final class ContentMasks {
 
     /// Replaces the packets of one content in a set by those of another. Returns false, and leaves
     /// the set undefined, if it lacks a word or some packet has no bit.
-    boolean replace(int earlier, int later, PacketSet in) {
-        var now = columns;
-        for (int i = 0; i < now.words.length; i++) {
-            if (now.words[i] >= in.words()) {
+    boolean replace(int earlier, int later, PacketSet packets) {
+        var current = columns;
+        for (int i = 0; i < current.words.length; i++) {
+            if (current.words[i] >= packets.words()) {
                 return false;
             }
-            in.flipBits(now.words[i], now.masks[i][earlier] ^ now.masks[i][later]);
+            packets.flipBits(current.words[i], current.masks[i][earlier] ^ current.masks[i][later]);
         }
-        return now.listed.length == 0;
+        return current.listed.length == 0;
     }
 
     /// Adds the packets that are in the content `later` but not in `earlier` to a set.
     void addDifference(int later, int earlier, PacketSet into) {
-        var now = columns;
-        for (int i = 0; i < now.words.length; i++) {
-            into.addBits(now.words[i], now.masks[i][later] & ~now.masks[i][earlier]);
+        var current = columns;
+        for (int i = 0; i < current.words.length; i++) {
+            into.addBits(current.words[i], current.masks[i][later] & ~current.masks[i][earlier]);
         }
-        for (int number : now.listed(later)) {
-            if (!Ints.contains(now.listed(earlier), number)) {
+        for (int number : current.listed(later)) {
+            if (!Ints.contains(current.listed(earlier), number)) {
                 into.addListed(number);
             }
         }

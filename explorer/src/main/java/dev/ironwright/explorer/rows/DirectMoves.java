@@ -70,25 +70,25 @@ public final class DirectMoves extends Moves {
 
         /// Returns the id that a slot of `state` holds after the current move's writes so far.
         public int current(int[] state, int slot) {
-            int at = find(slot);
-            return at < 0 ? state[slot] : code[at + 1];
+            int offset = find(slot);
+            return offset < 0 ? state[slot] : code[offset + 1];
         }
 
         /// Like [#write], for a slot that the current move may have written already.
         public void rewrite(int slot, int id, long delta) {
-            int at = find(slot);
-            if (at < 0) {
+            int offset = find(slot);
+            if (offset < 0) {
                 write(slot, id, delta);
             } else {
                 words[2 * moves - 2] += delta;
-                code[at + 1] = id;
+                code[offset + 1] = id;
             }
         }
 
         private int find(int slot) {
-            for (int at = length - 2; at > starts[moves - 1]; at -= 2) {
-                if (code[at] == slot) {
-                    return at;
+            for (int offset = length - 2; offset > starts[moves - 1]; offset -= 2) {
+                if (code[offset] == slot) {
+                    return offset;
                 }
             }
             return -1;

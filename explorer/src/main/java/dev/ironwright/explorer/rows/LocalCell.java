@@ -38,8 +38,8 @@ public record LocalCell(
         Outcome<?> answer) {
 
     /// Returns a copy with the given unconstrained result.
-    public LocalCell answering(Outcome<?> whole) {
-        return new LocalCell(key, action, state, read, outcome, moves, reason, whole);
+    public LocalCell answering(Outcome<?> unconstrained) {
+        return new LocalCell(key, action, state, read, outcome, moves, reason, unconstrained);
     }
 
     /// Converts this cell to model values.
@@ -76,8 +76,8 @@ public record LocalCell(
         /// Mixes all bits, because many keys share the same state or packet.
         @Override
         public int hashCode() {
-            long where = (long) state << Integer.SIZE | (long) action << Short.SIZE | host + 1;
-            return (int) (StableHash.mix(where + StableHash.mix(read)) >>> Integer.SIZE);
+            long packedIds = (long) state << Integer.SIZE | (long) action << Short.SIZE | host + 1;
+            return (int) (StableHash.mix(packedIds + StableHash.mix(read)) >>> Integer.SIZE);
         }
     }
 

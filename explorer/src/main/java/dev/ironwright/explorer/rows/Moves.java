@@ -57,8 +57,8 @@ public abstract sealed class Moves permits Bundle, DirectMoves {
     }
 
     /// Returns true if the acting host is in the given sleep set.
-    public final boolean sleeps(int move, long asleep) {
-        return (asleep >>> (int) words[2 * move + 1] & 1) != 0;
+    public final boolean sleeps(int move, long sleepSet) {
+        return (sleepSet >>> (int) words[2 * move + 1] & 1) != 0;
     }
 
     /// Returns true if some transition is not a fault.

@@ -19,39 +19,39 @@ public final class PacketBits {
 
     private final Channels channels;
     private final PacketNumbers numbers;
-    private final int first;
+    private final int firstChannelSlot;
 
-    /// @param first the first channel slot
-    public PacketBits(Channels channels, int first) {
+    /// @param firstChannelSlot the first channel slot
+    public PacketBits(Channels channels, int firstChannelSlot) {
         this.channels = channels;
-        this.first = first;
+        this.firstChannelSlot = firstChannelSlot;
         numbers = channels.numbers();
     }
 
     /// Returns true if a state is in bit form.
     public boolean isBits(int[] state) {
-        return first < state.length && state[first] == MARKER;
+        return firstChannelSlot < state.length && state[firstChannelSlot] == MARKER;
     }
 
     /// Returns the number of slots that the bit form uses so far.
     public int slots() {
-        return first + 1 + 2 * numbers.words();
+        return firstChannelSlot + 1 + 2 * numbers.words();
     }
 
     /// Returns the length of a vector with room for all bits.
     public int width() {
-        return first + 1 + 2 * numbers.maxWords();
+        return firstChannelSlot + 1 + 2 * numbers.maxWords();
     }
 
     private long word(int[] state, int index) {
-        int at = first + 1 + 2 * index;
-        return state[at] | (long) state[at + 1] << SLOT_BITS;
+        int offset = firstChannelSlot + 1 + 2 * index;
+        return state[offset] | (long) state[offset + 1] << SLOT_BITS;
     }
 
     private void addBits(int[] state, int index, long bits) {
-        int at = first + 1 + 2 * index;
-        state[at] |= (int) bits & Integer.MAX_VALUE;
-        state[at + 1] |= (int) (bits >>> SLOT_BITS);
+        int offset = firstChannelSlot + 1 + 2 * index;
+        state[offset] |= (int) bits & Integer.MAX_VALUE;
+        state[offset + 1] |= (int) (bits >>> SLOT_BITS);
     }
 
     /// Replaces the contents of a set by the packets in flight in a state of either form.
@@ -69,13 +69,14 @@ public final class PacketBits {
                 channel.masks().addAll(state[channel.slot()], into);
             }
             if (into.listed() == 0) {
-                into.setContents(Arrays.copyOfRange(state, first, first + all.length));
+                into.setContents(
+                        Arrays.copyOfRange(state, firstChannelSlot, firstChannelSlot + all.length));
             }
         }
     }
 
-    /// Loads only the channels that differ from the state that was loaded last. Returns false if
-    /// that is not possible.
+    /// Updates a packet set incrementally, by reloading only the channels that differ from the
+    /// previously loaded state. Returns false if a full reload is needed.
     private boolean update(int[] state, PacketSet into) {
         var all = channels.all();
         var loaded = into.contents();
@@ -83,7 +84,7 @@ public final class PacketBits {
             return false;
         }
         for (int i = 0; i < loaded.length; i++) {
-            int content = state[first + i];
+            int content = state[firstChannelSlot + i];
             if (content != loaded[i]) {
                 if (!all[i].masks().replace(loaded[i], content, into)) {
                     return false;
@@ -107,8 +108,8 @@ public final class PacketBits {
     ///
     /// @param inFlight its packets, all of which must have bits
     public void toBits(int[] state, PacketSet inFlight) {
-        Arrays.fill(state, first, state.length, 0);
-        state[first] = MARKER;
+        Arrays.fill(state, firstChannelSlot, state.length, 0);
+        state[firstChannelSlot] = MARKER;
         for (int i = 0; i < inFlight.words(); i++) {
             addBits(state, i, inFlight.word(i));
         }
@@ -118,7 +119,7 @@ public final class PacketBits {
     public void toIds(int[] state) {
         synchronized (channels.lock()) {
             var bits = state.clone();
-            Arrays.fill(state, first, state.length, 0);
+            Arrays.fill(state, firstChannelSlot, state.length, 0);
             for (var channel : channels.all()) {
                 var messages = ImmutableIntArray.builder();
                 for (int message = 0; message < channel.sent(); message++) {
@@ -156,20 +157,22 @@ public final class PacketBits {
                 : change(state, numbers.channel(number), numbers.terms(number >>> 6)[number & 63]);
     }
 
-    /// Returns the change of a channel's word when new packets with this sum of terms are added.
+    /// Returns the fingerprint delta of adding new packets to a channel.
+    ///
+    /// @param added the sum of [Channel#term] over the new packets
     private long change(int[] state, Channel channel, long added) {
         long sum = 0;
-        long any = 0;
+        long anyPresent = 0;
         var masks = channel.everSentBits();
         for (int i = 0; i < masks.length; i += 2) {
             var terms = numbers.terms((int) masks[i]);
             long present = word(state, (int) masks[i]) & masks[i + 1];
-            any |= present;
+            anyPresent |= present;
             for (long bits = present; bits != 0; bits &= bits - 1) {
                 sum += terms[Long.numberOfTrailingZeros(bits)];
             }
         }
-        return channel.wordOfTerms(sum + added) - (any == 0 ? 0 : channel.wordOfTerms(sum));
+        return channel.wordOfTerms(sum + added) - (anyPresent == 0 ? 0 : channel.wordOfTerms(sum));
     }
 
     /// Sends a bundle in a state in bit form. Returns true if any of its packets is new.

@@ -37,10 +37,10 @@ public final class PacketNumbers {
     public record Entry(
             int number, Packet<?> packet, int channel, int message, boolean receivable) {}
 
-    /// @param few whether to run out of bits early, for tests
-    PacketNumbers(int hosts, boolean few) {
-        bitsPerWord = few ? 3 : 2 * PacketBits.SLOT_BITS;
-        wordsPerHost = few ? 2 : 8;
+    /// @param fewBits whether to run out of bits early, for tests
+    PacketNumbers(int hosts, boolean fewBits) {
+        bitsPerWord = fewBits ? 3 : 2 * PacketBits.SLOT_BITS;
+        wordsPerHost = fewBits ? 2 : 8;
         lastWord = new int[hosts];
         hostWords = new int[hosts];
     }

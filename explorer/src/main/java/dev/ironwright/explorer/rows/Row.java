@@ -99,41 +99,41 @@ public final class Row {
         cells = List.copyOf(from.cells);
         blocked = List.of();
         observed = from.observed;
-        moving = movingOnes();
+        moving = findChangingTransitions();
     }
 
-    private Row(Row whole, BitSet removed) {
-        id = whole.id;
-        host = whole.host;
-        channel = whole.channel;
-        consumed = whole.consumed;
-        other = whole.other;
-        inbox = whole.inbox;
-        again = whole.again;
-        int[] kept = IntStream.range(0, whole.size).filter(t -> !removed.get(t)).toArray();
+    private Row(Row original, BitSet removed) {
+        id = original.id;
+        host = original.host;
+        channel = original.channel;
+        consumed = original.consumed;
+        other = original.other;
+        inbox = original.inbox;
+        again = original.again;
+        int[] kept = IntStream.range(0, original.size).filter(t -> !removed.get(t)).toArray();
         size = kept.length;
-        code = whole.code;
-        start = IntStream.of(kept).map(t -> whole.start[t]).toArray();
-        delta = IntStream.of(kept).mapToLong(t -> whole.delta[t]).toArray();
-        events = IntStream.of(kept).mapToObj(whole::event).toArray(Event[]::new);
-        skipped = whole.skipped;
-        cells = whole.cells;
-        blocked = removed.stream().mapToObj(whole::event).toList();
-        observed = whole.observed;
-        moving = movingOnes();
+        code = original.code;
+        start = IntStream.of(kept).map(t -> original.start[t]).toArray();
+        delta = IntStream.of(kept).mapToLong(t -> original.delta[t]).toArray();
+        events = IntStream.of(kept).mapToObj(original::event).toArray(Event[]::new);
+        skipped = original.skipped;
+        cells = original.cells;
+        blocked = removed.stream().mapToObj(original::event).toList();
+        observed = original.observed;
+        moving = findChangingTransitions();
     }
 
     /// Returns a view with the same id in which the given transitions are blocked.
     public Row blocking(BitSet transitions) {
-        var known = views;
-        if (known == null) {
-            known = new ConcurrentHashMap<>();
-            views = known;
+        var cached = views;
+        if (cached == null) {
+            cached = new ConcurrentHashMap<>();
+            views = cached;
         }
-        return known.computeIfAbsent(transitions, removed -> new Row(this, removed));
+        return cached.computeIfAbsent(transitions, removed -> new Row(this, removed));
     }
 
-    /// True if some transition is not a fault.
+    /// Returns true if some transition is not a fault.
     public boolean progresses() {
         for (var event : events) {
             if (!event.step().isFault()) {
@@ -143,28 +143,29 @@ public final class Row {
         return false;
     }
 
-    private int[] movingOnes() {
+    private int[] findChangingTransitions() {
         var found = new int[size];
-        int many = 0;
+        int changingCount = 0;
         for (int t = 0; t < size; t++) {
             if (writes(t) || changesMore(t)) {
-                found[many++] = t;
+                found[changingCount++] = t;
             }
         }
-        return many == size ? found : Arrays.copyOf(found, many);
+        return changingCount == size ? found : Arrays.copyOf(found, changingCount);
     }
 
-    /// Compares ids rather than hashes, which may collide.
+    /// Returns true if a transition writes a host, channel, shared or environment slot. The
+    /// fingerprint delta cannot decide this, because hashes may collide.
     private boolean writes(int transition) {
-        int at = start[transition];
-        return code[at + HOST] >= 0
-                || code[at + CHANNEL] >= 0
-                || code[at + SHARED] >= 0
-                || code[at + ENVIRONMENT] >= 0;
+        int offset = start[transition];
+        return code[offset + HOST] >= 0
+                || code[offset + CHANNEL] >= 0
+                || code[offset + SHARED] >= 0
+                || code[offset + ENVIRONMENT] >= 0;
     }
 
-    /// True when a transition changes other slots than those that were read: channels that are sent
-    /// to, and ghost variables.
+    /// Returns true if a transition may change more than its precomputed delta covers: a
+    /// channel that it sends on or consumes from, or the ghost variables.
     boolean changesMore(int transition) {
         return code[start[transition] + SENDS] > 0 || observed || consumed >= 0;
     }
@@ -176,12 +177,12 @@ public final class Row {
 
     /// Returns a bundle that contains only this row.
     public Bundle alone() {
-        var known = alone;
-        if (known == null) {
-            known = new Bundle(List.of(this));
-            alone = known;
+        var cached = alone;
+        if (cached == null) {
+            cached = new Bundle(List.of(this));
+            alone = cached;
         }
-        return known;
+        return cached;
     }
 
     /// Returns a hash of the transitions' effects.
@@ -203,17 +204,17 @@ public final class Row {
         return host;
     }
 
-    /// The number of transitions.
+    /// Returns the number of transitions.
     public int size() {
         return size;
     }
 
-    /// The number of transitions that may lead to another state.
+    /// Returns the number of transitions that may change the state.
     public int moving() {
         return moving.length;
     }
 
-    /// The `i`-th of the [#moving] transitions.
+    /// Returns the index of the `i`-th transition that may change the state.
     public int moving(int i) {
         return moving[i];
     }

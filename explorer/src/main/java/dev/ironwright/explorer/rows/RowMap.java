@@ -14,9 +14,9 @@ import java.lang.invoke.VarHandle;
 public final class RowMap {
 
     /// The maximum number of matrix entries per stored row.
-    private static final int SPARSEST = 8;
+    private static final int MAX_ENTRIES_PER_ROW = 8;
 
-    private static final int SMALL = 1 << 10;
+    private static final int MIN_MATRIX_SIZE = 1 << 10;
 
     private final PairMap ids = new PairMap();
     private Matrix matrix = new Matrix(0, 0);
@@ -36,7 +36,7 @@ public final class RowMap {
             this.bBits = bBits;
         }
 
-        boolean encloses(int a, int b) {
+        boolean contains(int a, int b) {
             return a < aLimit && b < bLimit;
         }
 
@@ -51,8 +51,8 @@ public final class RowMap {
 
     /// Returns the row if it is in the matrix, otherwise null.
     public @Nullable Row get(int a, int b) {
-        var known = matrix;
-        var row = known.encloses(a, b) ? known.rows[a << known.bBits | b] : null;
+        var current = matrix;
+        var row = current.contains(a, b) ? current.rows[a << current.bBits | b] : null;
         VarHandle.acquireFence();
         return row;
     }
@@ -69,7 +69,7 @@ public final class RowMap {
 
     /// Evicts a row but retains its id. The caller must hold the lock on the tables.
     public void forget(int a, int b) {
-        if (matrix.encloses(a, b)) {
+        if (matrix.contains(a, b)) {
             matrix.rows[a << matrix.bBits | b] = null;
         }
     }
@@ -84,16 +84,17 @@ public final class RowMap {
         maxB = Math.max(maxB, b);
         int aBits = bitsOf(maxA);
         int bBits = bitsOf(maxB);
-        if (!matrix.encloses(a, b)
-                && 1L << aBits + bBits <= Math.max(SMALL, (long) SPARSEST * ids.size())) {
+        if (!matrix.contains(a, b)
+                && 1L << aBits + bBits
+                        <= Math.max(MIN_MATRIX_SIZE, (long) MAX_ENTRIES_PER_ROW * ids.size())) {
             matrix = matrix.widened(aBits, bBits);
         }
-        if (matrix.encloses(a, b)) {
+        if (matrix.contains(a, b)) {
             matrix.rows[a << matrix.bBits | b] = row;
         }
     }
 
-    private static int bitsOf(int greatest) {
-        return Integer.SIZE - Integer.numberOfLeadingZeros(greatest);
+    private static int bitsOf(int maxId) {
+        return Integer.SIZE - Integer.numberOfLeadingZeros(maxId);
     }
 }

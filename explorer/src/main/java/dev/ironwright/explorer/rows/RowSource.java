@@ -63,13 +63,13 @@ public final class RowSource {
     }
 
     /// Returns a copy with the given acting host.
-    public RowSource by(int acting) {
-        return new RowSource(this, acting, sender, partner, input);
+    public RowSource by(int actingHost) {
+        return new RowSource(this, actingHost, sender, partner, input);
     }
 
     /// Returns a copy with the given sending host.
-    public RowSource from(int sending) {
-        return new RowSource(this, host, sending, partner, input);
+    public RowSource from(int sendingHost) {
+        return new RowSource(this, host, sendingHost, partner, input);
     }
 
     /// Returns a copy with the given partner host.
@@ -85,17 +85,19 @@ public final class RowSource {
         if (host < 0) {
             return this;
         }
-        var more = Arrays.copyOf(slots, slots.length + 1);
-        more[slots.length] = slot;
+        var extendedSlots = Arrays.copyOf(slots, slots.length + 1);
+        extendedSlots[slots.length] = slot;
         int from = sender < 0 ? host : sender;
         return new RowSource(
                 this,
-                more,
+                extendedSlots,
                 state -> {
-                    var now = environments.at(state[slot]);
-                    return now.acts(host, tick)
-                            && now.connects(from, host)
-                            && (partner < 0 || now.isUp(partner) && now.connects(host, partner));
+                    var conditions = environments.at(state[slot]);
+                    return conditions.acts(host, tick)
+                            && conditions.connects(from, host)
+                            && (partner < 0
+                                    || conditions.isUp(partner)
+                                            && conditions.connects(host, partner));
                 });
     }
 
@@ -109,7 +111,7 @@ public final class RowSource {
         return input;
     }
 
-    /// The host that acts, or -1.
+    /// Returns the index of the acting host, or -1.
     public int host() {
         return host;
     }
@@ -129,7 +131,7 @@ public final class RowSource {
         return IntStream.of(slots).anyMatch(each -> each == slot);
     }
 
-    /// The row in this state, when there is one.
+    /// Returns the row for a state, or null if no action applies.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException when a step of the model fails
     public @Nullable Row row(int[] state) {

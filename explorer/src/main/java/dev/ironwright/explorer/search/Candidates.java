@@ -37,11 +37,11 @@ public final class Candidates {
         batch.clear();
     }
 
-    /// Ensures capacity for `more` entries, since [#add] does not grow the arrays.
-    void reserve(int more) {
-        batch.reserve(more);
-        if (batch.size() + more > origins.length) {
-            int length = 2 * (batch.size() + more);
+    /// Ensures capacity for `additional` entries, since [#add] does not grow the arrays.
+    void reserve(int additional) {
+        batch.reserve(additional);
+        if (batch.size() + additional > origins.length) {
+            int length = 2 * (batch.size() + additional);
             bundles = Arrays.copyOf(bundles, length);
             origins = Arrays.copyOf(origins, length);
         }

@@ -100,21 +100,21 @@ final class DeliveryMasks {
                 continue;
             }
             int hostState = state[word.host];
-            int at = STRIDE * hostState;
-            if (at >= word.byState.length || (present & ~word.byState[at + TRIED]) != 0) {
+            int offset = STRIDE * hostState;
+            if (offset >= word.byState.length || (present & ~word.byState[offset + TRIED]) != 0) {
                 learn(word, hostState, present);
             }
             var masks = word.byState;
             long carry = present;
             for (int i = COUNTERS; i < STRIDE; i++) {
-                long before = masks[at + i];
-                masks[at + i] = before ^ carry;
+                long before = masks[offset + i];
+                masks[offset + i] = before ^ carry;
                 carry &= before;
             }
             if (carry != 0) {
                 countVisits(word, hostState, carry, 1L << STRIDE - COUNTERS);
             }
-            for (long bits = present & masks[at + ENABLED]; bits != 0; bits &= bits - 1) {
+            for (long bits = present & masks[offset + ENABLED]; bits != 0; bits &= bits - 1) {
                 int bit = Long.numberOfTrailingZeros(bits);
                 insert(word.packets[bit], word.rows.bundle(entry(word, hostState, bit)));
             }
@@ -129,27 +129,27 @@ final class DeliveryMasks {
             order = Arrays.copyOf(order, 2 * count);
             found = Arrays.copyOf(found, 2 * count);
         }
-        int at = count++;
-        for (; at > 0 && order[at - 1] > packet; at--) {
-            order[at] = order[at - 1];
-            found[at] = found[at - 1];
+        int offset = count++;
+        for (; offset > 0 && order[offset - 1] > packet; offset--) {
+            order[offset] = order[offset - 1];
+            found[offset] = found[offset - 1];
         }
-        order[at] = packet;
-        found[at] = bundle;
+        order[offset] = packet;
+        found[offset] = bundle;
     }
 
     private void learn(Word word, int hostState, long present) {
-        int at = STRIDE * hostState;
-        if (at >= word.byState.length) {
+        int offset = STRIDE * hostState;
+        if (offset >= word.byState.length) {
             word.byState =
-                    Arrays.copyOf(word.byState, Math.max(2 * word.byState.length, at + STRIDE));
+                    Arrays.copyOf(word.byState, Math.max(2 * word.byState.length, offset + STRIDE));
         }
-        for (long bits = present & ~word.byState[at + TRIED]; bits != 0; bits &= bits - 1) {
+        for (long bits = present & ~word.byState[offset + TRIED]; bits != 0; bits &= bits - 1) {
             if (entry(word, hostState, Long.numberOfTrailingZeros(bits)) > 0) {
-                word.byState[at + ENABLED] |= Long.lowestOneBit(bits);
+                word.byState[offset + ENABLED] |= Long.lowestOneBit(bits);
             }
         }
-        word.byState[at + TRIED] |= present;
+        word.byState[offset + TRIED] |= present;
     }
 
     /// Returns the [RowCache] entry for the delivery of a packet.
@@ -177,10 +177,11 @@ final class DeliveryMasks {
 
     private void flush() {
         for (var word : words) {
-            for (int at = 0; at < word.byState.length; at += STRIDE) {
+            for (int offset = 0; offset < word.byState.length; offset += STRIDE) {
                 for (int i = COUNTERS; i < STRIDE; i++) {
-                    countVisits(word, at / STRIDE, word.byState[at + i], 1L << i - COUNTERS);
-                    word.byState[at + i] = 0;
+                    countVisits(
+                            word, offset / STRIDE, word.byState[offset + i], 1L << i - COUNTERS);
+                    word.byState[offset + i] = 0;
                 }
             }
         }

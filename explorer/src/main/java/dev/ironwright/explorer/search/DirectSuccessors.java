@@ -25,7 +25,7 @@ final class DirectSuccessors implements SuccessorFinder {
     private final DirectPolicy policy;
     private final DirectValues values;
     private final DirectSteps steps;
-    private final TableSuccessors cached;
+    private final TableSuccessors tableSuccessors;
     private RowLookup[] lookups = {};
 
     /// For each lookup, the input of its steps if they are evaluated directly.
@@ -35,20 +35,20 @@ final class DirectSuccessors implements SuccessorFinder {
             Tables tables,
             DirectPolicy policy,
             DirectValues values,
-            TableSuccessors cached,
+            TableSuccessors tableSuccessors,
             List<ActionCounts> counts) {
         this.tables = tables;
         this.policy = policy;
         this.values = values;
-        this.cached = cached;
+        this.tableSuccessors = tableSuccessors;
         steps = new DirectSteps(tables, values, counts);
     }
 
     @Override
     @SuppressWarnings("ReferenceEquality")
     public void begin(Chunk chunk) {
-        if (lookups != cached.lookups()) {
-            lookups = cached.lookups();
+        if (lookups != tableSuccessors.lookups()) {
+            lookups = tableSuccessors.lookups();
             inputs = new StepInput[lookups.length];
             for (int i = 0; i < lookups.length; i++) {
                 var source = lookups[i].source();
@@ -103,7 +103,8 @@ final class DirectSuccessors implements SuccessorFinder {
         }
     }
 
-    /// Lets the tables report an invalid outcome, with its action and state.
+    /// Evaluates the state's actions through the transition tables, which throw a precise
+    /// error for an invalid outcome.
     private void evaluateInTables(int[] state) {
         var _ = tables.rowsOf(values.interned(state), new Row[tables.rowsAtMost()]);
     }
@@ -115,13 +116,13 @@ final class DirectSuccessors implements SuccessorFinder {
         var attached = new Object[slots.length];
         return new StateSink() {
             @Override
-            public long add(long fingerprint, long asleep, int[] state, int slotsInUse) {
+            public long add(long fingerprint, long sleepSet, int[] state, int slotsInUse) {
                 System.arraycopy(state, 0, packed, 0, slotsInUse);
                 for (int i = 0; i < slots.length; i++) {
                     attached[i] = values.value(slots[i], state[slots[i]]);
                     packed[slots[i]] = 0;
                 }
-                long number = writer.add(fingerprint, asleep, packed, slotsInUse);
+                long number = writer.add(fingerprint, sleepSet, packed, slotsInUse);
                 writer.attach(slots, attached);
                 return number;
             }

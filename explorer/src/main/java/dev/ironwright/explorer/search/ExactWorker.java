@@ -12,7 +12,7 @@ public final class ExactWorker extends Worker {
     private static final long NONE = -1;
 
     private final StateTree.View view;
-    private long viewed = NONE;
+    private long loadedParent = NONE;
 
     public ExactWorker(
             StateTree tree,
@@ -33,15 +33,15 @@ public final class ExactWorker extends Worker {
     }
 
     @Override
-    protected long successor(int parent, Moves moves, int move, long word) {
+    protected long successor(int parent, Moves moves, int move, long key) {
         loadParent(parent);
         tables.apply(parents[parent], moves, move, next);
-        return next.changes() == 0 ? word : successorKey();
+        return next.changes() == 0 ? key : successorKey();
     }
 
     private void loadParent(int parent) {
-        if (viewed != numbers[parent]) {
-            viewed = numbers[parent];
+        if (loadedParent != numbers[parent]) {
+            loadedParent = numbers[parent];
             view.begin(parents[parent], tables.slots());
         }
     }
@@ -51,8 +51,8 @@ public final class ExactWorker extends Worker {
             int slot = next.changed(i);
             view.set(slot, next.state()[slot]);
         }
-        long word = view.word();
+        long key = view.word();
         view.restore();
-        return word;
+        return key;
     }
 }

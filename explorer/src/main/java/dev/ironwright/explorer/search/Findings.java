@@ -33,16 +33,16 @@ public final class Findings {
     public record Failure(Mistake mistake, long state, int ordinal) {}
 
     private static final long NONE = -1;
-    private static final int GOALS = 5;
+    private static final int GOALS_OFFSET = 5;
 
     private final boolean keepsGoing;
-    private final SortedMap<Integer, Violation> broken = new TreeMap<>();
+    private final SortedMap<Integer, Violation> violations = new TreeMap<>();
     private Optional<Long> deadlock = Optional.empty();
     private long firstDeadlock;
     private Optional<Failure> failure = Optional.empty();
     private final LongUnaryOperator stableNumber;
     private final long[] goalStates;
-    private volatile long goalsMet;
+    private volatile long reachedGoals;
 
     /// @param keepsGoing whether to collect every violated claim instead of only the first
     public Findings(int goals, boolean keepsGoing) {
@@ -79,21 +79,22 @@ public final class Findings {
     }
 
     private synchronized boolean isUnreported(int claim) {
-        return !broken.containsKey(claim);
+        return !violations.containsKey(claim);
     }
 
     private synchronized void broken(Violation found) {
-        boolean wanted =
-                broken.isEmpty()
+        boolean shouldRecord =
+                violations.isEmpty()
                         || (keepsGoing
                                 ? isUnreported(found.claim)
-                                : found.claim < broken.firstKey());
-        if (wanted) {
+                                : found.claim < violations.firstKey());
+        if (shouldRecord) {
             if (!keepsGoing) {
-                broken.clear();
+                violations.clear();
             }
-            long kept = found.state < 0 ? found.state : stableNumber.applyAsLong(found.state);
-            broken.put(found.claim, new Violation(found.claim, kept, found.ordinal));
+            long stableState =
+                    found.state < 0 ? found.state : stableNumber.applyAsLong(found.state);
+            violations.put(found.claim, new Violation(found.claim, stableState, found.ordinal));
         }
     }
 
@@ -108,8 +109,9 @@ public final class Findings {
     /// locked.
     public synchronized void failed(Failure found) {
         if (failure.isEmpty() || found.mistake.kind() == Mistake.Kind.STEP_HANGS) {
-            long kept = found.state < 0 ? found.state : stableNumber.applyAsLong(found.state);
-            failure = Optional.of(new Failure(found.mistake, kept, found.ordinal));
+            long stableState =
+                    found.state < 0 ? found.state : stableNumber.applyAsLong(found.state);
+            failure = Optional.of(new Failure(found.mistake, stableState, found.ordinal));
         }
     }
 
@@ -128,8 +130,8 @@ public final class Findings {
     /// Encodes the findings for a checkpoint, excluding model errors.
     public synchronized ImmutableLongArray saved() {
         var saved = ImmutableLongArray.builder();
-        saved.add(goalsMet);
-        var all = List.copyOf(broken.values());
+        saved.add(reachedGoals);
+        var all = List.copyOf(violations.values());
         add(all.isEmpty() ? new Violation((int) NONE, NONE, (int) NONE) : all.getFirst(), saved);
         saved.add(deadlock.orElse(NONE));
         saved.addAll(goalStates);
@@ -143,52 +145,52 @@ public final class Findings {
 
     /// Restores the findings that [#saved] encoded.
     public synchronized void restore(ImmutableLongArray saved) {
-        goalsMet = saved.get(0);
+        reachedGoals = saved.get(0);
         if (saved.get(1) != NONE) {
-            restoreBroken(saved, 1);
+            restoreViolation(saved, 1);
         }
-        for (int at = GOALS + goalStates.length; at < saved.length(); at += 3) {
-            restoreBroken(saved, at);
+        for (int at = GOALS_OFFSET + goalStates.length; at < saved.length(); at += 3) {
+            restoreViolation(saved, at);
         }
         deadlock = Optional.of(saved.get(4)).filter(state -> state != NONE);
         for (int goal = 0; goal < goalStates.length; goal++) {
-            goalStates[goal] = saved.get(GOALS + goal);
+            goalStates[goal] = saved.get(GOALS_OFFSET + goal);
         }
     }
 
-    private void restoreBroken(ImmutableLongArray saved, int at) {
+    private void restoreViolation(ImmutableLongArray saved, int at) {
         int claim = (int) saved.get(at);
-        broken.put(claim, new Violation(claim, saved.get(at + 1), (int) saved.get(at + 2)));
+        violations.put(claim, new Violation(claim, saved.get(at + 1), (int) saved.get(at + 2)));
     }
 
     /// Records the first state that satisfies each goal in the bit set.
-    public void goals(long met, long state) {
-        if ((met & ~goalsMet) != 0) {
-            firstGoals(met, state);
+    public void goals(long satisfied, long state) {
+        if ((satisfied & ~reachedGoals) != 0) {
+            recordNewGoals(satisfied, state);
         }
     }
 
-    private synchronized void firstGoals(long met, long state) {
+    private synchronized void recordNewGoals(long satisfied, long state) {
         for (int goal = 0; goal < goalStates.length; goal++) {
-            if ((met & ~goalsMet & 1L << goal) != 0) {
+            if ((satisfied & ~reachedGoals & 1L << goal) != 0) {
                 goalStates[goal] = stableNumber.applyAsLong(state);
-                goalsMet |= 1L << goal;
+                reachedGoals |= 1L << goal;
             }
         }
     }
 
     public boolean met(int goal) {
-        return (goalsMet & 1L << goal) != 0;
+        return (reachedGoals & 1L << goal) != 0;
     }
 
-    /// The number of the first state that met a goal.
+    /// Returns the number of the first state that satisfied a goal.
     public long goalState(int goal) {
         return goalStates[goal];
     }
 
     /// Returns the recorded violations, ordered by claim index.
     public synchronized List<Violation> broken() {
-        return List.copyOf(broken.values());
+        return List.copyOf(violations.values());
     }
 
     public synchronized Optional<Long> deadlock() {
@@ -200,7 +202,7 @@ public final class Findings {
     }
 
     public synchronized boolean any() {
-        return !broken.isEmpty() || deadlock.isPresent() || failure.isPresent();
+        return !violations.isEmpty() || deadlock.isPresent() || failure.isPresent();
     }
 
     public boolean keepsGoing() {

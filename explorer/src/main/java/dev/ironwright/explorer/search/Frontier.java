@@ -43,17 +43,17 @@ public final class Frontier {
         return null;
     }
 
-    /// True when every chunk was taken.
+    /// Returns true if every chunk has been taken.
     public boolean exhausted() {
         return next.get() >= end;
     }
 
-    /// The number of chunks left.
+    /// Returns the number of chunks left.
     public int chunks() {
         return Math.max(0, end - next.get());
     }
 
-    /// True when some chunk was taken.
+    /// Returns true if some chunk has been taken.
     public boolean begun() {
         return next.get() > start;
     }
@@ -87,11 +87,11 @@ public final class Frontier {
         }
 
         @Override
-        public long add(long fingerprint, long asleep, int[] state, int slotsInUse) {
-            if (chunk.size() == capacity || !chunk.add(fingerprint, asleep, state, slotsInUse)) {
+        public long add(long fingerprint, long sleepSet, int[] state, int slotsInUse) {
+            if (chunk.size() == capacity || !chunk.add(fingerprint, sleepSet, state, slotsInUse)) {
                 log.seal(chunk);
-                chunk = log.begin(chunk.layout().widenedFor(state, slotsInUse, asleep));
-                if (!chunk.add(fingerprint, asleep, state, slotsInUse)) {
+                chunk = log.begin(chunk.layout().widenedFor(state, slotsInUse, sleepSet));
+                if (!chunk.add(fingerprint, sleepSet, state, slotsInUse)) {
                     throw new IllegalStateException(
                             "a state does not fit the bit layout that was widened for it");
                 }

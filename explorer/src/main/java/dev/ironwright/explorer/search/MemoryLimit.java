@@ -12,15 +12,15 @@ public final class MemoryLimit {
     private static final long JVM_OVERHEAD = 144L << 20;
 
     /// Below this the machine's memory is not queried.
-    private static final long SMALL = 512L << 20;
+    private static final long QUERY_THRESHOLD = 512L << 20;
 
-    private final OptionalLong given;
+    private final OptionalLong configured;
     private volatile long limit;
 
-    /// @param given the limit for the whole process in bytes; if empty, 75% of physical memory
-    public MemoryLimit(OptionalLong given) {
-        this.given = given;
-        limit = given.isPresent() ? given.getAsLong() - JVM_OVERHEAD : 0;
+    /// @param configured the limit for the whole process in bytes; if empty, 75% of physical memory
+    public MemoryLimit(OptionalLong configured) {
+        this.configured = configured;
+        limit = configured.isPresent() ? configured.getAsLong() - JVM_OVERHEAD : 0;
     }
 
     /// Returns true if the limit is exceeded.
@@ -28,27 +28,27 @@ public final class MemoryLimit {
     /// @param offHeapBytes the off-heap memory in use, in bytes
     public boolean exceeded(long offHeapBytes) {
         long heap = heap();
-        if (given.isEmpty()
-                && offHeapBytes + heap < SMALL
+        if (configured.isEmpty()
+                && offHeapBytes + heap < QUERY_THRESHOLD
                 && heap < Runtime.getRuntime().maxMemory() / 2) {
             return false;
         }
-        return over(offHeapBytes, heap) && overWithoutGarbage(offHeapBytes);
+        return isOverLimit(offHeapBytes, heap) && isOverLimitAfterGc(offHeapBytes);
     }
 
-    private boolean over(long offHeapBytes, long heap) {
+    private boolean isOverLimit(long offHeapBytes, long heap) {
         return offHeapBytes + heap > limit() || heap > Runtime.getRuntime().maxMemory() / 20 * 19;
     }
 
-    /// Checks again after a garbage collection, with a margin that prevents repeated
-    /// collections from freeing only a little each.
+    /// Returns true if the limit is still exceeded after a garbage collection. A margin
+    /// prevents repeated collections that each free only a little.
     @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly")
-    private synchronized boolean overWithoutGarbage(long offHeapBytes) {
-        if (!over(offHeapBytes, heap())) {
+    private synchronized boolean isOverLimitAfterGc(long offHeapBytes) {
+        if (!isOverLimit(offHeapBytes, heap())) {
             return false;
         }
         System.gc();
-        return over(offHeapBytes + limit() / 32, heap());
+        return isOverLimit(offHeapBytes + limit() / 32, heap());
     }
 
     private long limit() {
@@ -59,7 +59,7 @@ public final class MemoryLimit {
         return limit;
     }
 
-    /// The bytes of heap in use, garbage included.
+    /// Returns the heap usage in bytes, including garbage.
     public static long heap() {
         var runtime = Runtime.getRuntime();
         return runtime.totalMemory() - runtime.freeMemory();

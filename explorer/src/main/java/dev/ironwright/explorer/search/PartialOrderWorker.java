@@ -17,11 +17,11 @@ import java.util.function.Supplier;
 /// and checked against step invariants.
 public final class PartialOrderWorker extends Worker {
 
-    private final TransitionSelector chooser;
+    private final TransitionSelector selector;
     private boolean prunes;
 
     public PartialOrderWorker(
-            TransitionSelector chooser,
+            TransitionSelector selector,
             Tables tables,
             Monitor monitor,
             VisitedSet visited,
@@ -29,20 +29,20 @@ public final class PartialOrderWorker extends Worker {
             boolean deadlock) {
         super(tables, monitor, visited, findings, deadlock);
         useWholeChannels();
-        this.chooser = chooser;
+        this.selector = selector;
         assumeUncheckedParents();
     }
 
     @Override
     public PackedLayout expand(
             Supplier<@Nullable Chunk> level, Frontier.Writer writer, BooleanSupplier proceed) {
-        chooser.refresh();
+        selector.refresh();
         return super.expand(level, writer, proceed);
     }
 
     @Override
     protected void beforeExpansion(int[] state) {
-        prunes = chooser.choose(state);
+        prunes = selector.choose(state);
     }
 
     @Override
@@ -50,16 +50,16 @@ public final class PartialOrderWorker extends Worker {
         var rows = (Bundle) moves;
         var row = rows.rowAt(move);
         int transition = rows.transition(move);
-        return prunes && !chooser.takes(row, transition)
+        return prunes && !selector.takes(row, transition)
                 ? fingerprint
-                : fingerprint + chooser.change(parents[parent], row, transition);
+                : fingerprint + selector.change(parents[parent], row, transition);
     }
 
     /// Stores an empty sleep set, because sleep sets assume that no other transitions are
     /// pruned.
     @Override
     protected long store(int candidate) {
-        var _ = chooser.settle(next);
+        var _ = selector.removeDeadPackets(next);
         return add(candidate, 0, next.state());
     }
 }

@@ -92,11 +92,11 @@ final class RowCache {
     }
 
     private int[] denseEntries(int a, int b) {
-        int known = dense.length;
-        if (a >= known) {
-            dense = Arrays.copyOf(dense, Math.max(2 * known, a + 1));
-            Arrays.fill(dense, known, dense.length, NONE);
-            words += dense.length - known;
+        int oldLength = dense.length;
+        if (a >= oldLength) {
+            dense = Arrays.copyOf(dense, Math.max(2 * oldLength, a + 1));
+            Arrays.fill(dense, oldLength, dense.length, NONE);
+            words += dense.length - oldLength;
         }
         if (b >= dense[a].length) {
             int length = (b | 3) + 1;
@@ -106,7 +106,7 @@ final class RowCache {
         return dense[a];
     }
 
-    /// Returns the index of a key's entry, or of the empty one where it belongs.
+    /// Returns the hash-table index of a key, or the free index at which to insert it.
     private int indexOf(int key) {
         var table = hashed;
         int mask = table.length - 1;

@@ -26,17 +26,17 @@ public final class RowCounts {
     private long[] bundleVisits = new long[64];
     private final List<Counted> bundles = new ArrayList<>();
     private final List<Runnable> flushes = new ArrayList<>();
-    private final long[] fresh;
-    private final long[] leftOut;
+    private final long[] newStates;
+    private final long[] pruned;
     private final List<ActionCounts> direct;
-    private long stopped;
+    private long clockBlocked;
     private Optional<ImmutableLongArray> evaluatedTuples = Optional.empty();
-    private ImmutableLongArray leftOutBefore = ImmutableLongArray.of();
+    private ImmutableLongArray prunedBefore = ImmutableLongArray.of();
 
     public RowCounts(Tables tables) {
         direct = ActionCounts.of(tables.instance());
-        fresh = new long[tables.instance().model().actions().size()];
-        leftOut = new long[tables.instance().model().claims().size()];
+        newStates = new long[tables.instance().model().actions().size()];
+        pruned = new long[tables.instance().model().claims().size()];
     }
 
     /// Counts a use of the row with this id.
@@ -87,7 +87,7 @@ public final class RowCounts {
     /// Counts a new state for the action with this index in the model, or -1 for the environment.
     public void countFresh(int action) {
         if (action >= 0) {
-            fresh[action]++;
+            newStates[action]++;
         }
     }
 
@@ -95,7 +95,7 @@ public final class RowCounts {
     void countPruned(Arrival state, Monitor monitor) {
         for (int constraint : monitor.constraints()) {
             if (monitor.breaks(constraint, state)) {
-                leftOut[constraint]++;
+                pruned[constraint]++;
             }
         }
     }
@@ -103,10 +103,10 @@ public final class RowCounts {
     /// Restores the counters from a checkpoint.
     public void restore(Counts before) {
         visits = Arrays.copyOf(before.visits().toArray(), Math.max(64, before.visits().length()));
-        Arrays.setAll(fresh, before.fresh()::get);
+        Arrays.setAll(newStates, before.fresh()::get);
         evaluatedTuples = Optional.of(before.asked());
-        leftOutBefore = before.leftOut();
-        stopped = before.stopped();
+        prunedBefore = before.leftOut();
+        clockBlocked = before.stopped();
     }
 
     /// Returns each claim's evaluation count at the checkpoint, if the search was resumed.
@@ -116,22 +116,22 @@ public final class RowCounts {
 
     /// Counts a state that is blocked only by the clock bound.
     void countClockBlocked() {
-        stopped++;
+        clockBlocked++;
     }
 
     public long stopped() {
-        return stopped;
+        return clockBlocked;
     }
 
     /// Returns the number of states that a constraint pruned since the search started or
     /// resumed.
     public long leftOut(int constraint) {
-        return leftOut[constraint];
+        return pruned[constraint];
     }
 
     /// Returns the number pruned before the checkpoint, which may overlap with later counts.
     long leftOutBefore(int constraint) {
-        return constraint < leftOutBefore.length() ? leftOutBefore.get(constraint) : 0;
+        return constraint < prunedBefore.length() ? prunedBefore.get(constraint) : 0;
     }
 
     public long visits(int row) {
@@ -139,6 +139,6 @@ public final class RowCounts {
     }
 
     public long fresh(int action) {
-        return fresh[action];
+        return newStates[action];
     }
 }

@@ -60,7 +60,7 @@ final class RowIndex {
         /// @param bits the width of the key, or -1 if it is too wide
         Part(List<RowLookup> sources, List<Word> words, int bits) {
             this.sources = sources.toArray(RowLookup[]::new);
-            word = words.isEmpty() ? 0 : words.getFirst().place;
+            word = words.isEmpty() ? 0 : words.getFirst().wordIndex;
             mask = words.isEmpty() ? 0 : words.getFirst().mask;
             others = words.stream().skip(1).toArray(Word[]::new);
             bundles = new Counted[bits < 0 ? 0 : 1 << bits];
@@ -69,7 +69,9 @@ final class RowIndex {
         int key(Chunk chunk, int index) {
             int key = (int) Long.compress(chunk.word(index, word), mask);
             for (var each : others) {
-                key |= (int) Long.compress(chunk.word(index, each.place), each.mask) << each.shift;
+                key |=
+                        (int) Long.compress(chunk.word(index, each.wordIndex), each.mask)
+                                << each.shift;
             }
             return key;
         }
@@ -77,7 +79,7 @@ final class RowIndex {
 
     /// The bits of one 64-bit word of a packed state that belong to a lookup key, and their
     /// offset in the key.
-    private record Word(int place, long mask, int shift) {}
+    private record Word(int wordIndex, long mask, int shift) {}
 
     /// @param deliveries null if packets cannot be represented as bits
     /// @param forBits whether states can be in bit form, so that no key may contain a channel
@@ -120,34 +122,36 @@ final class RowIndex {
         return !needsIds;
     }
 
-    /// With masks, all deliveries form one part, which holds only the first of their sources.
+    /// Groups consecutive row sources into parts whose combined key fits the maximum width. If
+    /// packet masks are used, all deliveries form one part, represented by their first source.
     private Part[] parts(RowLookup[] sources) {
         var all = new ArrayList<Part>();
-        var together = new ArrayList<RowLookup>();
+        var group = new ArrayList<RowLookup>();
         var keySlots = new BitSet();
         boolean afterDelivery = false;
         for (var source : sources) {
             var delivery = usesMasks ? source.delivery() : null;
             boolean wide = delivery != null || isWide(source);
-            if (wide || bits(keySlots) + moreBits(source, keySlots) > maxKeyBits) {
-                addPart(together, keySlots, all);
+            if (wide || bits(keySlots) + additionalBits(source, keySlots) > maxKeyBits) {
+                addPart(group, keySlots, all);
             }
             if (delivery != null) {
                 Objects.requireNonNull(deliveries).register(delivery);
             }
             if (!wide) {
-                together.add(source);
+                group.add(source);
                 slots(source).forEach(keySlots::set);
             } else if (delivery == null || !afterDelivery) {
                 all.add(new Part(List.of(source), List.of(), -1));
             }
             afterDelivery = delivery != null;
         }
-        addPart(together, keySlots, all);
+        addPart(group, keySlots, all);
         return all.toArray(Part[]::new);
     }
 
-    /// Adds a part for the sources, if there are any, and clears them and their key slots.
+    /// Adds a part for the collected sources, if there are any, and then clears `sources` and
+    /// `keySlots` for the next part.
     private void addPart(List<RowLookup> sources, BitSet keySlots, List<Part> into) {
         if (!sources.isEmpty()) {
             into.add(new Part(sources, words(keySlots), bits(keySlots)));
@@ -158,7 +162,7 @@ final class RowIndex {
 
     private boolean isWide(RowLookup source) {
         return forBits && (source.delivery() != null || source.readsInbox())
-                || moreBits(source, new BitSet()) > maxKeyBits;
+                || additionalBits(source, new BitSet()) > maxKeyBits;
     }
 
     private int bits(BitSet keySlots) {
@@ -166,7 +170,7 @@ final class RowIndex {
     }
 
     /// Returns the number of key bits that a source needs in addition to the given slots.
-    private int moreBits(RowLookup source, BitSet keySlots) {
+    private int additionalBits(RowLookup source, BitSet keySlots) {
         return slots(source).filter(slot -> !keySlots.get(slot)).map(layout::bits).sum();
     }
 
@@ -221,8 +225,8 @@ final class RowIndex {
     }
 
     private Counted bundle(Part part, int key, int[] state) {
-        var known = part.bundles[key];
-        return known == null ? newBundle(part, key, state) : known;
+        var cached = part.bundles[key];
+        return cached == null ? newBundle(part, key, state) : cached;
     }
 
     private Counted newBundle(Part part, int key, int[] state) {

@@ -119,8 +119,9 @@ final class RowLookup {
         }
     }
 
-    /// Caches only rows that the tables have seen again, because they evict the others. Inboxes
-    /// with a mask are few.
+    /// Handles a cache miss by looking up the row in the tables. The row is cached only if it
+    /// has been reused, because the tables may evict other rows. Inbox rows that are keyed by
+    /// a packet mask are always cached, because there are few of them.
     @SuppressWarnings("ReferenceEquality")
     private void addUncached(RowCache cache, int[] state, int key, EnabledMoves into) {
         var row =

@@ -9,7 +9,7 @@ public interface StateSink {
     }
 
     /// Adds a state and returns its number.
-    long add(long fingerprint, long asleep, int[] state, int slotsInUse);
+    long add(long fingerprint, long sleepSet, int[] state, int slotsInUse);
 
     /// Records the predecessor of the most recently added state.
     ///

@@ -32,7 +32,7 @@ public final class Stepper {
         rows = new Row[tables.rowsAtMost()];
     }
 
-    /// The initial states, in a fixed order.
+    /// Returns the distinct initial states, in a deterministic order.
     public List<GlobalState> initial() {
         return tables.initial().stream()
                 .map(ImmutableIntArray::copyOf)
@@ -41,14 +41,14 @@ public final class Stepper {
                 .toList();
     }
 
-    /// Every step that is enabled in this state, in a fixed order.
+    /// Returns every transition that is enabled in this state, in a deterministic order.
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException when a step of the model fails
     public List<Trace.Transition> successors(GlobalState state) {
         var ids = values.idsOf(state);
-        int n = tables.rowsOf(ids, rows);
+        int rowCount = tables.rowsOf(ids, rows);
         var successors = new ArrayList<Trace.Transition>();
-        for (int r = 0; r < n; r++) {
+        for (int r = 0; r < rowCount; r++) {
             for (int t = 0; t < rows[r].size(); t++) {
                 var after = new Arrival(tables.width());
                 tables.apply(ids, rows[r], t, after);
@@ -59,7 +59,7 @@ public final class Stepper {
         return successors;
     }
 
-    /// Every action that is not enabled in this state, with its reason.
+    /// Returns every action that is disabled in this state, with the reason.
     public List<Disabled> disabled(GlobalState state) {
         return new Explanations(tables).disabled(values.idsOf(state));
     }

@@ -40,12 +40,12 @@ public final class SymmetryWorker extends Worker {
         }
 
         /// Exact keys must be recomputed after a resume, whereas fingerprints are stable.
-        long currentKey(int[] kept, long saved, Tables tables) {
-            return view.isEmpty() ? saved : exactKey(kept, tables);
+        long currentKey(int[] representative, long saved, Tables tables) {
+            return view.isEmpty() ? saved : exactKey(representative, tables);
         }
 
-        private long exactKey(int[] kept, Tables tables) {
-            view.orElseThrow().begin(kept, tables.slots());
+        private long exactKey(int[] representative, Tables tables) {
+            view.orElseThrow().begin(representative, tables.slots());
             return view.orElseThrow().word();
         }
 
@@ -63,9 +63,9 @@ public final class SymmetryWorker extends Worker {
     }
 
     @Override
-    protected long successor(int parent, Moves moves, int move, long word) {
+    protected long successor(int parent, Moves moves, int move, long parentKey) {
         tables.apply(parents[parent], moves, move, next);
-        return next.changes() == 0 ? word : classes.key(next.state(), tables);
+        return next.changes() == 0 ? parentKey : classes.key(next.state(), tables);
     }
 
     /// Stores an empty sleep set, because canonicalization renames the hosts.

@@ -59,17 +59,17 @@ final class TableSuccessors implements SuccessorFinder {
     public void begin(Chunk chunk) {
         var all = lookups();
         var masks = hasPacketBits() ? deliveries : null;
-        var known = index != null && index.supports(chunk.layout(), masks) ? index : null;
+        var reusable = index != null && index.supports(chunk.layout(), masks) ? index : null;
         indexed =
                 chunk.values() == null
-                        && (known != null
+                        && (reusable != null
                                 || mayHaveBits
                                 || chunk.size()
                                         >= tables.optimizations().threshold(MIN_INDEXED_CHUNK, 1));
         if (indexed) {
             index =
-                    known != null
-                            ? known
+                    reusable != null
+                            ? reusable
                             : new RowIndex(
                                     tables, all, chunk.layout(), rowCounts, masks, mayHaveBits);
         }
@@ -93,7 +93,7 @@ final class TableSuccessors implements SuccessorFinder {
     }
 
     @Override
-    public boolean find(Chunk chunk, int at, int[] state, EnabledMoves into) {
+    public boolean find(Chunk chunk, int stateIndex, int[] state, EnabledMoves into) {
         if (!asBits) {
             tables.toIds(state);
         } else if (!tables.packetBits().isBits(state)) {
@@ -101,7 +101,7 @@ final class TableSuccessors implements SuccessorFinder {
             tables.packetBits().toBits(state, inFlight);
         }
         if (indexed) {
-            Objects.requireNonNull(index).find(chunk, at, state, into);
+            Objects.requireNonNull(index).find(chunk, stateIndex, state, into);
             if (asBits && !tables.packetNumbers().allHaveBits()) {
                 tables.toIds(state); // A transition may send a packet that has no bit.
             }
@@ -110,7 +110,7 @@ final class TableSuccessors implements SuccessorFinder {
         var stored = chunk.values();
         for (int i = 0; stored != null && i < stored.slots(); i++) {
             state[stored.slot(i)] =
-                    DirectValues.intern(tables, stored.slot(i), stored.value(at, i));
+                    DirectValues.intern(tables, stored.slot(i), stored.value(stateIndex, i));
         }
         find(state, into);
         return true;

@@ -39,10 +39,10 @@ public class Worker {
     private final Monitor tableMonitor;
     private final VisitedSet visited;
     private final Findings findings;
-    private final SleepSets commuting;
+    private final SleepSets sleepSets;
     private final PacketBits bits;
     private final EnabledMoves enabled = new EnabledMoves();
-    private TableSuccessors cached;
+    private TableSuccessors tableSuccessors;
     private SuccessorFinder successors;
     private Monitor monitor;
     final int[][] parents;
@@ -53,7 +53,7 @@ public class Worker {
 
     /// Receives new states. Must be set before the first expansion.
     @SuppressWarnings("NullAway.Init")
-    private StateSink out;
+    private StateSink sink;
 
     /// True if this monitor has already checked every state that is expanded.
     private boolean parentsChecked = true;
@@ -64,43 +64,43 @@ public class Worker {
     private final AtomicLong generated = new AtomicLong();
     private final AtomicLong distinct = new AtomicLong();
     private final AtomicLong expanded = new AtomicLong();
-    private final boolean deadlock;
+    private final boolean checksDeadlock;
     private final boolean watchesSteps;
-    private final boolean commutes;
+    private final boolean usesSleepSets;
 
     public Worker(
             Tables tables,
             Monitor monitor,
             VisitedSet visited,
             Findings findings,
-            boolean deadlock) {
+            boolean checksDeadlock) {
         this.tables = tables;
         this.monitor = monitor;
         this.visited = visited;
         this.findings = findings;
-        this.deadlock = deadlock;
-        commuting = new SleepSets(tables);
+        this.checksDeadlock = checksDeadlock;
+        sleepSets = new SleepSets(tables);
         bits = tables.packetBits();
         watchesSteps = monitor.watchesSteps();
-        commutes = commuting.possible() && !monitor.constrains();
+        usesSleepSets = sleepSets.possible() && !monitor.constrains();
         parents = new int[Math.clamp(PARENT_IDS / tables.width(), 1, PARENTS)][tables.width()];
         numbers = new long[parents.length];
         next = new Arrival(tables.width());
         rowCounts = new RowCounts(tables);
         tableMonitor = monitor;
-        cached = new TableSuccessors(tables, rowCounts, true);
-        successors = cached;
+        tableSuccessors = new TableSuccessors(tables, rowCounts, true);
+        successors = tableSuccessors;
     }
 
     /// Looks up deliveries by channel content, which gives the rows of [Tables#rowsOf].
     final void useWholeChannels() {
-        cached = new TableSuccessors(tables, rowCounts, false);
-        successors = cached;
+        tableSuccessors = new TableSuccessors(tables, rowCounts, false);
+        successors = tableSuccessors;
     }
 
     /// Returns true if the network and the packets so far allow states in bit form.
     public final boolean supportsBits() {
-        return cached.hasPacketBits();
+        return tableSuccessors.hasPacketBits();
     }
 
     /// Stores states in the form of [PacketBits] from now on, while
@@ -110,10 +110,11 @@ public class Worker {
         Arrays.setAll(parents, _ -> new int[width]);
         next = new Arrival(width);
         mayHaveBits = true;
-        cached.allowBits();
+        tableSuccessors.allowBits();
     }
 
-    /// Returns the number of slots in use, in either form of a state.
+    /// Returns the number of state-vector slots in use, whether packets are stored as channel
+    /// ids or as bits.
     private int slots() {
         return mayHaveBits ? Math.max(tables.slots(), bits.slots()) : tables.slots();
     }
@@ -122,11 +123,13 @@ public class Worker {
     public final void evaluateDirectly(int[] slots, DirectPolicy policy) {
         assumeUncheckedParents();
         if (slots.length == 0) {
-            successors = cached;
+            successors = tableSuccessors;
             monitor = tableMonitor;
         } else {
             var values = new DirectValues(tables, policy, slots);
-            successors = new DirectSuccessors(tables, policy, values, cached, rowCounts.direct());
+            successors =
+                    new DirectSuccessors(
+                            tables, policy, values, tableSuccessors, rowCounts.direct());
             monitor = tableMonitor.direct(values);
         }
     }
@@ -137,7 +140,7 @@ public class Worker {
     /// @return a layout for the next level
     public PackedLayout expand(
             Supplier<@Nullable Chunk> level, Frontier.Writer writer, BooleanSupplier proceed) {
-        out = successors.sink(writer);
+        sink = successors.sink(writer);
         for (var chunk = level.get(); chunk != null; chunk = level.get()) {
             expand(chunk);
             writer.recycle(chunk);
@@ -152,14 +155,14 @@ public class Worker {
     ///
     /// @param state its vector; trailing zero slots may be omitted
     public void expand(int[] state, long fingerprint, long number, StateSink into) {
-        out = into;
+        sink = into;
         int parent = parentCount++;
         System.arraycopy(state, 0, parents[parent], 0, state.length);
         Arrays.fill(parents[parent], state.length, parents[parent].length, 0);
         numbers[parent] = number;
         enabled.clear();
         try {
-            cached.find(parents[parent], enabled);
+            tableSuccessors.find(parents[parent], enabled);
             generateSuccessors(parent, fingerprint, 0);
         } catch (MistakeException e) {
             failed(e, parent, -1);
@@ -172,7 +175,7 @@ public class Worker {
 
     /// Sets the sink for the new states that [#expand(Chunk)] finds.
     public final void writeTo(StateSink sink) {
-        out = sink;
+        this.sink = sink;
     }
 
     /// Expands all states of a chunk.
@@ -210,10 +213,10 @@ public class Worker {
         return RowInputs.match(tables, parents[parentCount - 1], enabled);
     }
 
-    private void generateSuccessors(int parent, long fingerprint, long asleep) {
+    private void generateSuccessors(int parent, long fingerprint, long sleepingHosts) {
         var state = parents[parent];
         beforeExpansion(state);
-        long own = currentKey(parent, fingerprint);
+        long parentKey = currentKey(parent, fingerprint);
         if (watchesSteps) {
             next.fixPredecessor(true);
             try {
@@ -225,10 +228,10 @@ public class Worker {
         int ordinal = 0;
         for (int i = 0; i < enabled.count(); i++) {
             var moves = enabled.get(i);
-            collect(parent, moves, ordinal, own, asleep);
+            collect(parent, moves, ordinal, parentKey, sleepingHosts);
             ordinal += moves.size();
         }
-        if (deadlock && !enabled.progresses() && !monitor.isFinal(state)) {
+        if (checksDeadlock && !enabled.progresses() && !monitor.isFinal(state)) {
             if (tables.hasEnvironment() && tables.waitsForClocks(successors.interned(state))) {
                 rowCounts.countClockBlocked();
             } else {
@@ -245,16 +248,18 @@ public class Worker {
     /// Called before the successors of a state are generated.
     protected void beforeExpansion(int[] state) {}
 
-    /// Adds the successors of a bundle's moves to the candidates.
-    private void collect(int parent, Moves rows, int ordinal, long fingerprint, long asleep) {
+    /// Adds the successor fingerprints of a group of moves to the batch of candidates,
+    /// skipping moves in the sleep set and moves that change nothing.
+    private void collect(
+            int parent, Moves rows, int ordinal, long fingerprint, long sleepingHosts) {
         int moves = rows.moves();
         candidates.reserve(moves);
         long origin = Candidates.origin(parent, ordinal);
         for (int move = 0; move < moves; move++) {
-            if (!rows.sleeps(move, asleep)) {
-                long found = successor(parent, rows, move, fingerprint);
-                if (found != fingerprint) {
-                    candidates.add(found, rows, origin, move);
+            if (!rows.sleeps(move, sleepingHosts)) {
+                long successorKey = successor(parent, rows, move, fingerprint);
+                if (successorKey != fingerprint) {
+                    candidates.add(successorKey, rows, origin, move);
                 }
             }
         }
@@ -263,38 +268,38 @@ public class Worker {
     /// Returns the successor's fingerprint, or the parent's if the move changes nothing or is
     /// pruned.
     protected long successor(int parent, Moves moves, int move, long fingerprint) {
-        long found = fingerprint + moves.change(move);
+        long successorKey = fingerprint + moves.change(move);
         if (!moves.isOpen(move)) {
-            return found;
+            return successorKey;
         }
         int packet = moves.onlyPacket(move);
         if (packet >= 0 && bits.isBits(parents[parent])) {
-            return found + bits.changeBySending(parents[parent], packet);
+            return successorKey + bits.changeBySending(parents[parent], packet);
         }
         var rows = (Bundle) moves;
-        return found
+        return successorKey
                 + tables.changeBeyond(parents[parent], rows.rowAt(move), rows.transition(move));
     }
 
     private void checkSteps(int parent) {
         int context = monitor.stepContext(parents[parent]);
-        boolean atRest = monitor.allowsStuttering(context, parents[parent]);
-        var right =
-                atRest && context != Monitor.NONE
+        boolean stutteringAllowed = monitor.allowsStuttering(context, parents[parent]);
+        var passed =
+                stutteringAllowed && context != Monitor.NONE
                         ? monitor.rightEvents(context)
                         : Monitor.NO_EVENTS;
         int ordinal = 0;
         for (int i = 0; i < enabled.count(); i++) {
             var moves = enabled.get(i);
-            if (!atRest && moves instanceof Bundle bundle) {
+            if (!stutteringAllowed && moves instanceof Bundle bundle) {
                 checkAllSteps(parent, bundle, ordinal);
             } else {
                 for (int move = 0; move < moves.moves(); move++) {
                     int bit = moves.event(move) + 1;
                     if (bit == 0
-                            || bit >>> 6 >= right.length
-                            || (right[bit >>> 6] >>> bit & 1) == 0) {
-                        checkMove(parent, context, atRest, moves, move, ordinal);
+                            || bit >>> 6 >= passed.length
+                            || (passed[bit >>> 6] >>> bit & 1) == 0) {
+                        checkMove(parent, context, stutteringAllowed, moves, move, ordinal);
                     }
                 }
             }
@@ -313,18 +318,20 @@ public class Worker {
     }
 
     private void checkMove(
-            int parent, int context, boolean atRest, Moves moves, int move, int first) {
+            int parent, int context, boolean stutteringAllowed, Moves moves, int move, int first) {
         tables.apply(parents[parent], moves, move, next);
-        boolean right = checkStep(parent, first + moves.ordinalAt(move), atRest);
-        if (right && context != Monitor.NONE && moves.event(move) >= 0) {
+        boolean passed = checkStep(parent, first + moves.ordinalAt(move), stutteringAllowed);
+        if (passed && context != Monitor.NONE && moves.event(move) >= 0) {
             monitor.right(context, moves.event(move));
         }
     }
 
-    /// Returns false if the step to [#next] violates a claim or its evaluation fails.
-    private boolean checkStep(int parent, int ordinal, boolean fromRest) {
+    /// Checks the step claims on the transition to [#next]. Returns false if it violates a
+    /// claim or the evaluation fails.
+    private boolean checkStep(int parent, int ordinal, boolean stutteringAllowed) {
         try {
-            int claim = fromRest ? monitor.changeViolation(next) : monitor.stepViolation(next);
+            int claim =
+                    stutteringAllowed ? monitor.changeViolation(next) : monitor.stepViolation(next);
             if (claim != Monitor.NONE) {
                 findings.broken(claim, monitor, next, numbers[parent], ordinal);
             }
@@ -339,6 +346,7 @@ public class Worker {
         findings.failed(new Findings.Failure(thrown.mistake(), numbers[parent], ordinal));
     }
 
+    /// Adds the batch of candidates to the visited set, and stores and checks the new ones.
     private void flush() {
         var batch = candidates.batch();
         try {
@@ -390,7 +398,7 @@ public class Worker {
 
     /// Counts a state that a constraint prunes.
     protected void countPruned(int candidate) {
-        if (out.isFirst(candidates.batch().fingerprint(candidate))) {
+        if (sink.isFirst(candidates.batch().fingerprint(candidate))) {
             rowCounts.countPruned(next, monitor);
         }
     }
@@ -401,17 +409,17 @@ public class Worker {
     }
 
     /// Adds the new state, or its representative, to the next level.
-    final long add(int candidate, long asleep, int[] state) {
+    final long add(int candidate, long sleepingHosts, int[] state) {
         long fingerprint = candidates.batch().fingerprint(candidate);
-        long number = out.add(fingerprint, asleep, state, slots());
-        out.reachedFrom(numbers[candidates.parent(candidate)], candidates.ordinal(candidate));
+        long number = sink.add(fingerprint, sleepingHosts, state, slots());
+        sink.reachedFrom(numbers[candidates.parent(candidate)], candidates.ordinal(candidate));
         return number;
     }
 
     /// Returns the sleep set of the new state.
     protected final long sleepSet(int candidate) {
-        return commutes && candidates.moves(candidate) instanceof Bundle rows
-                ? commuting.asleep(rows.rowAt(candidates.move(candidate)), next)
+        return usesSleepSets && candidates.moves(candidate) instanceof Bundle rows
+                ? sleepSets.asleep(rows.rowAt(candidates.move(candidate)), next)
                 : 0;
     }
 

@@ -24,7 +24,7 @@ public final class WorkerPool implements AutoCloseable {
     private final Runnable onTermination;
 
     /// The number of unfinished tasks, plus one until the pool is closed.
-    private final AtomicInteger busy = new AtomicInteger(1);
+    private final AtomicInteger unfinished = new AtomicInteger(1);
 
     /// @param onTermination runs once the pool is closed and all tasks have finished; never runs if a
     ///   step hangs
@@ -40,14 +40,14 @@ public final class WorkerPool implements AutoCloseable {
 
     public <T> CompletableFuture<T> start(Callable<T> task) {
         var done = new CompletableFuture<T>();
-        busy.incrementAndGet();
+        unfinished.incrementAndGet();
         threads.execute(() -> {
             try {
                 done.complete(task.call());
             } catch (Throwable thrown) {
                 done.completeExceptionally(thrown);
             } finally {
-                leave();
+                taskFinished();
             }
         });
         return done;
@@ -76,8 +76,8 @@ public final class WorkerPool implements AutoCloseable {
         }
     }
 
-    private void leave() {
-        if (busy.decrementAndGet() == 0) {
+    private void taskFinished() {
+        if (unfinished.decrementAndGet() == 0) {
             onTermination.run();
         }
     }
@@ -120,6 +120,6 @@ public final class WorkerPool implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdown();
-        leave();
+        taskFinished();
     }
 }

@@ -32,11 +32,12 @@ public record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers)
     /// lower bound.
     @Override
     public Edge.LeftOut leftOut(int constraint) {
-        long now = workers.stream().mapToLong(w -> w.counts().leftOut(constraint)).sum();
+        long current = workers.stream().mapToLong(w -> w.counts().leftOut(constraint)).sum();
         var first = workers.getFirst().counts();
         long before = first.leftOutBefore(constraint);
         var name = tables.instance().model().claims().get(constraint).name();
-        return new Edge.LeftOut(name, Math.max(now, before), first.evaluatedTuples().isPresent());
+        return new Edge.LeftOut(
+                name, Math.max(current, before), first.evaluatedTuples().isPresent());
     }
 
     @Override
@@ -68,13 +69,13 @@ public record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers)
         for (var counts : direct()) {
             enabled[counts.type()] += counts.transitions();
             counts.skips()
-                    .forEach((why, times) ->
-                            skipped.get(counts.type()).merge(why, times, Long::sum));
+                    .forEach((reason, times) ->
+                            skipped.get(counts.type()).merge(reason, times, Long::sum));
         }
         var coverage = new ArrayList<Coverage.ActionCoverage>();
         for (int action = 0; action < types.size(); action++) {
-            int place = action;
-            long fresh = workers.stream().mapToLong(w -> w.counts().fresh(place)).sum();
+            int actionIndex = action;
+            long fresh = workers.stream().mapToLong(w -> w.counts().fresh(actionIndex)).sum();
             coverage.add(
                     new Coverage.ActionCoverage(
                             types.get(action).name(), enabled[action], fresh, skipped.get(action)));
@@ -87,14 +88,14 @@ public record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers)
         var tuples = evaluatedTuples();
         var premises = monitor.premises();
         // Checkpoints do not store premise counts.
-        boolean whole = workers.getFirst().counts().evaluatedTuples().isEmpty();
+        boolean neverResumed = workers.getFirst().counts().evaluatedTuples().isEmpty();
         var coverage = new ArrayList<Coverage.ClaimCoverage>();
         for (int claim = 0; claim < claims.size(); claim++) {
             coverage.add(
                     new Coverage.ClaimCoverage(
                             claims.get(claim).name(),
                             tuples.get(claim),
-                            whole ? premises.get(claim) : Map.of(),
+                            neverResumed ? premises.get(claim) : Map.of(),
                             claims.get(claim).components().stream().anyMatch(this::hidesCopies)));
         }
         return coverage;
@@ -108,11 +109,11 @@ public record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers)
     /// Returns the number of tuples evaluated for each claim. After a resume this is a lower
     /// bound, because some tuples are evaluated again.
     public ImmutableLongArray evaluatedTuples() {
-        var now = monitor.tuples();
+        var current = monitor.tuples();
         var before = workers.getFirst().counts().evaluatedTuples().orElse(ImmutableLongArray.of());
         for (int claim = 0; claim < before.length(); claim++) {
-            now[claim] = Math.max(now[claim], before.get(claim));
+            current[claim] = Math.max(current[claim], before.get(claim));
         }
-        return ImmutableLongArray.copyOf(now);
+        return ImmutableLongArray.copyOf(current);
     }
 }

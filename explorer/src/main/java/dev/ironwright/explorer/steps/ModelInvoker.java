@@ -54,7 +54,7 @@ public final class ModelInvoker {
         } catch (MistakeException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
-            throw new MistakeException(threw(action, site(action, state, at), e), e);
+            throw new MistakeException(stepError(action, site(action, state, at), e), e);
         } finally {
             watch.leave();
         }
@@ -62,8 +62,10 @@ public final class ModelInvoker {
 
     /// Applies the step constraints to the result of an action.
     public Outcome<?> applyStepConstraints(
-            Action<?> action, Object state, Object read, Local at, Outcome<?> answer) {
-        return constrained ? applyStepConstraints(runner, action, state, read, at, answer) : answer;
+            Action<?> action, Object state, Object read, Local at, Outcome<?> outcome) {
+        return constrained
+                ? applyStepConstraints(runner, action, state, read, at, outcome)
+                : outcome;
     }
 
     /// Applies only the step constraints of the given runner to the result of an action.
@@ -73,23 +75,26 @@ public final class ModelInvoker {
             Object state,
             Object read,
             Local at,
-            Outcome<?> answer) {
+            Outcome<?> outcome) {
         var watch = watch();
         watch.enter(new Watch.StepCall(true, action, state, at));
         return run(
                 watch,
-                () -> constraints.applyStepConstraints(action, state, read, at, answer),
-                thrown -> threw(action, site(action, state, at), thrown));
+                () -> constraints.applyStepConstraints(action, state, read, at, outcome),
+                thrown -> stepError(action, site(action, state, at), thrown));
     }
 
     /// Runs model code other than a step, with the same timeout.
     ///
-    /// @param mistaken converts an exception into a model error
+    /// @param toMistake converts an exception into a model error
     public <T> T invoke(
-            Class<?> type, String method, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
+            Class<?> type,
+            String method,
+            Supplier<T> code,
+            Function<Throwable, Mistake> toMistake) {
         var watch = watch();
         watch.enter(type, method);
-        return run(watch, code, mistaken);
+        return run(watch, code, toMistake);
     }
 
     /// @deprecated use [#invoke(Action, Object, Object, Local)]
@@ -103,46 +108,51 @@ public final class ModelInvoker {
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
     public <T> T ask(
-            Class<?> type, String method, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
-        return invoke(type, method, code, mistaken);
+            Class<?> type,
+            String method,
+            Supplier<T> code,
+            Function<Throwable, Mistake> toMistake) {
+        return invoke(type, method, code, toMistake);
     }
 
     /// @deprecated use [#applyStepConstraints]
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
     public Outcome<?> taken(
-            Action<?> action, Object state, Object read, Local at, Outcome<?> answer) {
-        return applyStepConstraints(action, state, read, at, answer);
+            Action<?> action, Object state, Object read, Local at, Outcome<?> outcome) {
+        return applyStepConstraints(action, state, read, at, outcome);
     }
 
     private static <T> T run(
-            Watch entered, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
+            Watch watch, Supplier<T> code, Function<Throwable, Mistake> toMistake) {
         try {
             return code.get();
         } catch (MistakeException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
-            throw new MistakeException(mistaken.apply(e), e);
+            throw new MistakeException(toMistake.apply(e), e);
         } finally {
-            entered.leave();
+            watch.leave();
         }
     }
 
-    /// True when the ghost variables look at a step.
+    /// Returns true if the ghost variables observe the step.
     public boolean sees(Ghost<?> ghost, Step.Taken step) {
-        return observe(ghost, "sees", step, () -> ghost.sees(asSeen(step)));
+        return observe(ghost, "sees", step, () -> ghost.sees(toHostStep(step)));
     }
 
-    /// What the ghost variables make of a step.
+    /// Returns the ghost variables after a step.
     public Object observe(Ghost<?> ghost, Step.Taken step) {
         return observe(
                 ghost,
                 "after",
                 step,
-                () -> Objects.requireNonNull(ghost.after(asSeen(step)), "`after` returned null"));
+                () ->
+                        Objects.requireNonNull(
+                                ghost.after(toHostStep(step)), "`after` returned null"));
     }
 
-    private static Ghost.HostStep asSeen(Step.Taken step) {
+    private static Ghost.HostStep toHostStep(Step.Taken step) {
         return new Ghost.HostStep(step.host(), step.action(), step.received(), step.sent());
     }
 
@@ -166,7 +176,9 @@ public final class ModelInvoker {
                                                 + " variables do not track.")));
     }
 
-    private Mistake threw(Action<?> action, Mistake.Site at, Throwable thrown) {
+    /// Returns the error for an exception from an action, located at the innermost stack frame
+    /// that belongs to the model.
+    private Mistake stepError(Action<?> action, Mistake.Site at, Throwable thrown) {
         int line = 0;
         var type = at.type();
         for (var frame : thrown.getStackTrace()) {
@@ -176,7 +188,7 @@ public final class ModelInvoker {
                 break;
             }
         }
-        var usual =
+        var usualCause =
                 thrown instanceof StackOverflowError
                         ? "Check for infinite recursion."
                         : UsualCause.of(
@@ -191,11 +203,11 @@ public final class ModelInvoker {
                                 thrown.getClass().getSimpleName(),
                                 labels.of(action),
                                 StepMistakes.detail(thrown)),
-                usual);
+                usualCause);
     }
 
-    /// The mistake in code of the model that is neither a step nor a claim, such as `equals`; empty
-    /// when the model had no part in it.
+    /// Converts an exception from model code other than a step or claim, such as `equals`,
+    /// into a model error. Returns empty if no model code is in the stack trace.
     public Optional<Mistake> stray(Throwable thrown) {
         return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
                 .flatMap(each -> Arrays.stream(each.getStackTrace()))
@@ -233,7 +245,7 @@ public final class ModelInvoker {
         return site(action, state, actor);
     }
 
-    /// The site of a mistake in a step of this action.
+    /// Returns the site of an error in a step of this action on the named host.
     public Mistake.Site site(Action<?> action, Object state, String host) {
         return new Mistake.Site(
                 action.getClass().getName(),
@@ -243,7 +255,8 @@ public final class ModelInvoker {
                 Optional.of(host + " = " + state));
     }
 
-    /// The step that has been running for longer than this, as a mistake.
+    /// Returns an error for a call that has been running for longer than the given time, if
+    /// any.
     public Optional<Mistake> hanging(long nanos) {
         return watchdog.hangingCall(nanos).map(call -> hangError(call, nanos));
     }

@@ -19,9 +19,9 @@ public final class StepMistakes {
 
     private StepMistakes() {}
 
-    /// An action over the shared variables alone has no host that could send.
+    /// Verifies that an action without a host neither sends packets nor uses `write`.
     ///
-    /// @throws MistakeException when it sends or writes
+    /// @throws MistakeException if the move does either
     public static void checkShared(BoundAction action, Move<?> move) {
         if (!move.sent().isEmpty() || move.shared().isPresent()) {
             throw Mistake.malformed(
@@ -44,12 +44,13 @@ public final class StepMistakes {
     }
 
     /// Returns the error for a step that is not a function of its input.
-    public static MistakeException unstable(Mistake.Site step, Outcome<?> first, Outcome<?> again) {
+    public static MistakeException unstable(
+            Mistake.Site step, Outcome<?> first, Outcome<?> second) {
         return new Mistake(
                         Mistake.Kind.UNSTABLE,
                         step,
                         "a step returned different results for the same input: first %s, then %s"
-                                .formatted(describe(first), describe(again)),
+                                .formatted(describe(first), describe(second)),
                         "The step may depend on the system time, randomness, a static"
                                 + " variable or hash iteration order. Make it depend only on its"
                                 + " arguments.")

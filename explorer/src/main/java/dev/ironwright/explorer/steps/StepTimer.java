@@ -12,47 +12,48 @@ import java.util.function.Predicate;
 /// system sleep or a breakpoint does not cause a timeout.
 final class StepTimer {
 
-    /// Above this between two looks, something held the one who looks as well.
-    private static final long LONGEST_LOOK = 1_000_000_000;
+    /// The most that one interval between polls can count. A longer gap means that the whole
+    /// process was stopped.
+    private static final long MAX_POLL_INTERVAL = 1_000_000_000;
 
     private final LongSupplier nanoTime;
-    private final Predicate<Thread> held;
-    private @Nullable Object code;
-    private long looked;
-    private long ran;
+    private final Predicate<Thread> suspended;
+    private @Nullable Object currentCall;
+    private long lastPollNanos;
+    private long elapsedNanos;
 
     StepTimer() {
-        this(System::nanoTime, StepTimer::isHeld);
+        this(System::nanoTime, StepTimer::isSuspended);
     }
 
-    /// @param held whether a debugger holds a thread
-    StepTimer(LongSupplier nanoTime, Predicate<Thread> held) {
+    /// @param suspended tests whether a debugger has suspended a thread
+    StepTimer(LongSupplier nanoTime, Predicate<Thread> suspended) {
         this.nanoTime = nanoTime;
-        this.held = held;
+        this.suspended = suspended;
     }
 
-    private static boolean isHeld(Thread thread) {
+    private static boolean isSuspended(Thread thread) {
         var info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.threadId());
         return info != null && info.isSuspended();
     }
 
-    /// Looks: true when the code has been running for longer than this.
+    /// Polls the timer, and returns true if the call has been running for at least `nanos`.
     ///
-    /// @param running what runs now, another object each time that code of the model is run
-    /// @param thread where it runs
-    @SuppressWarnings("ReferenceEquality") // two runs of the same code are equal
-    synchronized boolean hasExceeded(Object running, Thread thread, long nanos) {
+    /// @param call identifies the current call; a different object restarts the timer
+    /// @param thread the thread that executes the call
+    @SuppressWarnings("ReferenceEquality") // Two separate calls can be equal.
+    synchronized boolean hasExceeded(Object call, Thread thread, long nanos) {
         long now = nanoTime.getAsLong();
-        if (running == code) {
-            ran += Math.min(now - looked, LONGEST_LOOK);
+        if (call == currentCall) {
+            elapsedNanos += Math.min(now - lastPollNanos, MAX_POLL_INTERVAL);
         } else {
-            code = running;
-            ran = 0;
+            currentCall = call;
+            elapsedNanos = 0;
         }
-        looked = now;
-        if (ran >= nanos && held.test(thread)) {
-            ran = 0;
+        lastPollNanos = now;
+        if (elapsedNanos >= nanos && suspended.test(thread)) {
+            elapsedNanos = 0;
         }
-        return ran >= nanos;
+        return elapsedNanos >= nanos;
     }
 }

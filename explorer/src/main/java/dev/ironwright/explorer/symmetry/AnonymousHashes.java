@@ -15,13 +15,14 @@ import java.util.List;
 /// hosts and values. They guide the choice of a canonical state.
 final class AnonymousHashes {
 
-    private static final VarHandle FACES = MethodHandles.arrayElementVarHandle(Face[].class);
+    private static final VarHandle SIGNATURES =
+            MethodHandles.arrayElementVarHandle(Signature[].class);
     private static final long BLANK = 0x626C616E6BL;
     private static final long MARKED = 0x6D61726B6564L;
 
     private final Tables tables;
     private final InterchangeableValues interchangeable;
-    private volatile Face[][] faces = new Face[0][];
+    private volatile Signature[][] signatures = new Signature[0][];
 
     /// The permutation-invariant signature of one state component.
     ///
@@ -29,71 +30,72 @@ final class AnonymousHashes {
     /// @param points the interchangeable hosts and values that it contains
     /// @param marks for each of those, the hash with only that one marked
     @SuppressWarnings("ArrayRecordComponent")
-    record Face(long hash, int[] points, long[] marks) {}
+    record Signature(long hash, int[] points, long[] marks) {}
 
     AnonymousHashes(Tables tables, InterchangeableValues interchangeable) {
         this.tables = tables;
         this.interchangeable = interchangeable;
     }
 
-    /// What an id of a slot looks like.
-    Face face(int slot, int id) {
-        var known = faces;
-        if (slot < known.length && id < known[slot].length) {
-            var face = (Face) FACES.getAcquire(known[slot], id);
-            if (face != null) {
-                return face;
+    /// Returns the signature of the value with this id in a slot.
+    Signature signature(int slot, int id) {
+        var cached = signatures;
+        if (slot < cached.length && id < cached[slot].length) {
+            var signature = (Signature) SIGNATURES.getAcquire(cached[slot], id);
+            if (signature != null) {
+                return signature;
             }
         }
         return compute(slot, id);
     }
 
-    private Face compute(int slot, int id) {
+    private Signature compute(int slot, int id) {
         synchronized (tables) {
-            var face = look(slot, id);
-            var all = faces;
+            var signature = signatureOf(slot, id);
+            var all = signatures;
             if (slot >= all.length) {
-                int known = all.length;
+                int cached = all.length;
                 all = Arrays.copyOf(all, tables.slots());
-                Arrays.fill(all, known, all.length, new Face[0]);
+                Arrays.fill(all, cached, all.length, new Signature[0]);
             }
             if (id >= all[slot].length) {
                 all = all.clone();
                 all[slot] = Arrays.copyOf(all[slot], Math.max(16, 2 * (id + 1)));
             }
-            FACES.setRelease(all[slot], id, face);
-            faces = all;
-            return face;
+            SIGNATURES.setRelease(all[slot], id, signature);
+            signatures = all;
+            return signature;
         }
     }
 
-    /// The host of a state and the ends of a packet are mentioned too.
-    private Face look(int slot, int id) {
+    /// Computes the signature of the value in a slot. A host state is hashed together with its
+    /// host id, and a packet with its source and destination.
+    private Signature signatureOf(int slot, int id) {
         if (slot < tables.hosts()) {
             var host = tables.instance().hosts().get(slot);
-            return look(List.of(new At<>(host, tables.state(slot, id))));
+            return signatureOf(List.of(new At<>(host, tables.state(slot, id))));
         }
         if (slot == tables.sharedSlot()) {
-            return look(tables.hasShared() ? List.of(tables.shared(id)) : List.of());
+            return signatureOf(tables.hasShared() ? List.of(tables.shared(id)) : List.of());
         }
         if (slot == tables.ghostSlot()) {
-            return look(tables.hasGhost() ? List.of(tables.ghost(id)) : List.of());
+            return signatureOf(tables.hasGhost() ? List.of(tables.ghost(id)) : List.of());
         }
         return slot < tables.firstChannelSlot()
-                ? look(List.of(tables.environment(id)))
-                : look(tables.channelAt(slot).packets(id));
+                ? signatureOf(List.of(tables.environment(id)))
+                : signatureOf(tables.channelAt(slot).packets(id));
     }
 
-    private Face look(Collection<?> values) {
+    private Signature signatureOf(Collection<?> values) {
         var mentioned = new BitSet();
-        long hash = hash(values, value -> blank(value, mentioned));
+        long hash = hash(values, value -> maskedHash(value, mentioned));
         var all = mentioned.stream().toArray();
         var marks = new long[all.length];
         for (int i = 0; i < all.length; i++) {
             int marked = all[i];
             marks[i] = hash(values, value -> marked(value, marked));
         }
-        return new Face(hash, all, marks);
+        return new Signature(hash, all, marks);
     }
 
     private long hash(Collection<?> values, StableHash.Names names) {
@@ -106,7 +108,7 @@ final class AnonymousHashes {
         return hash;
     }
 
-    private long blank(Object value, BitSet mentioned) {
+    private long maskedHash(Object value, BitSet mentioned) {
         int point = interchangeable.number(value);
         if (point < 0) {
             return 0;

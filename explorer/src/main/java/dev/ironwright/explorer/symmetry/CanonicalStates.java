@@ -21,9 +21,9 @@ public final class CanonicalStates {
     private final Colours colours;
     private int[][] states;
     private long[][] coloursOf;
-    private int[] spare;
+    private int[] scratch;
     private final Permutation permutation = new Permutation();
-    private final Permutation bestWord = new Permutation();
+    private final Permutation bestPermutation = new Permutation();
     private final int[] best;
     private long bestFingerprint;
     private boolean found;
@@ -35,7 +35,7 @@ public final class CanonicalStates {
         colours = new Colours(symmetry);
         states = new int[1][tables.width()];
         coloursOf = new long[1][interchangeable.size()];
-        spare = new int[tables.width()];
+        scratch = new int[tables.width()];
         best = new int[tables.width()];
     }
 
@@ -43,7 +43,7 @@ public final class CanonicalStates {
     public long find(int[] state) {
         System.arraycopy(state, 0, states[0], 0, tables.slots());
         colours.begin(coloursOf[0]);
-        permutation.shorten(0);
+        permutation.truncate(0);
         found = false;
         var _ = explore(0, Set.of());
         return bestFingerprint;
@@ -56,59 +56,64 @@ public final class CanonicalStates {
 
     /// Returns the permutation that maps the state to its representative.
     public Permutation word() {
-        return bestWord;
+        return bestPermutation;
     }
 
-    /// Looks at all that a coloured state leads to; gives a sign of the first of it.
+    /// Searches all refinements of the coloured state at this depth for the smallest
+    /// fingerprint. Returns the signature of the first leaf of this subtree.
     ///
-    /// @param known signs of what looks the same but for a renaming that does not change the state: if
-    ///     the first is one of them, so is all the rest
-    private long explore(int depth, Set<Long> known) {
+    /// @param searchedHashes the leaf signatures of sibling subtrees. If the first leaf has one of
+    ///   them, the whole subtree is a permutation of a searched one and is skipped.
+    private long explore(int depth, Set<Long> searchedHashes) {
         colours.refine(states[depth], coloursOf[depth]);
         sort(depth);
-        int cell = undecided(depth);
-        if (cell < 0) {
-            return choose(depth);
+        int classStart = firstAmbiguousClass(depth);
+        if (classStart < 0) {
+            return visitLeaf(depth);
         }
-        var signs = new HashSet<Long>();
+        var siblingHashes = new HashSet<Long>();
         long first = 0;
         int length = permutation.length();
-        int end = endOf(coloursOf[depth], cell);
-        for (int point = cell; point < end; point++) {
-            if (point > cell && symmetry.exchange(point - 1).fixes(states[depth])) {
+        int end = endOfClass(coloursOf[depth], classStart);
+        for (int point = classStart; point < end; point++) {
+            if (point > classStart && symmetry.exchange(point - 1).fixes(states[depth])) {
                 continue;
             }
             distinguish(depth, point);
-            long sign = explore(depth + 1, point == cell ? known : signs);
-            permutation.shorten(length);
-            if (point == cell) {
-                first = sign;
-                if (known.contains(sign)) {
-                    return sign;
+            long leafHash =
+                    explore(depth + 1, point == classStart ? searchedHashes : siblingHashes);
+            permutation.truncate(length);
+            if (point == classStart) {
+                first = leafHash;
+                if (searchedHashes.contains(leafHash)) {
+                    return leafHash;
                 }
             }
-            signs.add(sign);
+            siblingHashes.add(leafHash);
         }
         return first;
     }
 
-    /// Sorts the points of each block by colour.
+    /// Sorts the interchangeable hosts and values of each group by colour, permuting the state
+    /// accordingly.
     private void sort(int depth) {
         var colour = coloursOf[depth];
         for (int point = 1; point < colour.length; point++) {
-            int at = point - 1;
-            while (at >= 0 && interchangeable.exchanges(at) && colour[at] > colour[at + 1]) {
-                exchange(depth, at);
-                at--;
+            int index = point - 1;
+            while (index >= 0
+                    && interchangeable.exchanges(index)
+                    && colour[index] > colour[index + 1]) {
+                exchange(depth, index);
+                index--;
             }
         }
     }
 
     private void exchange(int depth, int point) {
-        symmetry.exchange(point).of(states[depth], spare);
+        symmetry.exchange(point).of(states[depth], scratch);
         var before = states[depth];
-        states[depth] = spare;
-        spare = before;
+        states[depth] = scratch;
+        scratch = before;
         var colour = coloursOf[depth];
         long moved = colour[point];
         colour[point] = colour[point + 1];
@@ -116,8 +121,9 @@ public final class CanonicalStates {
         permutation.add(point);
     }
 
-    /// The first point of those of one colour of which some cannot simply be exchanged, or -1.
-    private int undecided(int depth) {
+    /// Returns the first point of the first colour class in which some swap changes the state,
+    /// or -1 if there is none.
+    private int firstAmbiguousClass(int depth) {
         var colour = coloursOf[depth];
         for (int point = 0; point + 1 < colour.length; point++) {
             if (sameColour(colour, point) && !symmetry.exchange(point).fixes(states[depth])) {
@@ -135,15 +141,16 @@ public final class CanonicalStates {
         return interchangeable.exchanges(point) && colour[point] == colour[point + 1];
     }
 
-    private int endOf(long[] colour, int cell) {
-        int last = cell;
+    private int endOfClass(long[] colour, int classStart) {
+        int last = classStart;
         while (sameColour(colour, last)) {
             last++;
         }
         return last + 1;
     }
 
-    /// Copies a state to the next depth, with a colour of its own for this point.
+    /// Copies the state and its colours to the next depth, and gives the point a unique colour
+    /// there.
     private void distinguish(int depth, int point) {
         if (depth + 1 == states.length) {
             states = Arrays.copyOf(states, depth + 2);
@@ -156,15 +163,17 @@ public final class CanonicalStates {
         colours.distinguish(coloursOf[depth + 1], point);
     }
 
-    private long choose(int depth) {
+    /// Makes the state at this leaf the representative if its fingerprint is the smallest so
+    /// far, and returns the leaf's signature.
+    private long visitLeaf(int depth) {
         var state = states[depth];
         long fingerprint = tables.fingerprint(state);
         if (!found || Long.compareUnsigned(fingerprint, bestFingerprint) < 0) {
             found = true;
             bestFingerprint = fingerprint;
             System.arraycopy(state, 0, best, 0, tables.slots());
-            bestWord.become(permutation);
+            bestPermutation.copyFrom(permutation);
         }
-        return depth == 0 ? fingerprint : colours.sign(fingerprint, coloursOf[depth]);
+        return depth == 0 ? fingerprint : colours.leafHash(fingerprint, coloursOf[depth]);
     }
 }

@@ -19,7 +19,7 @@ import java.util.List;
 /// @param network determines whether a channel preserves send order
 record CollectionOrder(Network network) {
 
-    private static final Comparator<Packet<?>> BY_ENDS =
+    private static final Comparator<Packet<?>> BY_ENDPOINTS =
             Comparator.<Packet<?>, HostId>comparing(Packet::source)
                     .thenComparing(Packet::destination);
 
@@ -34,16 +34,16 @@ record CollectionOrder(Network network) {
         };
     }
 
-    /// Packets in the order in which a claim or step is given them.
+    /// Sorts packets into the order in which claims and actions receive them.
     List<Packet<?>> packets(List<Packet<?>> packets) {
         var order =
                 network.ordered()
-                        ? BY_ENDS
-                        : BY_ENDS.thenComparingLong(packet -> StableHash.of(packet.message()));
+                        ? BY_ENDPOINTS
+                        : BY_ENDPOINTS.thenComparingLong(packet -> StableHash.of(packet.message()));
         return packets.stream().sorted(order).toList();
     }
 
-    /// Roles stay where they are; the hosts of each come by their index.
+    /// Sorts the hosts of each role by index, keeping the order of the roles.
     List<At<?>> hosts(List<At<?>> hosts) {
         var roles = hosts.stream().map(at -> at.id().role()).distinct().toList();
         return hosts.stream()

@@ -17,8 +17,8 @@ final class Colours {
 
     private final Tables tables;
     private final InterchangeableValues interchangeable;
-    private final AnonymousHashes faces;
-    private AnonymousHashes.Face[] seen = new AnonymousHashes.Face[16];
+    private final AnonymousHashes signatures;
+    private AnonymousHashes.Signature[] components = new AnonymousHashes.Signature[16];
     private int count;
     private final long[] sums;
     private final long[] sorted;
@@ -26,70 +26,70 @@ final class Colours {
     Colours(Symmetry symmetry) {
         tables = symmetry.tables();
         interchangeable = symmetry.points();
-        faces = symmetry.faces();
+        signatures = symmetry.signatures();
         sums = new long[interchangeable.size()];
         sorted = new long[interchangeable.size()];
     }
 
-    /// Points of one block have one colour.
+    /// Assigns the initial colours: one for each block of interchangeable points.
     void begin(long[] colours) {
         for (int point = 0; point < colours.length; point++) {
             colours[point] = StableHash.mix(1 + interchangeable.blocks().get(point));
         }
     }
 
-    /// Gives a point a colour of its own.
+    /// Gives a point a unique colour.
     void distinguish(long[] colours, int point) {
         colours[point] = StableHash.mix(colours[point] + DISTINGUISHED);
     }
 
-    /// Refines colours until they tell no more points apart.
+    /// Refines the colours until a round distinguishes no further points.
     void refine(int[] state, long[] colours) {
-        look(state);
+        collectSignatures(state);
         int before = 0;
-        int now = different(colours);
-        while (now > before && now < colours.length || before == 0) {
-            before = now;
-            round(colours);
-            now = different(colours);
+        int distinctNow = countDistinct(colours);
+        while (distinctNow > before && distinctNow < colours.length || before == 0) {
+            before = distinctNow;
+            refineOnce(colours);
+            distinctNow = countDistinct(colours);
         }
     }
 
-    private void look(int[] state) {
+    private void collectSignatures(int[] state) {
         count = 0;
         int used = tables.slots();
         for (int slot = 0; slot < used; slot++) {
             int id = state[slot];
             if (id != 0 || slot < tables.firstChannelSlot()) {
-                var face = faces.face(slot, id);
-                if (face.points().length > 0) {
-                    add(face);
+                var signature = signatures.signature(slot, id);
+                if (signature.points().length > 0) {
+                    add(signature);
                 }
             }
         }
     }
 
-    private void add(AnonymousHashes.Face face) {
-        if (count == seen.length) {
-            seen = Arrays.copyOf(seen, 2 * count);
+    private void add(AnonymousHashes.Signature signature) {
+        if (count == components.length) {
+            components = Arrays.copyOf(components, 2 * count);
         }
-        seen[count++] = face;
+        components[count++] = signature;
     }
 
-    private void round(long[] colours) {
+    private void refineOnce(long[] colours) {
         Arrays.fill(sums, 0);
         for (int i = 0; i < count; i++) {
-            mingle(seen[i], colours);
+            accumulate(components[i], colours);
         }
         for (int point = 0; point < colours.length; point++) {
             colours[point] = StableHash.mix(colours[point] * 5 + sums[point]);
         }
     }
 
-    private void mingle(AnonymousHashes.Face face, long[] colours) {
-        var mentioned = face.points();
-        var marks = face.marks();
-        long all = face.hash();
+    private void accumulate(AnonymousHashes.Signature signature, long[] colours) {
+        var mentioned = signature.points();
+        var marks = signature.marks();
+        long all = signature.hash();
         for (int i = 0; i < mentioned.length; i++) {
             all += StableHash.mix(marks[i] + colours[mentioned[i]]);
         }
@@ -98,22 +98,22 @@ final class Colours {
         }
     }
 
-    private int different(long[] colours) {
+    private int countDistinct(long[] colours) {
         System.arraycopy(colours, 0, sorted, 0, colours.length);
         Arrays.sort(sorted);
-        int different = 1;
+        int distinct = 1;
         for (int i = 1; i < sorted.length; i++) {
-            different += sorted[i] == sorted[i - 1] ? 0 : 1;
+            distinct += sorted[i] == sorted[i - 1] ? 0 : 1;
         }
-        return different;
+        return distinct;
     }
 
-    /// A sign of a state with its colours.
-    long sign(long fingerprint, long[] colours) {
-        long sign = fingerprint;
+    /// Returns a hash of a state and its colours.
+    long leafHash(long fingerprint, long[] colours) {
+        long leafHash = fingerprint;
         for (long colour : colours) {
-            sign = StableHash.mix(sign * 3 + colour);
+            leafHash = StableHash.mix(leafHash * 3 + colour);
         }
-        return sign;
+        return leafHash;
     }
 }

@@ -30,9 +30,9 @@ record InterchangeableValues(
         Map<Object, Integer> numbers,
         Set<Class<?>> kinds) {
 
-    /// The points of a model within its bounds.
+    /// Returns the interchangeable hosts and values of an instance.
     ///
-    /// @throws dev.ironwright.protocols.model.MistakeException when something is declared twice
+    /// @throws dev.ironwright.protocols.model.MistakeException if one is declared twice
     static InterchangeableValues of(Instance instance) {
         var points = new ArrayList<Object>();
         var blocks = ImmutableIntArray.builder();
@@ -44,7 +44,7 @@ record InterchangeableValues(
             }
             block++;
         }
-        refuseTwice(points, instance);
+        rejectDuplicates(points, instance);
         var numbers = ImmutableMap.<Object, Integer>builder();
         IntStream.range(0, points.size()).forEach(i -> numbers.put(points.get(i), i));
         return new InterchangeableValues(
@@ -82,7 +82,7 @@ record InterchangeableValues(
                 "Pass the same class to `symmetric` as to `hosts`.");
     }
 
-    private static void refuseTwice(List<Object> points, Instance instance) {
+    private static void rejectDuplicates(List<Object> points, Instance instance) {
         for (int i = 0; i < points.size(); i++) {
             if (points.indexOf(points.get(i)) < i) {
                 throw Mistake.malformed(
@@ -97,22 +97,23 @@ record InterchangeableValues(
         return points.size();
     }
 
-    /// True when this point and the next one are of the same block.
+    /// Returns true if this point and the next belong to the same block.
     boolean exchanges(int point) {
         return point + 1 < size() && blocks.get(point) == blocks.get(point + 1);
     }
 
-    /// The points that [#exchanges] with the next one: a generator of the group each.
+    /// Returns the points that can be swapped with their successor. Each swap is a generator
+    /// of the group.
     ImmutableIntArray generators() {
         return ImmutableIntArray.copyOf(IntStream.range(0, size()).filter(this::exchanges));
     }
 
-    /// The number of a host or value, or -1 when it is not interchangeable.
+    /// Returns the index of a host or value, or -1 if it is not interchangeable.
     int number(Object value) {
         return kinds.contains(value.getClass()) ? numbers.getOrDefault(value, -1) : -1;
     }
 
-    /// What exchanges a point with the next one.
+    /// Returns the renaming that swaps a point with the next one.
     Renaming exchange(int point, Set<Class<?>> bounds, CollectionOrder order) {
         return Renaming.exchange(points.get(point), points.get(point + 1), bounds, order);
     }

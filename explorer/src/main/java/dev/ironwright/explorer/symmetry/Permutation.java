@@ -21,11 +21,11 @@ public final class Permutation {
         generators[length++] = generator;
     }
 
-    void shorten(int to) {
+    void truncate(int to) {
         length = to;
     }
 
-    void become(Permutation other) {
+    void copyFrom(Permutation other) {
         if (generators.length < other.length) {
             generators = new int[other.generators.length];
         }

@@ -48,7 +48,7 @@ import java.util.stream.Collectors;
 /// @param images the replacement for each permuted value
 /// @param kinds the classes of the permuted values
 /// @param bounds the classes of the model's bounds, which are never permuted
-@SuppressWarnings("ReferenceEquality") // what did not change is the same object
+@SuppressWarnings("ReferenceEquality") // An unchanged value is returned as the same object.
 record Renaming(
         Map<Object, Object> images,
         Set<Class<?>> kinds,
@@ -56,11 +56,11 @@ record Renaming(
         CollectionOrder order)
         implements UnaryOperator<Object> {
 
-    private static final ClassValue<Form> FORMS =
+    private static final ClassValue<RecordLayout> LAYOUTS =
             new ClassValue<>() {
                 @Override
-                protected Form computeValue(Class<?> type) {
-                    return Form.of(type);
+                protected RecordLayout computeValue(Class<?> type) {
+                    return RecordLayout.of(type);
                 }
             };
 
@@ -70,7 +70,7 @@ record Renaming(
         bounds = Set.copyOf(bounds);
     }
 
-    /// Exchanges one for the other.
+    /// Returns the renaming that swaps two hosts or values.
     static Renaming exchange(
             Object one, Object other, Set<Class<?>> bounds, CollectionOrder order) {
         return new Renaming(
@@ -82,19 +82,20 @@ record Renaming(
 
     /// The components and canonical constructor of a record class, cached for rebuilding its
     /// instances.
-    private record Form(List<RecordComponent> components, Optional<Constructor<?>> constructor) {
+    private record RecordLayout(
+            List<RecordComponent> components, Optional<Constructor<?>> constructor) {
 
-        static Form of(Class<?> type) {
+        static RecordLayout of(Class<?> type) {
             if (!type.isRecord()) {
-                return new Form(List.of(), Optional.empty());
+                return new RecordLayout(List.of(), Optional.empty());
             }
             var components = type.getRecordComponents();
             Arrays.stream(components).forEach(c -> c.getAccessor().setAccessible(true));
-            return new Form(List.of(components), Optional.of(Records.constructor(type)));
+            return new RecordLayout(List.of(components), Optional.of(Records.constructor(type)));
         }
     }
 
-    /// The value with what it holds exchanged.
+    /// Returns the value with the permutation applied to all of its parts.
     @Override
     public Object apply(Object value) {
         return switch (value) {
@@ -108,7 +109,7 @@ record Renaming(
         };
     }
 
-    @SuppressWarnings("NullAway") // a component may be null, which its constructor judges
+    @SuppressWarnings("NullAway") // The record's constructor validates null components.
     private Object record(Record record) {
         if (kinds.contains(record.getClass()) && images.containsKey(record)) {
             return images.get(record);
@@ -116,15 +117,17 @@ record Renaming(
         if (bounds.contains(record.getClass())) {
             return record;
         }
-        var form = FORMS.get(record.getClass());
-        var values = new Object[form.components.size()];
-        boolean same = true;
+        var layout = LAYOUTS.get(record.getClass());
+        var values = new Object[layout.components.size()];
+        boolean unchanged = true;
         for (int i = 0; i < values.length; i++) {
-            var before = Records.get(form.components.get(i), record);
+            var before = Records.get(layout.components.get(i), record);
             values[i] = before == null ? null : apply(before);
-            same &= values[i] == before;
+            unchanged &= values[i] == before;
         }
-        return same ? record : order.of(Records.construct(form.constructor.orElseThrow(), values));
+        return unchanged
+                ? record
+                : order.of(Records.construct(layout.constructor.orElseThrow(), values));
     }
 
     private Object optional(Optional<?> optional) {
@@ -137,17 +140,19 @@ record Renaming(
 
     private Object collection(Collection<?> values) {
         var images = new ArrayList<Object>(values.size());
-        boolean same = true;
+        boolean unchanged = true;
         for (var value : values) {
             var image = apply(value);
-            same &= image == value;
+            unchanged &= image == value;
             images.add(image);
         }
-        return same ? values : like(values, images);
+        return unchanged ? values : copyOfSameKind(values, images);
     }
 
+    /// Returns an immutable collection of `images` with the same kind and ordering as
+    /// `values`.
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private static Object like(Collection<?> values, List<Object> images) {
+    private static Object copyOfSameKind(Collection<?> values, List<Object> images) {
         return switch (values) {
             case ImmutableSortedMultiset<?> sorted ->
                     ImmutableSortedMultiset.copyOf(
@@ -172,14 +177,14 @@ record Renaming(
     @SuppressWarnings({"unchecked", "rawtypes"})
     private Object map(Map<?, ?> values) {
         var images = new LinkedHashMap<Object, Object>();
-        boolean same = true;
+        boolean unchanged = true;
         for (var entry : values.entrySet()) {
             var key = apply(entry.getKey());
             var value = apply(entry.getValue());
-            same &= key == entry.getKey() && value == entry.getValue();
+            unchanged &= key == entry.getKey() && value == entry.getValue();
             images.put(key, value);
         }
-        if (same) {
+        if (unchanged) {
             return values;
         }
         return switch (values) {

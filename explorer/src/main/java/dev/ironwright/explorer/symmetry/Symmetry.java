@@ -55,7 +55,7 @@ public final class Symmetry {
         return points;
     }
 
-    AnonymousHashes faces() {
+    AnonymousHashes signatures() {
         return hashes;
     }
 

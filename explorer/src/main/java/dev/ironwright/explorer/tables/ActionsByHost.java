@@ -18,7 +18,7 @@ final class ActionsByHost {
                         IntStream.range(0, actions.size())
                                 .filter(i -> Ticks.of(actions.get(i)) == tick)
                                 .filter(i -> kind.isInstance(actions.get(i).action()))
-                                .filter(i -> InboxActions.moves(actions.get(i), instance, host))
+                                .filter(i -> InboxActions.appliesTo(actions.get(i), instance, host))
                                 .toArray())
                 .toArray(int[][]::new);
     }

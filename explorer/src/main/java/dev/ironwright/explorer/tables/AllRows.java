@@ -20,28 +20,30 @@ import java.util.Objects;
 public final class AllRows {
 
     private final Tables tables;
-    private final RowList list;
+    private final RowList rowList;
     private final Rows untimed;
     private final List<Rows> byTick = new ArrayList<>();
     private final List<HostsReader> hostsReaders;
     private final @Nullable EnvironmentRows environment;
     private final @Nullable FullChannels fullChannels;
 
-    AllRows(Tables tables, Cells cells, int many) {
+    AllRows(Tables tables, Cells cells, int evictionInterval) {
         this.tables = tables;
         var capacity = Capacity.of(tables.instance().setup());
         fullChannels = capacity.isPresent() ? new FullChannels(tables, capacity.getAsInt()) : null;
-        list = new RowList(cells, many);
+        rowList = new RowList(cells, evictionInterval);
         var clocks = tables.instance().setup().faults().clocks();
         int ticks = clocks.map(each -> each.last() + 1).orElse(0);
         hostsReaders = HostsReader.of(tables);
-        untimed = new Rows(tables, cells, list, Ticks.ANY, hostsReaders);
+        untimed = new Rows(tables, cells, rowList, Ticks.ANY, hostsReaders);
         byTick.add(untimed);
         for (int tick = 0; tick < ticks; tick++) {
-            byTick.add(new Rows(tables, cells, list, tick, List.of()));
+            byTick.add(new Rows(tables, cells, rowList, tick, List.of()));
         }
         environment =
-                tables.hasEnvironment() ? new EnvironmentRows(tables, cells, list, byTick) : null;
+                tables.hasEnvironment()
+                        ? new EnvironmentRows(tables, cells, rowList, byTick)
+                        : null;
     }
 
     /// Returns the rows of actions that read no clock.
@@ -68,19 +70,19 @@ public final class AllRows {
         }
     }
 
-    int atMost() {
-        return environment == null ? untimed.atMost() : environment.atMost();
+    int maxRows() {
+        return environment == null ? untimed.maxRows() : environment.maxRows();
     }
 
     /// See [Tables#rowsOf].
     int of(int[] state, Row[] into) {
-        int n = environment == null ? untimed.of(state, into) : environment.of(state, into);
+        int count = environment == null ? untimed.of(state, into) : environment.of(state, into);
         if (fullChannels != null) {
-            for (int r = 0; r < n; r++) {
+            for (int r = 0; r < count; r++) {
                 into[r] = fullChannels.restrict(into[r], state);
             }
         }
-        return n;
+        return count;
     }
 
     /// See [Tables#rowSources].
@@ -89,46 +91,46 @@ public final class AllRows {
         return fullChannels == null ? all : all.stream().map(fullChannels::restrict).toList();
     }
 
-    /// True when some action of this host receives the message.
+    /// Returns true if some action of the host can receive the message.
     boolean receives(int host, Message message) {
         return byTick.stream().anyMatch(each -> each.deliveries().receives(host, message));
     }
 
-    /// The actions of a host that receive a packet.
+    /// Returns the receive actions of a host.
     public List<BoundAction> receiving(int host) {
         return byTick.stream().flatMap(each -> each.deliveries().receiving(host).stream()).toList();
     }
 
-    /// The rows of faults and clocks, for a model that has them.
+    /// Returns the rows of faults and clocks. The model must have an environment.
     EnvironmentRows environment() {
         return Objects.requireNonNull(environment);
     }
 
     /// Replays a journal entry.
     void replay(Journal.Entry entry) {
-        new RowRebuilder(tables, byTick.get(entry.tick() + 1), list).replay(entry);
+        new RowRebuilder(tables, byTick.get(entry.tick() + 1), rowList).replay(entry);
     }
 
-    /// The name of the inbox action that a journal entry refers to.
+    /// Returns the name of the inbox action that a journal entry refers to.
     String inboxAction(Journal.Entry entry) {
         return byTick.get(entry.tick() + 1).inboxAction(entry.a());
     }
 
     int size() {
-        return list.size();
+        return rowList.size();
     }
 
     /// Returns the coverage that each use of a row contributes.
     RowUse use(int id) {
-        return list.use(id);
+        return rowList.use(id);
     }
 
     boolean isEvicted(int id) {
-        return list.isEvicted(id);
+        return rowList.isEvicted(id);
     }
 
     /// Rebuilds the evicted rows.
     void restoreEvicted() {
-        byTick.forEach(each -> new RowRebuilder(tables, each, list).restoreEvicted());
+        byTick.forEach(each -> new RowRebuilder(tables, each, rowList).restoreEvicted());
     }
 }

@@ -35,12 +35,12 @@ public final class Arrival {
 
         /// Returns the id if this function has stored it, and otherwise -1.
         @SuppressWarnings("ReferenceEquality")
-        public int get(Object of) {
-            return function == of ? id : -1;
+        public int get(Object owner) {
+            return function == owner ? id : -1;
         }
 
-        public void put(Object of, int result) {
-            function = of;
+        public void put(Object owner, int result) {
+            function = owner;
             id = result;
         }
     }
@@ -104,8 +104,8 @@ public final class Arrival {
     }
 
     /// Records the event. Must be called after all slots are written.
-    void by(Event happened) {
-        event = happened.id();
+    void by(Event stepEvent) {
+        event = stepEvent.id();
     }
 
     /// Sets a slot, and records whether it changed.
@@ -140,12 +140,12 @@ public final class Arrival {
         return event;
     }
 
-    /// The number of slots that the step changed.
+    /// Returns the number of slots that the step changed.
     public int changes() {
         return changes;
     }
 
-    /// One of the slots that the step changed.
+    /// Returns the `i`-th slot that the step changed.
     public int changed(int i) {
         return changed[i];
     }
@@ -162,9 +162,9 @@ public final class Arrival {
     /// Returns the packets in flight that the predecessor lacks. The set is overwritten by the
     /// next call.
     public PacketSet newPackets(Tables tables) {
-        var earlier = Objects.requireNonNull(before);
+        var predecessor = Objects.requireNonNull(before);
         if (tables.packetBits().isBits(state)) {
-            tables.packetBits().loadDifference(state, earlier, newPackets);
+            tables.packetBits().loadDifference(state, predecessor, newPackets);
             return newPackets;
         }
         newPackets.clear();
@@ -172,7 +172,7 @@ public final class Arrival {
             int slot = changed[i];
             if (slot >= tables.firstChannelSlot()) {
                 var channel = tables.channelAt(slot);
-                newPackets.addDifference(channel, state[slot], earlier[slot]);
+                newPackets.addDifference(channel, state[slot], predecessor[slot]);
             }
         }
         return newPackets;

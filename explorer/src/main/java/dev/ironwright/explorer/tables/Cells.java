@@ -38,37 +38,37 @@ import java.util.function.Consumer;
 /// functions of their inputs. The caller must hold the lock on the tables.
 final class Cells {
 
-    private static final int VERIFIED_AT_ONCE = 256;
+    private static final int VERIFY_BATCH_SIZE = 256;
 
     private final Tables tables;
-    private final ModelInvoker steps;
+    private final ModelInvoker invoker;
 
     /// The index in the model of each action's type.
-    private final int[] types;
+    private final int[] actionTypes;
 
     private final Map<LocalCell.Key, LocalCell> cells = new HashMap<>();
     private final List<LocalCell> unverified = new ArrayList<>();
     private final Map<String, Integer> reasonIds = new HashMap<>();
     private final List<String> reasons = new ArrayList<>();
     private @Nullable Consumer<LocalCell> onReached;
-    private int evicted;
-    private int events;
+    private int evictedCount;
+    private int eventCount;
     private volatile int size;
 
-    Cells(Tables tables, ModelInvoker steps) {
+    Cells(Tables tables, ModelInvoker invoker) {
         this.tables = tables;
-        this.steps = steps;
+        this.invoker = invoker;
         var instance = tables.instance();
-        types =
+        actionTypes =
                 instance.actions().stream()
                         .mapToInt(action -> instance.model().actions().indexOf(action.type()))
                         .toArray();
     }
 
     /// Returns the cell for an input that occurs in a reached state.
-    LocalCell reached(LocalCell.Key key, Object state, Object read) {
+    LocalCell reached(LocalCell.Key key, Object state, Object input) {
         assert Thread.holdsLock(tables);
-        var cell = cell(key, state, read);
+        var cell = cell(key, state, input);
         if (onReached != null) {
             onReached.accept(cell);
         }
@@ -82,23 +82,25 @@ final class Cells {
     }
 
     /// Returns the cell for a key, evaluating the action on a cache miss.
-    LocalCell cell(LocalCell.Key key, Object state, Object read) {
+    LocalCell cell(LocalCell.Key key, Object state, Object input) {
         assert Thread.holdsLock(tables);
-        var known = cells.get(key);
-        if (known != null) {
-            return known;
+        var cached = cells.get(key);
+        if (cached != null) {
+            return cached;
         }
         var action = tables.instance().actions().get(key.action());
-        var answer = steps.invoke(action.action(), state, read, local(key));
-        var outcome = steps.applyStepConstraints(action.action(), state, read, local(key), answer);
-        var cell = resolve(key, action, state, read, outcome).answering(answer);
+        var unconstrained = invoker.invoke(action.action(), state, input, local(key));
+        var outcome =
+                invoker.applyStepConstraints(
+                        action.action(), state, input, local(key), unconstrained);
+        var cell = resolve(key, action, state, input, outcome).answering(unconstrained);
         cells.put(key, cell);
-        size = cells.size() + evicted;
+        size = cells.size() + evictedCount;
         unverified.add(cell);
         if (tables.journal().isOn()) {
-            tables.journal().evaluated(cell, wordOf(cell));
+            tables.journal().evaluated(cell, hashOutcomes(cell));
         }
-        if (unverified.size() >= VERIFIED_AT_ONCE) {
+        if (unverified.size() >= VERIFY_BATCH_SIZE) {
             verify();
         }
         return cell;
@@ -115,7 +117,7 @@ final class Cells {
         assert Thread.holdsLock(tables);
         if (!(cell.action().action() instanceof Receive<?, ?>)) {
             cells.remove(cell.key());
-            evicted++;
+            evictedCount++;
         }
     }
 
@@ -123,13 +125,13 @@ final class Cells {
     void restoreEvicted(LocalCell cell) {
         assert Thread.holdsLock(tables);
         if (!(cell.action().action() instanceof Receive<?, ?>)) {
-            evicted--;
-            size = cells.size() + evicted;
+            evictedCount--;
+            size = cells.size() + evictedCount;
         }
     }
 
     /// Returns a hash of a cell's outcomes.
-    private long wordOf(LocalCell cell) {
+    private long hashOutcomes(LocalCell cell) {
         long word = cell.moves().size();
         int host = cell.key().host();
         for (var move : cell.moves()) {
@@ -163,6 +165,7 @@ final class Cells {
                 : -1;
     }
 
+    /// Interns the value that an action wrote to the shared variables or to its partner host.
     private int otherId(LocalCell.Key key, Object written) {
         int other = otherHost(key);
         if (other < 0) {
@@ -187,7 +190,7 @@ final class Cells {
     }
 
     private LocalCell resolve(
-            LocalCell.Key key, BoundAction action, Object state, Object read, Outcome<?> outcome) {
+            LocalCell.Key key, BoundAction action, Object state, Object input, Outcome<?> outcome) {
         try {
             return switch (outcome) {
                 case Outcome.Skip<?>(var reason) ->
@@ -195,7 +198,7 @@ final class Cells {
                                 key,
                                 action,
                                 state,
-                                read,
+                                input,
                                 outcome,
                                 List.of(),
                                 reason(reason),
@@ -205,18 +208,19 @@ final class Cells {
                                 key,
                                 action,
                                 state,
-                                read,
+                                input,
                                 outcome,
                                 List.of(),
                                 reason(StepMistakes.NO_OUTCOMES),
                                 outcome);
                 case Outcome.Stay<?> _ ->
-                        cell(key, action, state, read, outcome, List.of(Outcome.to(state)));
-                case Outcome.Move<?> move -> cell(key, action, state, read, outcome, List.of(move));
-                case Outcome.OneOf<?>(var moves) -> cell(key, action, state, read, outcome, moves);
+                        cell(key, action, state, input, outcome, List.of(Outcome.to(state)));
+                case Outcome.Move<?> move ->
+                        cell(key, action, state, input, outcome, List.of(move));
+                case Outcome.OneOf<?>(var moves) -> cell(key, action, state, input, outcome, moves);
             };
         } catch (MistakeException e) {
-            throw new MistakeException(located(e.mistake(), key, action, state), e);
+            throw new MistakeException(withStepSite(e.mistake(), key, action, state), e);
         }
     }
 
@@ -224,28 +228,30 @@ final class Cells {
             LocalCell.Key key,
             BoundAction action,
             Object state,
-            Object read,
+            Object input,
             Outcome<?> outcome,
             List<? extends Move<?>> moves) {
-        var moved = Optional.of(state);
-        var received = read instanceof Packet<?> packet ? packet : null;
+        var stateBefore = Optional.of(state);
+        var received = input instanceof Packet<?> packet ? packet : null;
         var resolved = new ArrayList<LocalMove>();
         for (var move : moves) {
-            resolved.add(resolve(key, action, moved, received, move));
+            resolved.add(resolve(key, action, stateBefore, received, move));
         }
-        return new LocalCell(key, action, state, read, outcome, List.copyOf(resolved), -1, outcome);
+        return new LocalCell(
+                key, action, state, input, outcome, List.copyOf(resolved), -1, outcome);
     }
 
     private LocalMove resolve(
             LocalCell.Key key,
             BoundAction action,
-            Optional<Object> moved,
+            Optional<Object> stateBefore,
             @Nullable Packet<?> received,
             Move<?> move) {
-        int index = types[key.action()];
+        int index = actionTypes[key.action()];
         if (key.host() < 0) {
             StepMistakes.checkShared(action, move);
-            var event = new Event(events++, index, new Step.Shared(action.action()), moved);
+            var event =
+                    new Event(eventCount++, index, new Step.Shared(action.action()), stateBefore);
             return new LocalMove(
                     tables.sharedValues().id(move.next()), -1, ImmutableIntArray.of(), event);
         }
@@ -280,20 +286,22 @@ final class Cells {
                 tables.states(key.host()).id(move.next()),
                 move.shared().map(written -> otherId(key, written)).orElse(-1),
                 sends.build(),
-                new Event(events++, index, step, moved));
+                new Event(eventCount++, index, step, stateBefore));
     }
 
-    private Mistake located(Mistake mistake, LocalCell.Key key, BoundAction action, Object state) {
+    /// Returns a copy of an error whose site also names the action and the state.
+    private Mistake withStepSite(
+            Mistake mistake, LocalCell.Key key, BoundAction action, Object state) {
         var host = key.host() < 0 ? "shared" : tables.instance().hosts().get(key.host()).toString();
-        var step = steps.site(action.action(), state, host);
-        var known = mistake.site();
+        var step = invoker.site(action.action(), state, host);
+        var cached = mistake.site();
         var site =
-                known.member().isEmpty()
+                cached.member().isEmpty()
                         ? step
                         : new Mistake.Site(
-                                known.type(),
-                                known.member(),
-                                known.line(),
+                                cached.type(),
+                                cached.member(),
+                                cached.line(),
                                 step.action(),
                                 step.state());
         return new Mistake(mistake.kind(), site, mistake.what(), mistake.usualCause());
@@ -310,11 +318,11 @@ final class Cells {
             if (!values.of(cell)) {
                 throw StepMistakes.modifiedInput(site(cell));
             }
-            var again =
-                    steps.invoke(
+            var repeated =
+                    invoker.invoke(
                             cell.action().action(), cell.state(), cell.read(), local(cell.key()));
-            if (!again.equals(cell.answer())) {
-                throw StepMistakes.unstable(site(cell), cell.answer(), again);
+            if (!repeated.equals(cell.answer())) {
+                throw StepMistakes.unstable(site(cell), cell.answer(), repeated);
             }
         }
     }
@@ -329,21 +337,21 @@ final class Cells {
     }
 
     /// Evaluates the steps of these cells again, and fails if a result differs. Takes the lock.
-    void repeat(List<LocalCell> known) {
+    void repeat(List<LocalCell> cached) {
         synchronized (tables) {
-            unverified.addAll(known);
+            unverified.addAll(cached);
             verify();
         }
     }
 
     private Mistake.Site site(LocalCell cell) {
-        return steps.site(cell.action().action(), cell.state(), local(cell.key()));
+        return invoker.site(cell.action().action(), cell.state(), local(cell.key()));
     }
 
     private int reason(String reason) {
-        var known = reasonIds.putIfAbsent(reason, reasons.size());
-        if (known != null) {
-            return known;
+        var cached = reasonIds.putIfAbsent(reason, reasons.size());
+        if (cached != null) {
+            return cached;
         }
         reasons.add(reason);
         return reasons.size() - 1;
@@ -356,14 +364,14 @@ final class Cells {
 
     int nextEvent() {
         assert Thread.holdsLock(tables);
-        return events++;
+        return eventCount++;
     }
 
     int size() {
         return size;
     }
 
-    /// Every cell as values.
+    /// Returns every cached cell as model values.
     List<Cell> all() {
         assert Thread.holdsLock(tables);
         return cells.values().stream()

@@ -28,7 +28,7 @@ final class Crashes {
     private final Instance instance;
     private final List<Optional<Faults.Crashes<?>>> byHost;
     private final PairMap indexes = new PairMap();
-    private final List<Crash> known = new ArrayList<>();
+    private final List<Crash> evaluated = new ArrayList<>();
     private final Queue<Crash> unchecked = new ArrayDeque<>();
 
     /// The id of a host's state before a crash, and the ids of its possible states afterwards.
@@ -45,25 +45,25 @@ final class Crashes {
                         .toList();
     }
 
-    /// The hosts that may crash.
+    /// Returns the indexes of the hosts that may crash.
     int[] hosts() {
         return IntStream.range(0, byHost.size())
                 .filter(host -> byHost.get(host).isPresent())
                 .toArray();
     }
 
-    /// The ids of the states in which a crash in this state can leave a host.
+    /// Returns the ids of the states in which a host can restart after a crash in this state.
     List<Integer> survivors(int host, int state) {
         assert Thread.holdsLock(tables);
         int index = indexes.get(host, state);
         if (index != PairMap.ABSENT) {
-            return known.get(index).after;
+            return evaluated.get(index).after;
         }
         var states = tables.states(host);
         var outcomes = outcomes(byHost.get(host).orElseThrow(), states.value(state));
         var crash = new Crash(host, state, outcomes.stream().map(states::id).toList());
-        indexes.put(host, state, known.size());
-        known.add(crash);
+        indexes.put(host, state, evaluated.size());
+        evaluated.add(crash);
         unchecked.add(crash);
         return crash.after;
     }
@@ -72,7 +72,7 @@ final class Crashes {
     List<HostCrash> all() {
         assert Thread.holdsLock(tables);
         var all = new ArrayList<HostCrash>();
-        for (var crash : known) {
+        for (var crash : evaluated) {
             var states = tables.states(crash.host);
             var host = instance.hosts().get(crash.host);
             for (int after : crash.after) {
@@ -84,18 +84,19 @@ final class Crashes {
 
     /// Verifies that crashes treat interchangeable hosts and values alike.
     ///
-    /// @throws dev.ironwright.protocols.model.MistakeException when one does not
+    /// @throws dev.ironwright.protocols.model.MistakeException if a crash is not symmetric
     void checkSymmetry(List<Equivariance.Exchange> exchanges) {
         assert Thread.holdsLock(tables);
-        int most = unchecked.size() + MAX_UNREACHED;
-        for (int i = 0; i < most && !unchecked.isEmpty(); i++) {
+        int limit = unchecked.size() + MAX_UNREACHED;
+        for (int i = 0; i < limit && !unchecked.isEmpty(); i++) {
             var crash = unchecked.remove();
             exchanges.forEach(exchange -> compare(crash, exchange));
         }
         unchecked.clear();
     }
 
-    /// Also queues the permuted crash for checking.
+    /// Verifies that permuting a crash's input permutes its outcomes. This also queues the
+    /// permuted crash for checking.
     private void compare(Crash crash, Equivariance.Exchange exchange) {
         var images = exchange.images();
         int host = images.host(crash.host);
@@ -125,15 +126,15 @@ final class Crashes {
 
     /// Evaluates the crash function twice, to detect nondeterminism.
     private <H> List<H> outcomes(Faults.Crashes<H> crash, Object state) {
-        var first = ask(crash, state);
-        var again = ask(crash, state);
-        if (!first.equals(again)) {
+        var first = invokeCrash(crash, state);
+        var second = invokeCrash(crash, state);
+        if (!first.equals(second)) {
             throw new Mistake(
                             Mistake.Kind.UNSTABLE,
                             Mistake.Site.of(instance.model().type(), "setup"),
                             ("the crash function returned different results for %s:"
                                             + " first %s, then %s")
-                                    .formatted(state, first, again),
+                                    .formatted(state, first, second),
                             "It may depend on the system time, randomness or a static"
                                     + " variable. Make it depend only on the host's state.")
                     .asException();
@@ -149,7 +150,7 @@ final class Crashes {
         return first;
     }
 
-    private <H> List<H> ask(Faults.Crashes<H> crash, Object state) {
+    private <H> List<H> invokeCrash(Faults.Crashes<H> crash, Object state) {
         return tables.invoke(
                 instance.model().type(),
                 "setup",

@@ -33,8 +33,8 @@ final class Deliveries {
         receiveActions = ActionsByHost.of(instance, Receive.class, tick);
     }
 
-    /// True when some action of this host receives anything.
-    boolean mayHappen(int host) {
+    /// Returns true if the host has a receive action.
+    boolean hasReceiveActions(int host) {
         return receiveActions[host].length > 0;
     }
 
@@ -44,9 +44,9 @@ final class Deliveries {
         var network = instance.setup().network();
         var packets = channel.content(content);
         int deliverable = network.ordered() ? 1 : packets.length();
-        for (int place = 0; place < deliverable; place++) {
-            if (place == 0 || packets.get(place) != packets.get(place - 1)) {
-                deliver(row, channel, state, content, place);
+        for (int index = 0; index < deliverable; index++) {
+            if (index == 0 || packets.get(index) != packets.get(index - 1)) {
+                deliver(row, channel, state, content, index);
             }
         }
         if (includeLosses()) {
@@ -54,12 +54,12 @@ final class Deliveries {
         }
     }
 
-    private void deliver(Row.Builder row, Channel channel, int state, int content, int place) {
-        int message = channel.content(content).get(place);
+    private void deliver(Row.Builder row, Channel channel, int state, int content, int index) {
+        int message = channel.content(content).get(index);
         boolean consumes = instance.setup().network().consumes();
-        int rest = consumes ? channel.without(content, place) : -1;
-        long change = consumes ? channel.word(rest) - channel.word(content) : 0;
-        receive(row, channel, message, new From(state, rest, -1, change));
+        int remaining = consumes ? channel.without(content, index) : -1;
+        long change = consumes ? channel.word(remaining) - channel.word(content) : 0;
+        receive(row, channel, message, new From(state, remaining, -1, change));
     }
 
     /// Adds the transitions that receive one packet, whatever else the channel contains.
@@ -94,7 +94,7 @@ final class Deliveries {
         return instance.setup().network().loses() && !tables.hasEnvironment();
     }
 
-    /// True when some action of this host receives the message.
+    /// Returns true if some action of the host can receive the message.
     boolean receives(int host, Message message) {
         return IntStream.of(receiveActions[host]).anyMatch(action -> accepts(action, message));
     }
@@ -106,20 +106,20 @@ final class Deliveries {
     private void drop(Row.Builder row, Channel channel, int content) {
         var packets = channel.content(content);
         boolean ordered = instance.setup().network().ordered();
-        for (int place = 0; place < packets.length(); place++) {
-            if (EnvironmentRows.isDistinct(packets, place, instance.setup().network())) {
-                int rest = channel.without(content, place);
-                var packet = channel.packet(packets.get(place));
-                var lost = new Step.Drop(packet, ordered ? place : 0);
+        for (int index = 0; index < packets.length(); index++) {
+            if (EnvironmentRows.isDistinct(packets, index, instance.setup().network())) {
+                int remaining = channel.without(content, index);
+                var packet = channel.packet(packets.get(index));
+                var lost = new Step.Drop(packet, ordered ? index : 0);
                 row.add(
-                        Row.Target.of(-1, rest, -1),
-                        channel.word(rest) - channel.word(content),
+                        Row.Target.of(-1, remaining, -1),
+                        channel.word(remaining) - channel.word(content),
                         new Event(cells.nextEvent(), -1, lost));
             }
         }
     }
 
-    /// The actions of a host that receive a packet.
+    /// Returns the receive actions of a host.
     List<BoundAction> receiving(int host) {
         return IntStream.of(receiveActions[host]).mapToObj(instance.actions()::get).toList();
     }

@@ -7,7 +7,7 @@ import com.google.common.primitives.ImmutableIntArray;
 import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.explorer.rows.LocalCell;
 import dev.ironwright.explorer.steps.StepMistakes;
-import dev.ironwright.explorer.tables.Journal.Question;
+import dev.ironwright.explorer.tables.Journal.EntryKind;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.HostSharedAction;
@@ -41,11 +41,11 @@ public final class Equivariance {
     private final List<Exchange> exchanges;
     private final Queue<LocalCell> reached = new ArrayDeque<>();
     private final Queue<LocalCell> images = new ArrayDeque<>();
-    private final Set<LocalCell.Key> known = new HashSet<>();
+    private final Set<LocalCell.Key> queued = new HashSet<>();
     private final Set<LocalCell.Key> compared = new HashSet<>();
     private final InboxFilters filters;
     private final GhostSymmetryCheck ghosts;
-    private int beyond;
+    private int unreachedChecked;
 
     /// A generator of the symmetry group, which swaps two hosts or values.
     ///
@@ -66,12 +66,12 @@ public final class Equivariance {
 
     private void reached(LocalCell cell) {
         if (!compared.contains(cell.key())) {
-            known.add(cell.key());
+            queued.add(cell.key());
             reached.add(cell);
         }
     }
 
-    /// The number of cells that were compared with their images under each generator.
+    /// Returns the number of cells that were compared with their images under each generator.
     public int compared() {
         return compared.size();
     }
@@ -86,7 +86,7 @@ public final class Equivariance {
     /// @throws MistakeException if a step is not symmetric
     public void check() {
         synchronized (tables) {
-            tables.journal().recordAsOne(Question.SYMMETRY_CHECK, this::compareAll);
+            tables.journal().recordAsOne(EntryKind.SYMMETRY_CHECK, this::compareAll);
         }
     }
 
@@ -95,8 +95,8 @@ public final class Equivariance {
         while (!reached.isEmpty()) {
             compare(reached.remove());
         }
-        while (!images.isEmpty() && beyond < MAX_UNREACHED) {
-            beyond++;
+        while (!images.isEmpty() && unreachedChecked < MAX_UNREACHED) {
+            unreachedChecked++;
             compare(images.remove());
         }
         ghosts.check();
@@ -107,13 +107,13 @@ public final class Equivariance {
         if (compared.add(cell.key())) {
             for (var exchange : exchanges) {
                 var image = image(cell, exchange);
-                if (!alike(cell, image, exchange.images)) {
+                if (!matchesImage(cell, image, exchange.images)) {
                     throw differs(cell, exchange, describe(image));
                 }
                 if (tables.hasGhost()) {
                     ghosts.pair(exchange, events(cell, exchange.images), events(image));
                 }
-                if (known.add(image.key())) {
+                if (queued.add(image.key())) {
                     images.add(image);
                 }
             }
@@ -154,7 +154,7 @@ public final class Equivariance {
         return switch (cell.action().action()) {
             case HostAction<?> _, SharedAction<?> _ -> cell(action, host, state, -1, self, self);
             case ReadHosts<?, ?> _ -> {
-                int seen =
+                int hostStates =
                         image(
                                 tables.rowTable().hostsReader(key.action()),
                                 (int) key.read(),
@@ -164,18 +164,18 @@ public final class Equivariance {
                         action,
                         -1,
                         state,
-                        seen,
+                        hostStates,
                         self,
-                        tables.rowTable().hostsReader(action).value(seen));
+                        tables.rowTable().hostsReader(action).value(hostStates));
             }
             case HostSharedAction<?, ?> _ -> {
                 int shared = images.id(tables.sharedSlot(), (int) key.read());
                 yield cell(action, host, state, shared, self, tables.shared(shared));
             }
             case PairAction<?, ?> _ -> {
-                int was = tables.cellTable().otherHost(key);
-                int other = images.host(was);
-                int id = images.id(was, (int) key.read());
+                int partner = tables.cellTable().otherHost(key);
+                int other = images.host(partner);
+                int id = images.id(partner, (int) key.read());
                 var read = new At<>(tables.instance().hosts().get(other), tables.state(other, id));
                 yield cell(action, host, state, HostPair.key(other, id), self, read);
             }
@@ -196,12 +196,13 @@ public final class Equivariance {
         };
     }
 
-    private LocalCell cell(int action, int host, int state, long read, Object self, Object given) {
+    private LocalCell cell(int action, int host, int state, long read, Object self, Object input) {
         var key = new LocalCell.Key(action, host, state, read);
-        return tables.cellTable().cell(key, self, given);
+        return tables.cellTable().cell(key, self, input);
     }
 
-    private boolean alike(LocalCell cell, LocalCell image, Images images) {
+    /// Returns true if `image` has exactly the permuted outcomes of `cell`.
+    private boolean matchesImage(LocalCell cell, LocalCell image, Images images) {
         if (cell.moves().size() != image.moves().size()) {
             return false;
         }
@@ -214,18 +215,19 @@ public final class Equivariance {
         };
     }
 
-    /// Returns the id of the permuted host states, as read by the permuted action.
+    /// Permutes the host states that a `ReadHosts` action reads, and returns their combined id
+    /// for the permuted action.
     private int image(HostsReader hostsReader, int states, Images images, int action) {
         var renamed = new int[tables.hosts()];
         var hosts = hostsReader.hosts();
-        for (int place = 0; place < hosts.length; place++) {
-            renamed[images.host(hosts[place])] =
-                    images.id(hosts[place], hostsReader.state(states, place));
+        for (int index = 0; index < hosts.length; index++) {
+            renamed[images.host(hosts[index])] =
+                    images.id(hosts[index], hostsReader.state(states, index));
         }
         return tables.rowTable().hostsReader(action).id(renamed);
     }
 
-    /// Returns a cell's outcomes, ignoring their order.
+    /// Returns a cell's encoded outcomes as a multiset, so that their order is ignored.
     private Multiset<ImmutableIntArray> effects(LocalCell cell) {
         var effects = HashMultiset.<ImmutableIntArray>create();
         cell.moves().forEach(move -> effects.add(effect(move)));

@@ -14,13 +14,13 @@ record FullChannels(Tables tables, int capacity) {
 
     /// Returns a source whose rows also depend on the outgoing channels of the acting host.
     RowSource restrict(RowSource source) {
-        var read = IntStream.range(0, source.slots()).map(source::slot);
+        var inputSlots = IntStream.range(0, source.slots()).map(source::slot);
         var outgoing =
                 Stream.of(tables.channels())
                         .filter(channel -> channel.from() == source.host())
                         .mapToInt(Channel::slot);
         return new RowSource(
-                IntStream.concat(read, outgoing).toArray(),
+                IntStream.concat(inputSlots, outgoing).toArray(),
                 state -> {
                     var row = source.row(state);
                     return row == null ? null : restrict(row, state);

@@ -22,7 +22,7 @@ final class GhostSymmetryCheck {
     private final Tables tables;
     private final List<Equivariance.Exchange> exchanges;
     private final Map<Pair, Event> images = new HashMap<>();
-    private final Queue<Update> met = new ArrayDeque<>();
+    private final Queue<Update> unchecked = new ArrayDeque<>();
 
     private record Pair(Equivariance.Exchange exchange, int event) {}
 
@@ -31,7 +31,7 @@ final class GhostSymmetryCheck {
     GhostSymmetryCheck(Tables tables, List<Equivariance.Exchange> exchanges) {
         this.tables = tables;
         this.exchanges = List.copyOf(exchanges);
-        tables.ghosts().onUpdate((ghost, event) -> met.add(new Update(ghost, event)));
+        tables.ghosts().onUpdate((ghost, event) -> unchecked.add(new Update(ghost, event)));
     }
 
     /// Records the image of each event.
@@ -51,12 +51,12 @@ final class GhostSymmetryCheck {
 
     void check() {
         assert Thread.holdsLock(tables);
-        int most = met.size() + MAX_UNREACHED;
-        for (int i = 0; i < most && !met.isEmpty(); i++) {
-            var update = met.remove();
+        int limit = unchecked.size() + MAX_UNREACHED;
+        for (int i = 0; i < limit && !unchecked.isEmpty(); i++) {
+            var update = unchecked.remove();
             exchanges.forEach(exchange -> compare(update, exchange));
         }
-        met.clear();
+        unchecked.clear();
     }
 
     private void compare(Update update, Equivariance.Exchange exchange) {

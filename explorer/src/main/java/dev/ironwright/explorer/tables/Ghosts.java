@@ -20,25 +20,25 @@ final class Ghosts {
 
     private final Object lock;
     private final boolean cached;
-    private final ModelInvoker steps;
-    private final Optional<Ghost<?>> first;
+    private final ModelInvoker invoker;
+    private final Optional<Ghost<?>> initial;
     private final Interner values;
     private final PairMap after = new PairMap();
     private final Journal journal;
     private final Map<Integer, Event> events = new HashMap<>();
     private Update onUpdate = (_, _) -> {};
 
-    /// @param first the initial ghost variables, if any
-    Ghosts(Tables tables, ModelInvoker steps, Optional<Ghost<?>> first, Journal journal) {
+    /// @param initial the initial ghost variables, if any
+    Ghosts(Tables tables, ModelInvoker invoker, Optional<Ghost<?>> initial, Journal journal) {
         lock = tables;
         cached = tables.optimizations().enabled();
         this.journal = journal;
-        this.steps = steps;
-        this.first = first;
+        this.invoker = invoker;
+        this.initial = initial;
         values = new Interner("ghost", StateEquivalence.of(tables.instance().model()));
     }
 
-    /// Callers hold the lock.
+    /// Interns a value of the ghost variables. The caller must hold the lock on the tables.
     int id(Object value) {
         assert Thread.holdsLock(lock);
         return values.id(value);
@@ -49,14 +49,14 @@ final class Ghosts {
     }
 
     /// Indexes a row's events, which the journal refers to by id.
-    void remember(Event[] ofRow) {
+    void indexEvents(Event[] rowEvents) {
         assert Thread.holdsLock(lock);
-        for (var event : ofRow) {
+        for (var event : rowEvents) {
             events.put(event.id(), event);
         }
     }
 
-    /// The event with this id. Callers hold the lock.
+    /// Returns the event with this id. The caller must hold the lock on the tables.
     Event event(int id) {
         assert Thread.holdsLock(lock);
         return Objects.requireNonNull(events.get(id));
@@ -70,15 +70,15 @@ final class Ghosts {
         return values.word(id);
     }
 
-    /// The difference in fingerprint that an event makes.
+    /// Returns the fingerprint delta that an event causes through the ghost variables.
     long change(int ghost, Event event) {
         return word(after(ghost, event)) - word(ghost);
     }
 
-    /// The ghost variables after an event.
+    /// Returns the id of the ghost variables after an event.
     int after(int ghost, Event event) {
-        int known = after.get(ghost, event.id());
-        return known == PairMap.ABSENT || !cached ? compute(ghost, event) : known;
+        int cachedId = after.get(ghost, event.id());
+        return cachedId == PairMap.ABSENT || !cached ? compute(ghost, event) : cachedId;
     }
 
     /// A listener called when a step is first applied to a given value of the ghost variables.
@@ -93,18 +93,18 @@ final class Ghosts {
 
     private int compute(int ghost, Event event) {
         synchronized (lock) {
-            int known = after.get(ghost, event.id());
-            if (known != PairMap.ABSENT && cached) {
-                return known;
+            int cachedId = after.get(ghost, event.id());
+            if (cachedId != PairMap.ABSENT && cached) {
+                return cachedId;
             }
             int next =
                     switch (event.step()) {
                         case Step.Taken taken -> after(ghost, taken);
                         case Step.Shared _, Step.Environmental _ -> ghost;
                     };
-            if (known == PairMap.ABSENT) {
+            if (cachedId == PairMap.ABSENT) {
                 after.put(ghost, event.id(), next);
-                journal.found(Journal.Question.GHOST, ghost, event.id(), 0, values.word(next));
+                journal.record(Journal.EntryKind.GHOST, ghost, event.id(), 0, values.word(next));
                 onUpdate.of(ghost, event);
             }
             return next;
@@ -112,14 +112,14 @@ final class Ghosts {
     }
 
     private int after(int ghost, Step.Taken taken) {
-        return first.isPresent() && steps.sees(first.get(), taken)
-                ? observed((Ghost<?>) values.value(ghost), taken)
+        return initial.isPresent() && invoker.sees(initial.get(), taken)
+                ? applyStep((Ghost<?>) values.value(ghost), taken)
                 : ghost;
     }
 
-    private int observed(Ghost<?> ghost, Step.Taken taken) {
+    private int applyStep(Ghost<?> ghost, Step.Taken taken) {
         try {
-            return values.id(steps.observe(ghost, taken));
+            return values.id(invoker.observe(ghost, taken));
         } catch (MistakeException e) {
             var site =
                     e.mistake().site().member().isEmpty()

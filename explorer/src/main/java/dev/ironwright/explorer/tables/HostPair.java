@@ -10,21 +10,21 @@ import java.util.stream.IntStream;
 
 /// An ordered pair of hosts that can execute a joint [PairAction], with its cached transitions.
 ///
-/// @param place the pair's index among all pairs
+/// @param index the pair's index among all pairs
 /// @param actions the indexes of the actions that the first host initiates
 @SuppressWarnings("ArrayRecordComponent")
-record HostPair(int place, int host, int other, int[] actions, RowMap rows) {
+record HostPair(int index, int host, int other, int[] actions, RowMap rows) {
 
     /// Returns all pairs that have an action for this clock value.
     static List<HostPair> of(Instance instance, int tick) {
-        var acting = ActionsByHost.of(instance, PairAction.class, tick);
+        var actionsByHost = ActionsByHost.of(instance, PairAction.class, tick);
         var all = new ArrayList<HostPair>();
-        for (int host = 0; host < acting.length; host++) {
-            for (int other = 0; other < acting.length; other++) {
+        for (int host = 0; host < actionsByHost.length; host++) {
+            for (int other = 0; other < actionsByHost.length; other++) {
                 var state = instance.role(other).state();
                 int[] actions =
-                        IntStream.of(acting[host])
-                                .filter(i -> with(instance, i).isAssignableFrom(state))
+                        IntStream.of(actionsByHost[host])
+                                .filter(i -> partnerType(instance, i).isAssignableFrom(state))
                                 .toArray();
                 if (other != host && actions.length > 0) {
                     all.add(new HostPair(all.size(), host, other, actions, new RowMap()));
@@ -39,7 +39,7 @@ record HostPair(int place, int host, int other, int[] actions, RowMap rows) {
         return (long) host << Integer.SIZE | state;
     }
 
-    private static Class<?> with(Instance instance, int action) {
+    private static Class<?> partnerType(Instance instance, int action) {
         return instance.actions().get(action).type().other().orElseThrow();
     }
 }

@@ -20,8 +20,9 @@ final class HostsReader {
     private final Tables tables;
     private final int action;
     private final int[] hosts;
-    private final PairMap longer = new PairMap();
-    private final List<ImmutableIntArray> all = new ArrayList<>(List.of(ImmutableIntArray.of()));
+    private final PairMap extensions = new PairMap();
+    private final List<ImmutableIntArray> sequences =
+            new ArrayList<>(List.of(ImmutableIntArray.of()));
     private final RowMap rows = new RowMap();
 
     private HostsReader(Tables tables, int action) {
@@ -63,47 +64,48 @@ final class HostsReader {
     int id(int[] state) {
         int id = 0;
         for (int host : hosts) {
-            int known = longer.get(id, state[host]);
-            id = known != PairMap.ABSENT ? known : longer(id, state[host]);
+            int cached = extensions.get(id, state[host]);
+            id = cached != PairMap.ABSENT ? cached : extend(id, state[host]);
         }
         return id;
     }
 
     /// Returns the id of a sequence of states with one more appended.
-    int longer(int id, int next) {
+    int extend(int id, int next) {
         synchronized (tables) {
-            int known = longer.get(id, next);
-            if (known != PairMap.ABSENT) {
-                return known;
+            int cached = extensions.get(id, next);
+            if (cached != PairMap.ABSENT) {
+                return cached;
             }
-            var before = all.get(id);
-            all.add(
+            var before = sequences.get(id);
+            sequences.add(
                     ImmutableIntArray.builder(before.length() + 1)
                             .addAll(before)
                             .add(next)
                             .build());
-            longer.put(id, next, all.size() - 1);
-            tables.journal().found(Journal.Question.HOST_STATES, action, id, next, all.size() - 1);
-            return all.size() - 1;
+            extensions.put(id, next, sequences.size() - 1);
+            tables.journal()
+                    .record(Journal.EntryKind.HOST_STATES, action, id, next, sequences.size() - 1);
+            return sequences.size() - 1;
         }
     }
 
     /// Extracts one host's state id from a combined id. The caller must hold the lock on the
     /// tables.
     ///
-    /// @param place the host's index in [#hosts]
-    int state(int id, int place) {
+    /// @param index the host's index in [#hosts]
+    int state(int id, int index) {
         assert Thread.holdsLock(tables);
-        return all.get(id).get(place);
+        return sequences.get(id).get(index);
     }
 
     /// Returns the argument to pass to the action. The caller must hold the lock on the tables.
     Hosts<?> value(int id) {
         assert Thread.holdsLock(tables);
         var states = new ArrayList<At<Object>>();
-        for (int place = 0; place < hosts.length; place++) {
-            var host = tables.instance().hosts().get(hosts[place]);
-            states.add(new At<>(host, tables.states(hosts[place]).value(state(id, place))));
+        for (int index = 0; index < hosts.length; index++) {
+            var host = tables.instance().hosts().get(hosts[index]);
+            states.add(new At<>(host, tables.states(hosts[index]).value(state(id, index))));
         }
         return new Hosts<>(states);
     }

@@ -3,7 +3,7 @@ package dev.ironwright.explorer.tables;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.rows.Channel;
-import dev.ironwright.explorer.tables.Journal.Question;
+import dev.ironwright.explorer.tables.Journal.EntryKind;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Message;
@@ -34,7 +34,7 @@ public final class Images {
     private final Map<BoundAction, Integer> actions = new HashMap<>();
     private final Map<Integer, Integer> actionImages = new HashMap<>();
     private final int[] slots;
-    private final int place;
+    private final int journalIndex;
 
     /// The image of each id plus 1, by slot.
     private volatile int[][] ids = new int[0][];
@@ -45,7 +45,7 @@ public final class Images {
         this.renaming = renaming;
         slots = new int[tables.width()];
         synchronized (tables) {
-            place = tables.journal().take(this);
+            journalIndex = tables.journal().register(this);
         }
         hosts =
                 tables.instance().hosts().stream()
@@ -63,7 +63,7 @@ public final class Images {
         return hosts[host];
     }
 
-    /// Fills in the image of a state.
+    /// Writes the permuted state to `into`.
     ///
     /// @param into holds 0 beyond the slots in use
     public void of(int[] state, int[] into) {
@@ -77,7 +77,7 @@ public final class Images {
         }
     }
 
-    /// True when the state is its own image.
+    /// Returns true if the permutation maps the state to itself.
     public boolean fixes(int[] state) {
         int used = tables.slots();
         for (int slot = 0; slot < used; slot++) {
@@ -90,13 +90,13 @@ public final class Images {
         return true;
     }
 
-    /// The slot to which the image of a slot's id belongs.
+    /// Returns the slot to which the permutation moves the value of this slot.
     int slot(int slot) {
         if (slot < tables.hosts()) {
             return hosts[slot];
         }
-        int known = (int) IDS.getAcquire(slots, slot);
-        return known != UNKNOWN ? known - 1 : computeSlot(slot);
+        int cached = (int) IDS.getAcquire(slots, slot);
+        return cached != UNKNOWN ? cached - 1 : computeSlot(slot);
     }
 
     private int computeSlot(int slot) {
@@ -105,18 +105,18 @@ public final class Images {
             synchronized (tables) {
                 var channel = tables.channelAt(slot);
                 image = tables.channel(hosts[channel.from()], hosts[channel.to()]).slot();
-                found(Question.IMAGE_SLOT, slot, 0, image);
+                record(EntryKind.IMAGE_SLOT, slot, 0, image);
             }
         }
         IDS.setRelease(slots, slot, image + 1);
         return image;
     }
 
-    /// The image of an id of a slot, which is an id of the image of the slot.
+    /// Returns the id of the permuted value, which is valid in the permuted slot.
     public int id(int slot, int id) {
-        var known = ids;
-        if (slot < known.length && id < known[slot].length) {
-            int image = (int) IDS.getAcquire(known[slot], id);
+        var cached = ids;
+        if (slot < cached.length && id < cached[slot].length) {
+            int image = (int) IDS.getAcquire(cached[slot], id);
             if (image != UNKNOWN) {
                 return image - 1;
             }
@@ -129,9 +129,9 @@ public final class Images {
             int image = imageOf(slot, id);
             var all = ids;
             if (slot >= all.length) {
-                int known = all.length;
+                int cached = all.length;
                 all = Arrays.copyOf(all, tables.slots());
-                Arrays.fill(all, known, all.length, new int[0]);
+                Arrays.fill(all, cached, all.length, new int[0]);
             }
             if (id >= all[slot].length) {
                 all = all.clone();
@@ -139,25 +139,25 @@ public final class Images {
             }
             IDS.setRelease(all[slot], id, image + 1);
             ids = all;
-            found(Question.IMAGE, slot, id, image);
+            record(EntryKind.IMAGE, slot, id, image);
             return image;
         }
     }
 
-    private void found(Question question, int slot, int id, int image) {
-        tables.journal().found(question, place, slot, id, image);
+    private void record(EntryKind entryKind, int slot, int id, int image) {
+        tables.journal().record(entryKind, journalIndex, slot, id, image);
     }
 
     /// Replays a journal entry. The caller must hold the lock on the tables.
-    void replay(Question question, int slot, int id) {
+    void replay(EntryKind entryKind, int slot, int id) {
         assert Thread.holdsLock(tables);
-        switch (question) {
+        switch (entryKind) {
             case IMAGE_SLOT -> computeSlot(slot);
             case IMAGE -> compute(slot, id);
             case IMAGE_MESSAGE -> message(tables.channelAt(slot), id);
             default ->
                     throw new IllegalArgumentException(
-                            "expected a journal entry for a permutation, but found " + question);
+                            "expected a journal entry for a permutation, but found " + entryKind);
         }
     }
 
@@ -189,19 +189,21 @@ public final class Images {
         return (Message) renaming.apply(packet.message());
     }
 
-    /// The id of a message's image in the image of its channel. Callers hold the lock of the tables.
+    /// Returns the id of the permuted message in the permuted channel. The caller must hold
+    /// the lock on the tables.
     int message(Channel channel, int message) {
         assert Thread.holdsLock(tables);
         var image = tables.channelAt(slot(channel.slot()));
-        int known = image.sent();
+        int cached = image.sent();
         int id = image.message(message(channel.packet(message)));
-        if (image.sent() > known) {
-            found(Question.IMAGE_MESSAGE, channel.slot(), message, id);
+        if (image.sent() > cached) {
+            record(EntryKind.IMAGE_MESSAGE, channel.slot(), message, id);
         }
         return id;
     }
 
-    /// The messages' images, sorted. Callers hold the lock of the tables.
+    /// Returns the ids of the permuted messages, sorted unless the network is ordered. The
+    /// caller must hold the lock on the tables.
     ImmutableIntArray messages(Channel channel, ImmutableIntArray messages) {
         assert Thread.holdsLock(tables);
         var images = messages.stream().map(each -> message(channel, each));

@@ -25,8 +25,8 @@ public final class InboxActions {
 
     /// An inbox-reading action bound to one host, with its cached transitions.
     ///
-    /// @param place its index among all such bindings
-    record InboxAction(int place, int action, int host, InboxReader reader, RowMap rows) {}
+    /// @param index its index among all such bindings
+    record InboxAction(int index, int action, int host, InboxReader reader, RowMap rows) {}
 
     /// @param tick the clock value that the actions read, or [Ticks#ANY]
     InboxActions(Tables tables, int tick) {
@@ -45,32 +45,32 @@ public final class InboxActions {
         var instance = tables.instance();
         for (int i = 0; i < instance.actions().size(); i++) {
             var bound = instance.actions().get(i);
-            if (bound.action() instanceof ReadInbox<?, ?> reading
+            if (bound.action() instanceof ReadInbox<?, ?> inboxAction
                     && Ticks.of(bound) == tick
-                    && moves(bound, instance, host)) {
-                int place = all.size();
-                var reads = filter(bound, reading);
+                    && appliesTo(bound, instance, host)) {
+                int index = all.size();
+                var reads = filter(bound, inboxAction);
                 var type = bound.type().message().orElseThrow();
                 var reader =
                         new InboxReader(
-                                tables, host, type, reads, tables.journal().at(tick), place);
-                all.add(new InboxAction(place, i, host, reader, new RowMap()));
+                                tables, host, type, reads, tables.journal().at(tick), index);
+                all.add(new InboxAction(index, i, host, reader, new RowMap()));
             }
         }
     }
 
     /// Returns true if the action applies to this host's role.
-    public static boolean moves(BoundAction action, Instance instance, int host) {
+    public static boolean appliesTo(BoundAction action, Instance instance, int host) {
         return action.type().state().isAssignableFrom(instance.role(host).state());
     }
 
     @SuppressWarnings("unchecked")
     private <M extends Message> Predicate<Message> filter(
-            BoundAction bound, ReadInbox<?, M> reading) {
+            BoundAction bound, ReadInbox<?, M> inboxAction) {
         var type = bound.type().message().orElseThrow();
         return message ->
                 type.isInstance(message)
-                        && reads(reading.getClass(), () -> reading.reads((M) message));
+                        && reads(inboxAction.getClass(), () -> inboxAction.reads((M) message));
     }
 
     private boolean reads(Class<?> action, Supplier<Boolean> filter) {

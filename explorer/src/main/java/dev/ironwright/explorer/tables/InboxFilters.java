@@ -13,9 +13,9 @@ final class InboxFilters {
 
     private final Tables tables;
     private final List<Equivariance.Exchange> exchanges;
-    private final Map<Sight, Integer> compared = new HashMap<>();
+    private final Map<ReaderChannel, Integer> compared = new HashMap<>();
 
-    private record Sight(InboxReader reader, Channel channel) {}
+    private record ReaderChannel(InboxReader reader, Channel channel) {}
 
     InboxFilters(Tables tables, List<Equivariance.Exchange> exchanges) {
         this.tables = tables;
@@ -28,7 +28,7 @@ final class InboxFilters {
         for (var each : tables.rowTable().untimed().readers) {
             for (var channel : tables.channels()) {
                 if (each.reader().covers(channel)) {
-                    check(each.action(), each.host(), new Sight(each.reader(), channel));
+                    check(each.action(), each.host(), new ReaderChannel(each.reader(), channel));
                 }
             }
         }
@@ -42,34 +42,34 @@ final class InboxFilters {
                 .reader();
     }
 
-    private void check(int action, int host, Sight sight) {
-        int known = compared.getOrDefault(sight, 0);
-        int size = sight.channel.messages().size();
-        for (int message = known; message < size; message++) {
+    private void check(int action, int host, ReaderChannel pair) {
+        int alreadyCompared = compared.getOrDefault(pair, 0);
+        int size = pair.channel.messages().size();
+        for (int message = alreadyCompared; message < size; message++) {
             for (var exchange : exchanges) {
-                compare(action, host, sight, message, exchange);
+                compare(action, host, pair, message, exchange);
             }
         }
-        compared.put(sight, size);
+        compared.put(pair, size);
     }
 
     private void compare(
-            int action, int host, Sight sight, int message, Equivariance.Exchange exchange) {
+            int action, int host, ReaderChannel pair, int message, Equivariance.Exchange exchange) {
         var images = exchange.images();
         int image = images.action(action);
-        var self = sight.channel.packet(message).message();
+        var original = pair.channel.packet(message).message();
         var other =
-                tables.channelAt(images.slot(sight.channel.slot()))
-                        .packet(images.message(sight.channel, message))
+                tables.channelAt(images.slot(pair.channel.slot()))
+                        .packet(images.message(pair.channel, message))
                         .message();
         var actions = tables.instance().actions();
         if (image < 0
-                || sight.reader.reads(self) != reader(image, images.host(host)).reads(other)) {
+                || pair.reader.reads(original) != reader(image, images.host(host)).reads(other)) {
             throw AsymmetryMistake.differs(
                     actions.get(action).action().getClass(),
                     "an inbox filter treats interchangeable hosts or values differently",
                     exchange.words(),
-                    "%s with the message %s".formatted(actions.get(action).action(), self),
+                    "%s with the message %s".formatted(actions.get(action).action(), original),
                     "%s with the message %s"
                             .formatted(images.of(actions.get(action).action()), other));
         }

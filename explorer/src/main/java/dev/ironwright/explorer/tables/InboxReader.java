@@ -33,7 +33,7 @@ import java.util.function.Predicate;
 public final class InboxReader implements StepInput.Inboxes {
 
     private static final VarHandle VIEWS = MethodHandles.arrayElementVarHandle(int[].class);
-    private static final int UNSEEN = -1;
+    private static final int NOT_CACHED = -1;
 
     private static final Comparator<Packet<?>> BY_ENDPOINTS =
             Comparator.<Packet<?>, HostId>comparing(Packet::source)
@@ -45,13 +45,13 @@ public final class InboxReader implements StepInput.Inboxes {
     private final int host;
     private final Class<?> type;
     private final Predicate<Message> reads;
-    private final PairMap folds = new PairMap();
+    private final PairMap inboxIds = new PairMap();
     private final Map<ViewKey, Integer> viewIds = new HashMap<>();
     private final GrowingArray<View> views = new GrowingArray<>();
-    private final GrowingArray<int[]> foldViews = new GrowingArray<>();
+    private final GrowingArray<int[]> inboxViews = new GrowingArray<>();
 
     private final Journal.Recorder journal;
-    private final int place;
+    private final int journalIndex;
     private volatile AllViews allViews =
             new AllViews(-1, new ChannelViews[0], new ChannelViews[0], new ChannelViews[0]);
 
@@ -84,11 +84,13 @@ public final class InboxReader implements StepInput.Inboxes {
         }
 
         int view(int content) {
-            var known = views;
-            return content < known.length ? (int) VIEWS.getAcquire(known, content) - 1 : UNSEEN;
+            var existing = views;
+            return content < existing.length
+                    ? (int) VIEWS.getAcquire(existing, content) - 1
+                    : NOT_CACHED;
         }
 
-        /// Callers hold the lock of the tables.
+        /// Stores the view id of a content. The caller must hold the lock on the tables.
         void cache(int content, int view) {
             assert Thread.holdsLock(tables);
             if (content >= views.length) {
@@ -108,23 +110,23 @@ public final class InboxReader implements StepInput.Inboxes {
     /// Creates a reader that records its ids in the journal.
     ///
     /// @param reads the message filter, which accepts only messages of `type`
-    /// @param place the reader's index in journal entries
+    /// @param journalIndex the reader's index in journal entries
     InboxReader(
             Tables tables,
             int host,
             Class<?> type,
             Predicate<Message> reads,
             Journal.Recorder journal,
-            int place) {
+            int journalIndex) {
         this.tables = tables;
         this.type = type;
         this.journal = journal;
-        this.place = place;
+        this.journalIndex = journalIndex;
         this.host = host;
         this.reads = reads;
         var none = ImmutableIntArray.of();
         views.add(new View(new ViewKey(-1, none), none, List.of()));
-        foldViews.add(new int[0]);
+        inboxViews.add(new int[0]);
     }
 
     /// Returns the type of the messages that are read.
@@ -137,17 +139,17 @@ public final class InboxReader implements StepInput.Inboxes {
         return host < 0 || channel.to() == host;
     }
 
-    /// The id of the inbox in this state; 0 when it is empty.
+    /// Returns the id of the inbox in this state, or 0 if it is empty.
     @Override
     public int inbox(int[] state) {
-        int folded = 0;
+        int partialInbox = 0;
         for (var cached : allViews().read) {
             int content = state[cached.channel.slot()];
             if (content != 0) {
-                folded = fold(folded, view(cached, content));
+                partialInbox = extendInbox(partialInbox, view(cached, content));
             }
         }
-        return folded;
+        return partialInbox;
     }
 
     /// Returns the view id of a channel content, or 0 if no message passes the filter.
@@ -167,8 +169,8 @@ public final class InboxReader implements StepInput.Inboxes {
     }
 
     private int view(ChannelViews cached, int content) {
-        int known = cached.view(content);
-        return known == UNSEEN ? computeView(cached, content) : known;
+        int existing = cached.view(content);
+        return existing == NOT_CACHED ? computeView(cached, content) : existing;
     }
 
     private AllViews allViews() {
@@ -181,9 +183,9 @@ public final class InboxReader implements StepInput.Inboxes {
     private AllViews refreshChannels() {
         synchronized (tables) {
             var channels = tables.channels();
-            int known = allViews.all.length;
+            int existing = allViews.all.length;
             var all = Arrays.copyOf(allViews.all, channels.length);
-            for (int i = known; i < all.length; i++) {
+            for (int i = existing; i < all.length; i++) {
                 all[i] = new ChannelViews(channels[i]);
             }
             var read =
@@ -200,9 +202,9 @@ public final class InboxReader implements StepInput.Inboxes {
 
     private int computeView(ChannelViews cached, int content) {
         synchronized (tables) {
-            int known = cached.view(content);
-            if (known != UNSEEN) {
-                return known;
+            int existing = cached.view(content);
+            if (existing != NOT_CACHED) {
+                return existing;
             }
             var channel = cached.channel;
             var all = channel.content(content);
@@ -212,19 +214,19 @@ public final class InboxReader implements StepInput.Inboxes {
                     relevant.add(all.get(i));
                 }
             }
-            var seen = relevant.build().trimmed();
-            int id = seen.isEmpty() ? 0 : viewId(new ViewKey(channel.slot(), seen));
+            var filtered = relevant.build().trimmed();
+            int id = filtered.isEmpty() ? 0 : viewId(new ViewKey(channel.slot(), filtered));
             cached.cache(content, id);
-            journal.found(Journal.Question.SEEN, place, channel.slot(), content, id);
+            journal.record(Journal.EntryKind.SEEN, journalIndex, channel.slot(), content, id);
             return id;
         }
     }
 
     private int viewId(ViewKey key) {
         assert Thread.holdsLock(tables);
-        var known = viewIds.putIfAbsent(key, views.size());
-        if (known != null) {
-            return known;
+        var existing = viewIds.putIfAbsent(key, views.size());
+        if (existing != null) {
+            return existing;
         }
         var channel = tables.channelAt(key.slot());
         var messages = new ArrayList<>(key.messages().asList());
@@ -239,26 +241,29 @@ public final class InboxReader implements StepInput.Inboxes {
         return views.add(new View(key, distinct, packets));
     }
 
-    private int fold(int folded, int view) {
+    /// Returns the id of an inbox extended by the view of one more channel.
+    private int extendInbox(int partialInbox, int view) {
         if (view == 0) {
-            return folded;
+            return partialInbox;
         }
-        int known = folds.get(folded, view);
-        return known == PairMap.ABSENT ? computeFold(folded, view) : known;
+        int existing = inboxIds.get(partialInbox, view);
+        return existing == PairMap.ABSENT ? computeFold(partialInbox, view) : existing;
     }
 
-    int computeFold(int folded, int view) {
+    int computeFold(int partialInbox, int view) {
         synchronized (tables) {
-            int known = folds.get(folded, view);
-            if (known != PairMap.ABSENT) {
-                return known;
+            int existing = inboxIds.get(partialInbox, view);
+            if (existing != PairMap.ABSENT) {
+                return existing;
             }
-            var all = Arrays.copyOf(foldViews.get(folded), foldViews.get(folded).length + 1);
+            var all =
+                    Arrays.copyOf(
+                            inboxViews.get(partialInbox), inboxViews.get(partialInbox).length + 1);
             all[all.length - 1] = view;
-            foldViews.add(all);
-            int id = foldViews.size() - 1;
-            folds.put(folded, view, id);
-            journal.found(Journal.Question.FOLDED, place, folded, view, id);
+            inboxViews.add(all);
+            int id = inboxViews.size() - 1;
+            inboxIds.put(partialInbox, view, id);
+            journal.record(Journal.EntryKind.FOLDED, journalIndex, partialInbox, view, id);
             return id;
         }
     }
@@ -272,7 +277,7 @@ public final class InboxReader implements StepInput.Inboxes {
     /// an ordered network or by hash otherwise.
     public List<Packet<?>> packets(int inbox) {
         var all = new ArrayList<View>();
-        for (int view : foldViews.get(inbox)) {
+        for (int view : inboxViews.get(inbox)) {
             all.add(views.get(view));
         }
         all.sort(BY_CHANNEL);
@@ -308,19 +313,23 @@ public final class InboxReader implements StepInput.Inboxes {
     int image(int inbox, Images images, InboxReader other) {
         assert Thread.holdsLock(tables);
         var renamed = new TreeMap<Integer, ImmutableIntArray>();
-        for (int view : foldViews.get(inbox)) {
+        for (int view : inboxViews.get(inbox)) {
             var key = views.get(view).key;
             var channel = tables.channelAt(key.slot());
             renamed.put(images.slot(key.slot()), images.messages(channel, key.messages()));
         }
-        int folded = 0;
+        int partialInbox = 0;
         for (var each : renamed.entrySet()) {
-            folded = other.fold(folded, other.viewId(new ViewKey(each.getKey(), each.getValue())));
+            partialInbox =
+                    other.extendInbox(
+                            partialInbox,
+                            other.viewId(new ViewKey(each.getKey(), each.getValue())));
         }
-        return folded;
+        return partialInbox;
     }
 
-    /// A filter that throws is reported once the message is in a state that is expanded.
+    /// Returns true if the filter throws. That error is reported later, when a state that
+    /// contains the message is expanded.
     @Override
     public boolean mayRead(Message message) {
         try {
@@ -334,7 +343,7 @@ public final class InboxReader implements StepInput.Inboxes {
         return reads.test(message);
     }
 
-    /// The inbox of the host, as a value.
+    /// Returns the host's inbox with this id, as a model value.
     @Override
     @SuppressWarnings({"unchecked", "rawtypes"})
     public Inbox<?> value(int inbox) {

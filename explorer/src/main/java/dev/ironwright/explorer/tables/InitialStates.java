@@ -41,7 +41,7 @@ final class InitialStates {
     /// @throws LimitReachedException if the enumeration is stopped
     List<int[]> all() {
         assert Thread.holdsLock(tables);
-        requireSomething();
+        requireHostsOrShared();
         var combinations = combinations();
         var states = new ArrayList<int[]>();
         for (var moves : combinations) {
@@ -55,7 +55,7 @@ final class InitialStates {
             }
         }
         if (states.isEmpty()) {
-            throw excluded(combinations);
+            throw allExcludedError(combinations);
         }
         return states;
     }
@@ -78,9 +78,9 @@ final class InitialStates {
         }
     }
 
-    private void requireSomething() {
+    private void requireHostsOrShared() {
         if (tables.hosts() == 0 && !tables.hasShared()) {
-            throw none(
+            throw noInitialStateError(
                     Optional.empty(),
                     "the setup has no hosts and no shared variables",
                     "Check whether a bound sets the number of hosts to 0.");
@@ -89,9 +89,9 @@ final class InitialStates {
 
     /// Returns the error for unsatisfiable `where` conditions, located at one that is always
     /// false, if any.
-    private MistakeException excluded(List<List<Move<?>>> combinations) {
+    private MistakeException allExcludedError(List<List<Move<?>>> combinations) {
         var all = combinations.stream().flatMap(each -> starts(each).stream()).toList();
-        return none(
+        return noInitialStateError(
                 tables.instance().setup().excluding(all),
                 "there is no initial state: `where` rejects every combination"
                         + " of the initial states of %d hosts (%d tried)"
@@ -101,7 +101,8 @@ final class InitialStates {
                         + " `where(Host.class, (a, b) -> …)`.");
     }
 
-    private MistakeException none(Optional<StackTraceElement> at, String what, String usualCause) {
+    private MistakeException noInitialStateError(
+            Optional<StackTraceElement> at, String problem, String usualCause) {
         var site =
                 at.map(it ->
                                 new Mistake.Site(
@@ -112,7 +113,7 @@ final class InitialStates {
                                         Optional.empty()))
                         .orElseGet(
                                 () -> Mistake.Site.of(tables.instance().model().type(), "setup"));
-        return new Mistake(Mistake.Kind.NO_INITIAL_STATE, site, what, usualCause).asException();
+        return new Mistake(Mistake.Kind.NO_INITIAL_STATE, site, problem, usualCause).asException();
     }
 
     private boolean allows(List<?> starts) {
@@ -137,7 +138,8 @@ final class InitialStates {
                                                 + " initial states.")));
     }
 
-    /// The hosts' states with each of the values that the shared variables may have, if there are any.
+    /// Returns the hosts' initial states followed by each initial value of the shared
+    /// variables, as one list per value. Without shared variables, there is a single list.
     private List<List<Object>> starts(List<Move<?>> moves) {
         var hosts = moves.stream().<Object>map(Move::next).toList();
         var shared = tables.instance().setup().shared();
@@ -162,9 +164,9 @@ final class InitialStates {
         }
         var sent = new LinkedHashMap<Long, List<Message>>();
         for (int host = 0; host < tables.hosts(); host++) {
-            state[host] = idOf(host, moves.get(host).next());
+            state[host] = internInitialState(host, moves.get(host).next());
             for (var send : moves.get(host).sent()) {
-                long pair = (long) host << 32 | placeOf(send.to(), host);
+                long pair = (long) host << 32 | indexOf(send.to(), host);
                 sent.computeIfAbsent(pair, _ -> new ArrayList<>()).add(send.message());
             }
         }
@@ -175,21 +177,21 @@ final class InitialStates {
         return state;
     }
 
-    private int idOf(int host, Object start) {
+    private int internInitialState(int host, Object start) {
         try {
             return tables.states(host).id(start);
         } catch (MistakeException e) {
             var mistake = e.mistake();
             var model = tables.instance().model().type();
-            var known =
+            var originalSite =
                     mistake.site().member().isEmpty()
                             ? Mistake.Site.of(model, "setup")
                             : mistake.site();
             var site =
                     new Mistake.Site(
-                            known.type(),
-                            known.member(),
-                            known.line(),
+                            originalSite.type(),
+                            originalSite.member(),
+                            originalSite.line(),
                             Optional.empty(),
                             Optional.of(tables.instance().hosts().get(host) + " = " + start));
             throw new MistakeException(
@@ -197,10 +199,10 @@ final class InitialStates {
         }
     }
 
-    private int placeOf(HostId to, int sender) {
-        int place = tables.instance().indexOf(to);
-        if (place >= 0) {
-            return place;
+    private int indexOf(HostId to, int sender) {
+        int index = tables.instance().indexOf(to);
+        if (index >= 0) {
+            return index;
         }
         throw new Mistake(
                         Mistake.Kind.NO_SUCH_HOST,
@@ -220,7 +222,7 @@ final class InitialStates {
         List<? extends Move<?>> moves =
                 switch (start) {
                     case Outcome.Move<?> move -> List.of(move);
-                    case Outcome.OneOf<?>(var several) -> several;
+                    case Outcome.OneOf<?>(var choices) -> choices;
                     case Outcome.Skip<?> _, Outcome.Stay<?> _ -> List.of();
                 };
         if (moves.isEmpty()) {

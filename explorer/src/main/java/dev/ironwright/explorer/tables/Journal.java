@@ -19,7 +19,7 @@ public final class Journal {
 
     /// The kinds of computation recorded in the checkpoint journal. Ordinals are stored on
     /// disk, so add new kinds at the end.
-    enum Question {
+    enum EntryKind {
         /// The initial states.
         INITIAL,
         /// The row of a host's state.
@@ -68,27 +68,28 @@ public final class Journal {
 
     /// One journaled computation, with its arguments and result hashes.
     ///
-    /// @param answers a hash for each action evaluated, then one for the overall result
+    /// @param resultHashes a hash for each action evaluated, then one for the overall result
     /// @param tick the clock value that the actions read, or [Ticks#ANY]
-    record Entry(Question question, int tick, int a, int b, int c, ImmutableLongArray answers) {
+    record Entry(
+            EntryKind entryKind, int tick, int a, int b, int c, ImmutableLongArray resultHashes) {
 
         /// Returns the encoded length in words.
         int length() {
-            return (tick == Ticks.ANY ? 2 : 3) + answers.length();
+            return (tick == Ticks.ANY ? 2 : 3) + resultHashes.length();
         }
     }
 
     /// Appends journal entries for the actions that read one particular clock value.
     @FunctionalInterface
     interface Recorder {
-        void found(Question question, int a, int b, int c, long result);
+        void record(EntryKind entryKind, int a, int b, int c, long result);
     }
 
     /// Marks an entry that ends with an extra word, its tick.
     private static final long TIMED = Long.MIN_VALUE;
 
-    private static final Question[] QUESTIONS = Question.values();
-    private static final int QUESTION_SHIFT = 56;
+    private static final EntryKind[] KINDS = EntryKind.values();
+    private static final int KIND_SHIFT = 56;
     private static final int COUNT_SHIFT = 32;
     private static final int COUNT_MASK = (1 << 24) - 1;
 
@@ -96,12 +97,12 @@ public final class Journal {
     private long[] words = new long[1 << 10];
     private int size;
     private final List<LocalCell> cells = new ArrayList<>();
-    private long[] answers = new long[16];
-    private int answered;
+    private long[] resultHashes = new long[16];
+    private int pendingCount;
     private final List<Images> renamings = new ArrayList<>();
     private Runnable symmetryCheck = () -> {};
-    private boolean on;
-    private boolean whole;
+    private boolean recording;
+    private boolean nested;
 
     /// Creates a journal that belongs to no tables.
     public Journal() {
@@ -116,23 +117,23 @@ public final class Journal {
     /// Starts recording.
     public void begin() {
         synchronized (lock) {
-            on = true;
+            recording = true;
         }
     }
 
     boolean isOn() {
-        return on;
+        return recording;
     }
 
     /// Registers a permutation, and returns its index for journal entries.
-    int take(Images images) {
+    int register(Images images) {
         assert Thread.holdsLock(lock);
         renamings.add(images);
         return renamings.size() - 1;
     }
 
-    Images renaming(int place) {
-        return renamings.get(place);
+    Images renaming(int index) {
+        return renamings.get(index);
     }
 
     /// Sets the symmetry check to run on replay.
@@ -147,33 +148,33 @@ public final class Journal {
 
     /// Records a computation as one entry. Nested computations are omitted, because replay
     /// repeats them in the same order.
-    void recordAsOne(Question question, Runnable computation) {
+    void recordAsOne(EntryKind entryKind, Runnable computation) {
         assert Thread.holdsLock(lock);
-        whole = true;
+        nested = true;
         try {
             computation.run();
         } finally {
-            whole = false;
+            nested = false;
         }
-        found(question, 0, 0, 0, answered);
+        record(entryKind, 0, 0, 0, pendingCount);
     }
 
     /// Adds a cell's result hash to the next entry.
     void evaluated(LocalCell cell, long answer) {
         assert Thread.holdsLock(lock);
-        if (on) {
-            if (answered == 0) {
+        if (recording) {
+            if (pendingCount == 0) {
                 cells.clear();
             }
             cells.add(cell);
-            answer(answer);
+            addResultHash(answer);
         }
     }
 
     /// Discards the pending result hashes, which an earlier entry already contains.
     void skip() {
         assert Thread.holdsLock(lock);
-        answered = 0;
+        pendingCount = 0;
     }
 
     /// Returns the cells of the most recent entry.
@@ -181,53 +182,53 @@ public final class Journal {
         return cells;
     }
 
-    private void answer(long word) {
-        if (answered == answers.length) {
-            answers = Arrays.copyOf(answers, 2 * answered);
+    private void addResultHash(long word) {
+        if (pendingCount == resultHashes.length) {
+            resultHashes = Arrays.copyOf(resultHashes, 2 * pendingCount);
         }
-        answers[answered++] = word;
+        resultHashes[pendingCount++] = word;
     }
 
     /// Appends an entry. `a`, `b` and `c` are its arguments, such as a host index.
     ///
     /// @param result a hash of the result
-    void found(Question question, int a, int b, int c, long result) {
-        append(question, Ticks.ANY, a, b, c, result);
+    void record(EntryKind entryKind, int a, int b, int c, long result) {
+        append(entryKind, Ticks.ANY, a, b, c, result);
     }
 
     /// Returns a recorder for the actions that read this clock value.
     Recorder at(int tick) {
-        return (question, a, b, c, result) -> append(question, tick, a, b, c, result);
+        return (entryKind, a, b, c, result) -> append(entryKind, tick, a, b, c, result);
     }
 
     @SuppressWarnings("EnumOrdinal") // the order of the constants is part of the format
-    private void append(Question question, int tick, int a, int b, int c, long result) {
+    private void append(EntryKind entryKind, int tick, int a, int b, int c, long result) {
         assert Thread.holdsLock(lock);
-        if (!on || whole) {
+        if (!recording || nested) {
             return;
         }
-        if (answered == 0) {
+        if (pendingCount == 0) {
             cells.clear();
         }
-        answer(result);
-        reserve(3 + answered);
+        addResultHash(result);
+        reserve(3 + pendingCount);
         words[size++] =
                 (tick == Ticks.ANY ? 0 : TIMED)
-                        | (long) question.ordinal() << QUESTION_SHIFT
-                        | (long) answered << COUNT_SHIFT
+                        | (long) entryKind.ordinal() << KIND_SHIFT
+                        | (long) pendingCount << COUNT_SHIFT
                         | a & 0xFFFFFFFFL;
         words[size++] = (long) b << Integer.SIZE | c & 0xFFFFFFFFL;
-        System.arraycopy(answers, 0, words, size, answered);
-        size += answered;
+        System.arraycopy(resultHashes, 0, words, size, pendingCount);
+        size += pendingCount;
         if (tick != Ticks.ANY) {
             words[size++] = tick;
         }
-        answered = 0;
+        pendingCount = 0;
     }
 
-    private void reserve(int more) {
-        if (size + more > words.length) {
-            words = Arrays.copyOf(words, Math.max(2 * words.length, size + more));
+    private void reserve(int extraWords) {
+        if (size + extraWords > words.length) {
+            words = Arrays.copyOf(words, Math.max(2 * words.length, size + extraWords));
         }
     }
 
@@ -236,22 +237,22 @@ public final class Journal {
         synchronized (lock) {
             var all = ImmutableLongArray.copyOf(Arrays.copyOf(words, size));
             size = 0;
-            answered = 0;
+            pendingCount = 0;
             return all;
         }
     }
 
     /// Decodes the entry at an offset in drained data.
-    static Entry entry(ImmutableLongArray drained, int at) {
-        long head = drained.get(at);
-        long rest = drained.get(at + 1);
-        int count = (int) (head >>> COUNT_SHIFT) & COUNT_MASK;
+    static Entry entry(ImmutableLongArray drained, int offset) {
+        long firstWord = drained.get(offset);
+        long secondWord = drained.get(offset + 1);
+        int count = (int) (firstWord >>> COUNT_SHIFT) & COUNT_MASK;
         return new Entry(
-                QUESTIONS[(int) ((head & ~TIMED) >>> QUESTION_SHIFT)],
-                (head & TIMED) == 0 ? Ticks.ANY : (int) drained.get(at + 2 + count),
-                (int) head,
-                (int) (rest >> Integer.SIZE),
-                (int) rest,
-                drained.subArray(at + 2, at + 2 + count));
+                KINDS[(int) ((firstWord & ~TIMED) >>> KIND_SHIFT)],
+                (firstWord & TIMED) == 0 ? Ticks.ANY : (int) drained.get(offset + 2 + count),
+                (int) firstWord,
+                (int) (secondWord >> Integer.SIZE),
+                (int) secondWord,
+                drained.subArray(offset + 2, offset + 2 + count));
     }
 }

@@ -32,22 +32,22 @@ final class JournalReplay {
     void replay(ImmutableLongArray journal) {
         assert Thread.holdsLock(tables);
         tables.journal().begin();
-        int at = 0;
-        while (at < journal.length()) {
-            var entry = Journal.entry(journal, at);
-            var expected = journal.subArray(at, at + entry.length());
+        int offset = 0;
+        while (offset < journal.length()) {
+            var entry = Journal.entry(journal, offset);
+            var expected = journal.subArray(offset, offset + entry.length());
             replay(entry);
-            var found = tables.journal().drain();
-            if (!found.equals(expected)) {
-                throw CheckpointException.modelChanged(difference(entry, found));
+            var actual = tables.journal().drain();
+            if (!actual.equals(expected)) {
+                throw CheckpointException.modelChanged(difference(entry, actual));
             }
-            at += entry.length();
+            offset += entry.length();
         }
     }
 
     private void replay(Entry entry) {
         try {
-            switch (entry.question()) {
+            switch (entry.entryKind()) {
                 case INITIAL -> tables.initial();
                 case SENT -> transitions.sending(tables.channelAt(entry.a()), entry.b(), entry.c());
                 case TAKEN -> transitions.taking(tables.channelAt(entry.a()), entry.b(), entry.c());
@@ -70,7 +70,7 @@ final class JournalReplay {
                 case IMAGE_SLOT, IMAGE, IMAGE_MESSAGE ->
                         tables.journal()
                                 .renaming(entry.a())
-                                .replay(entry.question(), entry.b(), entry.c());
+                                .replay(entry.entryKind(), entry.b(), entry.c());
                 case SYMMETRY_CHECK -> tables.journal().runSymmetryCheck();
             }
         } catch (MistakeException e) {
@@ -80,8 +80,8 @@ final class JournalReplay {
         }
     }
 
-    private String difference(Entry entry, ImmutableLongArray found) {
-        return switch (entry.question()) {
+    private String difference(Entry entry, ImmutableLongArray actual) {
+        return switch (entry.entryKind()) {
             case INITIAL -> "the initial states or their order differ";
             case SENT, TAKEN -> "the network differs";
             case GHOST ->
@@ -104,23 +104,23 @@ final class JournalReplay {
                     HOST_STATES,
                     HOSTS,
                     SYMMETRY_CHECK ->
-                    cell(entry, found);
+                    describeFirstDifference(entry, actual);
         };
     }
 
     /// Describes the first cell whose result differs.
-    private String cell(Entry entry, ImmutableLongArray found) {
+    private String describeFirstDifference(Entry entry, ImmutableLongArray actual) {
         var cells = tables.journal().cells();
-        var expected = entry.answers();
+        var expected = entry.resultHashes();
         for (int i = 0; i < cells.size(); i++) {
-            if (i >= expected.length() || expected.get(i) != found.get(2 + i)) {
-                return words(cells.get(i));
+            if (i >= expected.length() || expected.get(i) != actual.get(2 + i)) {
+                return describeCell(cells.get(i));
             }
         }
         return "the actions or their order differ";
     }
 
-    private String words(LocalCell cell) {
+    private String describeCell(LocalCell cell) {
         var instance = tables.instance();
         var labels = new Labels(instance.bounds().getClass());
         int host = cell.key().host();

@@ -26,10 +26,10 @@ final class RowList {
     static final int MANY = 1 << 14;
 
     /// Eviction happens only if at most one in this many recent rows was reused.
-    private static final int FEW = 8;
+    private static final int REUSED_ONE_IN = 8;
 
     private final Cells cells;
-    private final int many;
+    private final int evictionInterval;
     private final List<Recent> recent = new ArrayList<>();
     private final Map<RowUse, RowUse> usesOfEvicted = new HashMap<>();
     private RowUse[] evicted = new RowUse[0];
@@ -37,20 +37,20 @@ final class RowList {
     private int count;
 
     /// The cells of each row, kept only if they are evaluated again on every lookup.
-    private final @Nullable Map<Integer, List<LocalCell>> repeated;
+    private final @Nullable Map<Integer, List<LocalCell>> cellsToRepeat;
 
     /// A recently added transition-table row and its map key, kept as a candidate for eviction.
     private record Recent(Row row, List<LocalCell> cells, RowMap map, int a, int b) {}
 
-    /// @param many the number of new rows between eviction passes
-    RowList(Cells cells, int many) {
+    /// @param evictionInterval the number of new rows between eviction passes
+    RowList(Cells cells, int evictionInterval) {
         this.cells = cells;
-        this.many = many;
-        repeated = cells.areCached() ? null : new ConcurrentHashMap<>();
+        this.evictionInterval = evictionInterval;
+        cellsToRepeat = cells.areCached() ? null : new ConcurrentHashMap<>();
     }
 
     /// Returns the row for these ids, or null if it is absent or evicted.
-    @Nullable Row found(RowMap map, int a, int b) {
+    @Nullable Row lookup(RowMap map, int a, int b) {
         var row = map.get(a, b);
         if (row == null) {
             int id = map.id(a, b);
@@ -58,40 +58,41 @@ final class RowList {
         }
         if (row != null) {
             row.meet();
-            if (repeated != null) {
-                cells.repeat(Objects.requireNonNull(repeated.get(row.id)));
+            if (cellsToRepeat != null) {
+                cells.repeat(Objects.requireNonNull(cellsToRepeat.get(row.id)));
             }
         }
         return row;
     }
 
-    /// Puts a row into a map, unless one is there already. Callers hold the lock of the tables.
+    /// Builds a row and adds it to a map, or returns the row that the map already has. The
+    /// caller must hold the lock on the tables.
     Row put(RowMap map, int a, int b, Row.Builder builder) {
         assert cells.holdsLock();
-        int known = map.id(a, b);
-        if (known != PairMap.ABSENT) {
-            var there = rows[known];
-            return there == null ? putBack(map, a, b, builder, known) : there;
+        int existingId = map.id(a, b);
+        if (existingId != PairMap.ABSENT) {
+            var existing = rows[existingId];
+            return existing == null ? restore(map, a, b, builder, existingId) : existing;
         }
         if (count == rows.length) {
             rows = Arrays.copyOf(rows, 2 * count);
         }
         var row = builder.build(count);
-        if (repeated != null) {
-            repeated.put(row.id, builder.cells());
+        if (cellsToRepeat != null) {
+            cellsToRepeat.put(row.id, builder.cells());
         }
         rows[count++] = row;
         map.put(a, b, row);
         if (cells.mayEvict()) {
             recent.add(new Recent(row, builder.cells(), map, a, b));
-            if (recent.size() == many) {
+            if (recent.size() == evictionInterval) {
                 evictUnused();
             }
         }
         return row;
     }
 
-    private Row putBack(RowMap map, int a, int b, Row.Builder builder, int id) {
+    private Row restore(RowMap map, int a, int b, Row.Builder builder, int id) {
         assert isEvicted(id);
         builder.cells().forEach(cells::restoreEvicted);
         var row = builder.again().build(id);
@@ -103,8 +104,8 @@ final class RowList {
     @SuppressWarnings("NullAway") // null marks an evicted row
     private void evictUnused() {
         assert cells.holdsLock();
-        long met = recent.stream().filter(each -> each.row.wasMet()).count();
-        if (FEW * met <= recent.size()) {
+        long reused = recent.stream().filter(each -> each.row.wasMet()).count();
+        if (REUSED_ONE_IN * reused <= recent.size()) {
             evicted = Arrays.copyOf(evicted, rows.length);
             for (var each : recent) {
                 if (!each.row.wasMet()) {

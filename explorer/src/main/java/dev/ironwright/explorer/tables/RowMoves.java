@@ -12,18 +12,18 @@ record RowMoves(Tables tables, Cells cells) {
     /// The inputs shared by all outcomes of one action evaluation.
     ///
     /// @param state the id of the host's state, or -1
-    /// @param rest the channel's content after delivery, or -1
+    /// @param remaining the channel's content after delivery, or -1
     /// @param shared the id of the shared variables if they are read, or -1
     /// @param change the fingerprint delta of the delivery
-    record From(int state, int rest, int shared, long change) {}
+    record From(int state, int remaining, int shared, long change) {}
 
     void add(Row.Builder row, From from, LocalCell cell) {
         assert Thread.holdsLock(tables);
         row.holds(cell);
         for (var move : cell.moves()) {
             int host = cell.key().host();
-            int next = host < 0 ? -1 : other(move.next(), from.state);
-            int written = other(host < 0 ? move.next() : move.shared(), from.shared);
+            int next = host < 0 ? -1 : changedId(move.next(), from.state);
+            int written = changedId(host < 0 ? move.next() : move.shared(), from.shared);
             long delta = from.change;
             if (next >= 0) {
                 delta += tables.states(host).word(next) - tables.states(host).word(from.state);
@@ -35,7 +35,12 @@ record RowMoves(Tables tables, Cells cells) {
             }
             var target =
                     new Row.Target(
-                            next, from.rest, written, -1, move.sends(), onlyPacket(move.sends()));
+                            next,
+                            from.remaining,
+                            written,
+                            -1,
+                            move.sends(),
+                            onlyPacket(move.sends()));
             row.add(target, delta, move.event());
         }
     }
@@ -44,8 +49,8 @@ record RowMoves(Tables tables, Cells cells) {
         return sends.length() == 2 ? tables.channelAt(sends.get(0)).onlyPacket(sends.get(1)) : -1;
     }
 
-    /// The id that a slot holds next, or -1 when it holds it already.
-    private static int other(int next, int now) {
-        return next == now ? -1 : next;
+    /// Returns `next`, or -1 if it equals the slot's current id, so that no write is needed.
+    private static int changedId(int next, int current) {
+        return next == current ? -1 : next;
     }
 }

@@ -9,12 +9,12 @@ final class RowRebuilder {
 
     private final Tables tables;
     private final Rows rows;
-    private final RowList list;
+    private final RowList rowList;
 
-    RowRebuilder(Tables tables, Rows rows, RowList list) {
+    RowRebuilder(Tables tables, Rows rows, RowList rowList) {
         this.tables = tables;
         this.rows = rows;
-        this.list = list;
+        this.rowList = rowList;
     }
 
     /// Replays a journal entry for a row or an inbox.
@@ -23,7 +23,7 @@ final class RowRebuilder {
         int a = entry.a();
         int b = entry.b();
         int c = entry.c();
-        switch (entry.question()) {
+        switch (entry.entryKind()) {
             case OWN -> rows.buildOwn(a, b);
             case CHANNEL -> rows.buildChannel(tables.channelAt(a), b, c);
             case PACKET -> rows.buildPacket(tables.channelAt(a), b, c);
@@ -33,7 +33,7 @@ final class RowRebuilder {
             case ALONE -> rows.buildAlone(a);
             case SEEN -> rows.readers[a].reader().view(tables.channelAt(b), c);
             case FOLDED -> rows.readers[a].reader().computeFold(b, c);
-            case HOST_STATES -> tables.rowTable().hostsReader(a).longer(b, c);
+            case HOST_STATES -> tables.rowTable().hostsReader(a).extend(b, c);
             case HOSTS -> rows.buildHosts(tables.rowTable().hostsReader(a), b, c);
             case ENVIRONMENT -> tables.rowTable().environment().buildAlone(a);
             case CRASH -> tables.rowTable().environment().buildCrash(a, b, c);
@@ -42,7 +42,7 @@ final class RowRebuilder {
             case INITIAL, SENT, TAKEN, GHOST, IMAGE_SLOT, IMAGE, IMAGE_MESSAGE, SYMMETRY_CHECK ->
                     throw new IllegalArgumentException(
                             "expected a journal entry for a table row, but found "
-                                    + entry.question());
+                                    + entry.entryKind());
         }
     }
 
@@ -51,15 +51,15 @@ final class RowRebuilder {
         assert Thread.holdsLock(tables);
         for (int host = 0; host < tables.hosts(); host++) {
             int self = host;
-            restoreEvicted(rows.ownRows[host], (state, _) -> rows.buildOwn(self, state));
+            restoreEvicted(rows.localRows[host], (state, _) -> rows.buildOwn(self, state));
             restoreEvicted(
-                    rows.sharingRows[host],
+                    rows.hostSharedRows[host],
                     (state, shared) -> rows.buildSharing(self, state, shared));
         }
         for (var pair : rows.pairs) {
             restoreEvicted(pair.rows(), (state, other) -> rows.buildPair(pair, state, other));
         }
-        restoreEvicted(rows.aloneRows, (shared, _) -> rows.buildAlone(shared));
+        restoreEvicted(rows.sharedOnlyRows, (shared, _) -> rows.buildAlone(shared));
         for (var hostsReader : rows.hostsReaders) {
             restoreEvicted(
                     hostsReader.rows(),
@@ -72,14 +72,14 @@ final class RowRebuilder {
 
     /// Builds the transition-table row for a pair of value ids.
     @FunctionalInterface
-    private interface Building {
+    private interface RowFactory {
         Row build(int a, int b);
     }
 
-    private void restoreEvicted(RowMap map, Building building) {
+    private void restoreEvicted(RowMap map, RowFactory factory) {
         map.forEach((a, b, id) -> {
-            if (list.isEvicted(id)) {
-                var _ = building.build(a, b);
+            if (rowList.isEvicted(id)) {
+                var _ = factory.build(a, b);
             }
         });
     }

@@ -8,7 +8,7 @@ import dev.ironwright.explorer.rows.RowMap;
 import dev.ironwright.explorer.rows.RowSource;
 import dev.ironwright.explorer.rows.StepInput;
 import dev.ironwright.explorer.tables.InboxActions.InboxAction;
-import dev.ironwright.explorer.tables.Journal.Question;
+import dev.ironwright.explorer.tables.Journal.EntryKind;
 import dev.ironwright.explorer.tables.RowMoves.From;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.At;
@@ -36,39 +36,39 @@ final class Rows {
     private final Cells cells;
     private final RowMoves moves;
     private final Instance instance;
-    private final int[][] ownActions;
+    private final int[][] localActions;
     private final Deliveries deliveries;
-    private final int[][] sharingActions;
-    private final int[] ownHosts;
-    private final int[] sharingHosts;
-    final RowMap[] ownRows;
-    final RowMap[] sharingRows;
-    final RowMap aloneRows = new RowMap();
+    private final int[][] hostSharedActions;
+    private final int[] hostsWithLocalActions;
+    private final int[] hostsWithSharedActions;
+    final RowMap[] localRows;
+    final RowMap[] hostSharedRows;
+    final RowMap sharedOnlyRows = new RowMap();
 
-    private final int[] aloneActions;
+    private final int[] sharedOnlyActions;
     final List<HostsReader> hostsReaders;
     final InboxAction[] readers;
     final List<HostPair> pairs;
-    private final RowList list;
+    private final RowList rowList;
     private final int tick;
 
     /// @param tick the clock value that the actions read, or [Ticks#ANY]
     /// @param hostsReaders the readers of the `ReadHosts` actions
-    Rows(Tables tables, Cells cells, RowList list, int tick, List<HostsReader> hostsReaders) {
+    Rows(Tables tables, Cells cells, RowList rowList, int tick, List<HostsReader> hostsReaders) {
         this.tables = tables;
         this.cells = cells;
         moves = new RowMoves(tables, cells);
-        this.list = list;
+        this.rowList = rowList;
         this.tick = tick;
         instance = tables.instance();
-        ownActions = ActionsByHost.of(instance, HostAction.class, tick);
+        localActions = ActionsByHost.of(instance, HostAction.class, tick);
         deliveries = new Deliveries(tables, cells, tick);
-        sharingActions = ActionsByHost.of(instance, HostSharedAction.class, tick);
-        ownHosts = ActionsByHost.hostsWith(ownActions);
-        sharingHosts = ActionsByHost.hostsWith(sharingActions);
-        ownRows = mapForEachHost();
-        sharingRows = mapForEachHost();
-        aloneActions = actions().filter(i -> action(i) instanceof SharedAction<?>).toArray();
+        hostSharedActions = ActionsByHost.of(instance, HostSharedAction.class, tick);
+        hostsWithLocalActions = ActionsByHost.hostsWith(localActions);
+        hostsWithSharedActions = ActionsByHost.hostsWith(hostSharedActions);
+        localRows = mapForEachHost();
+        hostSharedRows = mapForEachHost();
+        sharedOnlyActions = actions().filter(i -> action(i) instanceof SharedAction<?>).toArray();
         this.hostsReaders = hostsReaders;
         readers = new InboxActions(tables, tick).all();
         pairs = HostPair.of(instance, tick);
@@ -93,39 +93,39 @@ final class Rows {
         return deliveries;
     }
 
-    int atMost() {
+    int maxRows() {
         int hosts = tables.hosts();
         return (2 + hosts) * hosts + readers.length + pairs.size() + 1 + hostsReaders.size();
     }
 
     /// See [Tables#rowsOf].
     int of(int[] state, Row[] into) {
-        int n = 0;
-        for (int host : ownHosts) {
-            into[n++] = own(host, state[host]);
+        int count = 0;
+        for (int host : hostsWithLocalActions) {
+            into[count++] = localRow(host, state[host]);
         }
         for (var channel : tables.channels()) {
             var row = deliveries(channel, state);
             if (row != null) {
-                into[n++] = row;
+                into[count++] = row;
             }
         }
         for (var reader : readers) {
-            into[n++] = inboxRow(reader, state);
+            into[count++] = inboxRow(reader, state);
         }
         for (var pair : pairs) {
-            into[n++] = pair(pair, state[pair.host()], state[pair.other()]);
+            into[count++] = pair(pair, state[pair.host()], state[pair.other()]);
         }
-        for (int host : sharingHosts) {
-            into[n++] = sharing(host, state[host], state[tables.sharedSlot()]);
+        for (int host : hostsWithSharedActions) {
+            into[count++] = hostSharedRow(host, state[host], state[tables.sharedSlot()]);
         }
-        if (aloneActions.length > 0) {
-            into[n++] = alone(state[tables.sharedSlot()]);
+        if (sharedOnlyActions.length > 0) {
+            into[count++] = sharedOnlyRow(state[tables.sharedSlot()]);
         }
         for (var hostsReader : hostsReaders) {
-            into[n++] = hosts(hostsReader, state[tables.sharedSlot()], hostsReader.id(state));
+            into[count++] = hosts(hostsReader, state[tables.sharedSlot()], hostsReader.id(state));
         }
-        return n;
+        return count;
     }
 
     /// Returns the clock value that these actions read, or [Ticks#ANY].
@@ -136,17 +136,17 @@ final class Rows {
     /// Returns the sources of the rows of [#of], in the same order.
     List<RowSource> sources() {
         var all = new ArrayList<RowSource>();
-        for (int host : ownHosts) {
-            var source = new RowSource(new int[] {host}, state -> own(host, state[host]));
-            all.add(source.by(host).reading(new StepInput.Own(ownActions[host])));
+        for (int host : hostsWithLocalActions) {
+            var source = new RowSource(new int[] {host}, state -> localRow(host, state[host]));
+            all.add(source.by(host).reading(new StepInput.Own(localActions[host])));
         }
         for (var channel : tables.channels()) {
-            if (tick == Ticks.ANY || deliveries.mayHappen(channel.to())) {
+            if (tick == Ticks.ANY || deliveries.hasReceiveActions(channel.to())) {
                 all.add(source(channel));
             }
         }
         for (var reader : readers) {
-            var source = new RowSource(read(reader), state -> inboxRow(reader, state));
+            var source = new RowSource(inboxSlots(reader), state -> inboxRow(reader, state));
             var input = new StepInput.Inbox(new int[] {reader.action()}, reader.reader());
             all.add(source.by(reader.host()).reading(input));
         }
@@ -179,14 +179,15 @@ final class Rows {
 
     private void addSharedSources(List<RowSource> all) {
         int shared = tables.sharedSlot();
-        for (int host : sharingHosts) {
+        for (int host : hostsWithSharedActions) {
             int[] slots = {host, shared};
-            var source = new RowSource(slots, state -> sharing(host, state[host], state[shared]));
-            all.add(source.by(host).reading(new StepInput.Other(sharingActions[host], shared)));
+            var source =
+                    new RowSource(slots, state -> hostSharedRow(host, state[host], state[shared]));
+            all.add(source.by(host).reading(new StepInput.Other(hostSharedActions[host], shared)));
         }
-        if (aloneActions.length > 0) {
-            var source = new RowSource(new int[] {shared}, state -> alone(state[shared]));
-            all.add(source.reading(new StepInput.Own(aloneActions)));
+        if (sharedOnlyActions.length > 0) {
+            var source = new RowSource(new int[] {shared}, state -> sharedOnlyRow(state[shared]));
+            all.add(source.reading(new StepInput.Own(sharedOnlyActions)));
         }
         for (var hostsReader : hostsReaders) {
             int[] slots =
@@ -201,7 +202,7 @@ final class Rows {
         }
     }
 
-    private int[] read(InboxAction reader) {
+    private int[] inboxSlots(InboxAction reader) {
         var channels = Stream.of(tables.channels()).filter(reader.reader()::covers);
         return IntStream.concat(IntStream.of(reader.host()), channels.mapToInt(Channel::slot))
                 .toArray();
@@ -216,18 +217,18 @@ final class Rows {
         return inbox(reader, state[reader.host()], reader.reader().inbox(state));
     }
 
-    private Row own(int host, int state) {
-        var row = list.found(ownRows[host], state, 0);
+    private Row localRow(int host, int state) {
+        var row = rowList.lookup(localRows[host], state, 0);
         return row != null ? row : buildOwn(host, state);
     }
 
     private Row channel(Channel channel, int state, int content) {
-        var row = list.found(rows(channel), state, content);
+        var row = rowList.lookup(rows(channel), state, content);
         return row != null ? row : buildChannel(channel, state, content);
     }
 
     private Row packet(Channel channel, int state, int message) {
-        var row = list.found(packetRows(channel), state, message);
+        var row = rowList.lookup(packetRows(channel), state, message);
         return row != null ? row : buildPacket(channel, state, message);
     }
 
@@ -236,27 +237,27 @@ final class Rows {
     }
 
     private Row inbox(InboxAction reader, int state, int inbox) {
-        var row = list.found(reader.rows(), state, inbox);
+        var row = rowList.lookup(reader.rows(), state, inbox);
         return row != null ? row : buildInbox(reader, state, inbox);
     }
 
     private Row pair(HostPair pair, int state, int other) {
-        var row = list.found(pair.rows(), state, other);
+        var row = rowList.lookup(pair.rows(), state, other);
         return row != null ? row : buildPair(pair, state, other);
     }
 
-    private Row sharing(int host, int state, int shared) {
-        var row = list.found(sharingRows[host], state, shared);
+    private Row hostSharedRow(int host, int state, int shared) {
+        var row = rowList.lookup(hostSharedRows[host], state, shared);
         return row != null ? row : buildSharing(host, state, shared);
     }
 
-    private Row alone(int shared) {
-        var row = list.found(aloneRows, shared, 0);
+    private Row sharedOnlyRow(int shared) {
+        var row = rowList.lookup(sharedOnlyRows, shared, 0);
         return row != null ? row : buildAlone(shared);
     }
 
     private Row hosts(HostsReader hostsReader, int shared, int states) {
-        var row = list.found(hostsReader.rows(), shared, states);
+        var row = rowList.lookup(hostsReader.rows(), shared, states);
         return row != null ? row : buildHosts(hostsReader, shared, states);
     }
 
@@ -269,25 +270,26 @@ final class Rows {
 
     Row buildOwn(int host, int state) {
         synchronized (tables) {
-            var known = list.found(ownRows[host], state, 0);
-            if (known != null) {
-                return known;
+            var cached = rowList.lookup(localRows[host], state, 0);
+            if (cached != null) {
+                return cached;
             }
             var row = builder(host, -1);
             var self = tables.states(host).value(state);
-            for (int action : ownActions[host]) {
+            for (int action : localActions[host]) {
                 var key = new LocalCell.Key(action, host, state, -1);
                 moves.add(row, new From(state, -1, -1, 0), cells.reached(key, self, self));
             }
-            return journaled(Question.OWN, host, state, 0, list.put(ownRows[host], state, 0, row));
+            return recordInJournal(
+                    EntryKind.OWN, host, state, 0, rowList.put(localRows[host], state, 0, row));
         }
     }
 
     Row buildPair(HostPair pair, int state, int other) {
         synchronized (tables) {
-            var known = list.found(pair.rows(), state, other);
-            if (known != null) {
-                return known;
+            var cached = rowList.lookup(pair.rows(), state, other);
+            if (cached != null) {
+                return cached;
             }
             var row = builder(pair.host(), -1, pair.other());
             var self = tables.states(pair.host()).value(state);
@@ -301,65 +303,66 @@ final class Rows {
                                 action, pair.host(), state, HostPair.key(pair.other(), other));
                 moves.add(row, new From(state, -1, other, 0), cells.reached(key, self, read));
             }
-            var built = list.put(pair.rows(), state, other, row);
-            return journaled(Question.PAIR, pair.place(), state, other, built);
+            var built = rowList.put(pair.rows(), state, other, row);
+            return recordInJournal(EntryKind.PAIR, pair.index(), state, other, built);
         }
     }
 
     Row buildSharing(int host, int state, int shared) {
         synchronized (tables) {
-            var known = list.found(sharingRows[host], state, shared);
-            if (known != null) {
-                return known;
+            var cached = rowList.lookup(hostSharedRows[host], state, shared);
+            if (cached != null) {
+                return cached;
             }
             var row = builder(host, -1);
             var self = tables.states(host).value(state);
             var read = tables.shared(shared);
-            for (int action : sharingActions[host]) {
+            for (int action : hostSharedActions[host]) {
                 var key = new LocalCell.Key(action, host, state, shared);
                 moves.add(row, new From(state, -1, shared, 0), cells.reached(key, self, read));
             }
-            var built = list.put(sharingRows[host], state, shared, row);
-            return journaled(Question.SHARING, host, state, shared, built);
+            var built = rowList.put(hostSharedRows[host], state, shared, row);
+            return recordInJournal(EntryKind.SHARING, host, state, shared, built);
         }
     }
 
     Row buildAlone(int shared) {
         synchronized (tables) {
-            var known = list.found(aloneRows, shared, 0);
-            if (known != null) {
-                return known;
+            var cached = rowList.lookup(sharedOnlyRows, shared, 0);
+            if (cached != null) {
+                return cached;
             }
             var row = builder(-1, -1);
             var self = tables.shared(shared);
-            for (int action : aloneActions) {
+            for (int action : sharedOnlyActions) {
                 var key = new LocalCell.Key(action, -1, shared, -1);
                 moves.add(row, new From(-1, -1, shared, 0), cells.reached(key, self, self));
             }
-            return journaled(Question.ALONE, shared, 0, 0, list.put(aloneRows, shared, 0, row));
+            return recordInJournal(
+                    EntryKind.ALONE, shared, 0, 0, rowList.put(sharedOnlyRows, shared, 0, row));
         }
     }
 
     Row buildHosts(HostsReader hostsReader, int shared, int states) {
         synchronized (tables) {
-            var known = list.found(hostsReader.rows(), shared, states);
-            if (known != null) {
-                return known;
+            var cached = rowList.lookup(hostsReader.rows(), shared, states);
+            if (cached != null) {
+                return cached;
             }
             var row = builder(-1, -1);
             var key = new LocalCell.Key(hostsReader.action(), -1, shared, states);
             var cell = cells.reached(key, tables.shared(shared), hostsReader.value(states));
             moves.add(row, new From(-1, -1, shared, 0), cell);
-            var built = list.put(hostsReader.rows(), shared, states, row);
-            return journaled(Question.HOSTS, hostsReader.action(), shared, states, built);
+            var built = rowList.put(hostsReader.rows(), shared, states, row);
+            return recordInJournal(EntryKind.HOSTS, hostsReader.action(), shared, states, built);
         }
     }
 
     Row buildInbox(InboxAction reader, int state, int inbox) {
         synchronized (tables) {
-            var known = list.found(reader.rows(), state, inbox);
-            if (known != null) {
-                return known;
+            var cached = rowList.lookup(reader.rows(), state, inbox);
+            if (cached != null) {
+                return cached;
             }
             var row = builder(reader.host(), -1).overInbox();
             var self = tables.states(reader.host()).value(state);
@@ -368,34 +371,34 @@ final class Rows {
                     row,
                     new From(state, -1, -1, 0),
                     cells.reached(key, self, reader.reader().value(inbox)));
-            var built = list.put(reader.rows(), state, inbox, row);
-            return journaled(Question.INBOX, reader.place(), state, inbox, built);
+            var built = rowList.put(reader.rows(), state, inbox, row);
+            return recordInJournal(EntryKind.INBOX, reader.index(), state, inbox, built);
         }
     }
 
     Row buildChannel(Channel channel, int state, int content) {
         synchronized (tables) {
-            var known = list.found(rows(channel), state, content);
-            if (known != null) {
-                return known;
+            var cached = rowList.lookup(rows(channel), state, content);
+            if (cached != null) {
+                return cached;
             }
             var row = builder(channel.to(), channel.slot());
             deliveries.add(row, channel, state, content);
-            var built = list.put(rows(channel), state, content, row);
-            return journaled(Question.CHANNEL, channel.slot(), state, content, built);
+            var built = rowList.put(rows(channel), state, content, row);
+            return recordInJournal(EntryKind.CHANNEL, channel.slot(), state, content, built);
         }
     }
 
     Row buildPacket(Channel channel, int state, int message) {
         synchronized (tables) {
-            var known = list.found(packetRows(channel), state, message);
-            if (known != null) {
-                return known;
+            var cached = rowList.lookup(packetRows(channel), state, message);
+            if (cached != null) {
+                return cached;
             }
             var row = builder(channel.to(), channel.slot());
             deliveries.addPacket(row, channel, state, message);
-            var built = list.put(packetRows(channel), state, message, row);
-            return journaled(Question.PACKET, channel.slot(), state, message, built);
+            var built = rowList.put(packetRows(channel), state, message, row);
+            return recordInJournal(EntryKind.PACKET, channel.slot(), state, message, built);
         }
     }
 
@@ -409,20 +412,20 @@ final class Rows {
     }
 
     /// Journals a new row, unless it was rebuilt after eviction.
-    Row journaled(Question question, int a, int b, int c, Row row) {
+    Row recordInJournal(EntryKind entryKind, int a, int b, int c, Row row) {
         assert Thread.holdsLock(tables);
         if (row.again) {
             tables.journal().skip();
         } else if (tables.journal().isOn()) {
             if (tables.hasGhost()) {
-                tables.ghosts().remember(row.events);
+                tables.ghosts().indexEvents(row.events);
             }
-            tables.journal().at(tick).found(question, a, b, c, row.word());
+            tables.journal().at(tick).record(entryKind, a, b, c, row.word());
         }
         return row;
     }
 
-    /// The name of an action over an inbox.
+    /// Returns the name of the inbox action with this index.
     String inboxAction(int reader) {
         return instance.actions().get(readers[reader].action()).type().name();
     }

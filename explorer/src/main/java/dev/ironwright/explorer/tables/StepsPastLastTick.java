@@ -22,13 +22,14 @@ import java.util.stream.IntStream;
 final class StepsPastLastTick {
 
     private final Tables tables;
-    private @Nullable Tables later;
+    private @Nullable Tables extendedTables;
 
     StepsPastLastTick(Tables tables) {
         this.tables = tables;
     }
 
-    /// True when every clock shows its last tick, and some host would take a step at a later one.
+    /// Returns true if every clock is at its last tick and some host could take a step at a
+    /// later tick.
     boolean enablesStep(int[] state) {
         var clocks = tables.instance().setup().faults().clocks();
         if (clocks.isEmpty()) {
@@ -50,37 +51,46 @@ final class StepsPastLastTick {
                                         + " that depends on the clock bound."));
     }
 
-    /// Ignores errors at later ticks, for which the model was not written.
+    /// Returns true if all clocks are at `last` and an action is enabled at one of the ticks
+    /// up to `2 * last + 1`. Errors at those ticks are ignored, because the model was not
+    /// written for them.
     private boolean enablesStep(GlobalState state, int last) {
-        var now = state.environment().orElseThrow();
+        var environment = state.environment().orElseThrow();
         int end = 2 * last + 1;
         try {
-            return now.clocks().values().stream().allMatch(it -> it.tick() == last)
+            return environment.clocks().values().stream().allMatch(it -> it.tick() == last)
                     && IntStream.rangeClosed(last + 1, end)
-                            .anyMatch(tick -> acts(at(tick, state, now), end));
+                            .anyMatch(tick ->
+                                    hasHostStep(withClocksAt(tick, state, environment), end));
         } catch (MistakeException _) {
             return false;
         }
     }
 
-    private static GlobalState at(int tick, GlobalState state, Environment now) {
-        Map<HostId, Clock> shown = new HashMap<>(now.clocks());
-        shown.replaceAll((_, _) -> new Clock(tick));
-        var then = new Environment(now.left(), now.down(), now.groups(), shown);
+    private static GlobalState withClocksAt(int tick, GlobalState state, Environment environment) {
+        Map<HostId, Clock> clocksAtTick = new HashMap<>(environment.clocks());
+        clocksAtTick.replaceAll((_, _) -> new Clock(tick));
+        var laterEnvironment =
+                new Environment(
+                        environment.left(), environment.down(), environment.groups(), clocksAtTick);
         return new GlobalState(
-                state.hosts(), state.network(), state.shared(), state.ghost(), Optional.of(then));
+                state.hosts(),
+                state.network(),
+                state.shared(),
+                state.ghost(),
+                Optional.of(laterEnvironment));
     }
 
-    private boolean acts(GlobalState state, int end) {
-        if (later == null) {
-            later = new Tables(tables.instance().withClocksTo(end));
+    private boolean hasHostStep(GlobalState state, int end) {
+        if (extendedTables == null) {
+            extendedTables = new Tables(tables.instance().withClocksTo(end));
         }
-        var rows = new Row[later.rowsAtMost()];
-        int n = later.rowsOf(new Values(later).idsOf(state), rows);
-        return IntStream.range(0, n).anyMatch(r -> acts(rows[r]));
+        var rows = new Row[extendedTables.rowsAtMost()];
+        int rowCount = extendedTables.rowsOf(new Values(extendedTables).idsOf(state), rows);
+        return IntStream.range(0, rowCount).anyMatch(r -> hasHostStep(rows[r]));
     }
 
-    private static boolean acts(Row row) {
+    private static boolean hasHostStep(Row row) {
         return IntStream.range(0, row.size())
                 .anyMatch(t -> row.event(t).step() instanceof Step.Taken);
     }

@@ -20,7 +20,7 @@ import dev.ironwright.explorer.rows.RowSource;
 import dev.ironwright.explorer.rows.RowUse;
 import dev.ironwright.explorer.steps.ModelInvoker;
 import dev.ironwright.explorer.steps.NoHost;
-import dev.ironwright.explorer.tables.Journal.Question;
+import dev.ironwright.explorer.tables.Journal.EntryKind;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Local;
@@ -66,7 +66,7 @@ public final class Tables implements SlotValues {
 
     private final HostId[] hostIds;
     private final Cells cells;
-    private final ModelInvoker steps;
+    private final ModelInvoker invoker;
     private final Ghosts ghosts;
     private final Journal journal = new Journal(this);
     private final AllRows rows;
@@ -123,12 +123,12 @@ public final class Tables implements SlotValues {
                 instance.hosts().stream()
                         .map(host -> new Interner(host.toString(), equivalence))
                         .toList();
-        steps = new ModelInvoker(instance);
-        ghosts = new Ghosts(this, steps, instance.setup().ghost(), journal);
+        invoker = new ModelInvoker(instance);
+        ghosts = new Ghosts(this, invoker, instance.setup().ghost(), journal);
         bySlot =
                 Stream.concat(states.stream(), Stream.of(shared, ghosts.values()))
                         .toArray(Interner[]::new);
-        cells = new Cells(this, steps);
+        cells = new Cells(this, invoker);
         environments = instance.setup().faults().happen() ? new Environments(instance) : null;
         firstChannel = hosts + (environments == null ? 2 : 3);
         channels =
@@ -160,17 +160,17 @@ public final class Tables implements SlotValues {
     /// Replays a saved journal, restoring the id of every value.
     ///
     /// @throws dev.ironwright.explorer.CheckpointException if the model's results have changed
-    public void replayJournal(ImmutableLongArray written) {
+    public void replayJournal(ImmutableLongArray savedJournal) {
         synchronized (this) {
-            new JournalReplay(this, rows, ghosts, transitions).replay(written);
+            new JournalReplay(this, rows, ghosts, transitions).replay(savedJournal);
         }
     }
 
     /// @deprecated use [#replayJournal]
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
-    public void retell(ImmutableLongArray written) {
-        replayJournal(written);
+    public void retell(ImmutableLongArray savedJournal) {
+        replayJournal(savedJournal);
     }
 
     public Optimizations optimizations() {
@@ -196,7 +196,7 @@ public final class Tables implements SlotValues {
         return firstChannel + hosts * hosts;
     }
 
-    /// The number of slots in use; those beyond it hold 0.
+    /// Returns the number of slots in use. All later slots hold 0.
     public int slots() {
         return firstChannel + channels.all().length;
     }
@@ -218,7 +218,7 @@ public final class Tables implements SlotValues {
         return hosts + 2;
     }
 
-    /// The slot of the first channel; all from here on are channels.
+    /// Returns the slot of the first channel. All later slots are channels too.
     public int firstChannelSlot() {
         return firstChannel;
     }
@@ -237,7 +237,7 @@ public final class Tables implements SlotValues {
         return Objects.requireNonNull(environments);
     }
 
-    /// The channels that ever carried a packet.
+    /// Returns the channels created so far.
     public Channel[] channels() {
         return channels.all();
     }
@@ -248,7 +248,7 @@ public final class Tables implements SlotValues {
         return channels.kinds();
     }
 
-    /// The channel of a slot.
+    /// Returns the channel of a slot.
     public Channel channelAt(int slot) {
         return channels.all()[slot - firstChannel];
     }
@@ -311,7 +311,7 @@ public final class Tables implements SlotValues {
 
     /// Returns the object through which all model code is called.
     public ModelInvoker invoker() {
-        return steps;
+        return invoker;
     }
 
     public int ghostId(Object value) {
@@ -339,7 +339,7 @@ public final class Tables implements SlotValues {
         return cells.size();
     }
 
-    /// The number of rows.
+    /// Returns the number of rows.
     public int rowCount() {
         synchronized (this) {
             return rows.size();
@@ -385,11 +385,14 @@ public final class Tables implements SlotValues {
     /// Runs model code other than an action, such as a claim, subject to the timeout of
     /// [#hanging].
     ///
-    /// @param mistaken converts an exception into a model error
+    /// @param toMistake converts an exception into a model error
     public <T> T invoke(
-            Class<?> type, String method, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
+            Class<?> type,
+            String method,
+            Supplier<T> code,
+            Function<Throwable, Mistake> toMistake) {
         synchronized (this) {
-            return steps.invoke(type, method, code, mistaken);
+            return invoker.invoke(type, method, code, toMistake);
         }
     }
 
@@ -397,18 +400,21 @@ public final class Tables implements SlotValues {
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
     public <T> T ask(
-            Class<?> type, String method, Supplier<T> code, Function<Throwable, Mistake> mistaken) {
-        return invoke(type, method, code, mistaken);
+            Class<?> type,
+            String method,
+            Supplier<T> code,
+            Function<Throwable, Mistake> toMistake) {
+        return invoke(type, method, code, toMistake);
     }
 
     /// Converts an exception into a model error, if model code appears in its stack trace.
     public Optional<Mistake> stray(Throwable thrown) {
-        return steps.stray(thrown);
+        return invoker.stray(thrown);
     }
 
     /// Returns an error if the current call into model code has exceeded the given time.
     public Optional<Mistake> hanging(long nanos) {
-        return steps.hanging(nanos);
+        return invoker.hanging(nanos);
     }
 
     /// Returns the text of the `skip` reason with the given id.
@@ -418,9 +424,10 @@ public final class Tables implements SlotValues {
         }
     }
 
-    /// An upper bound on the number of rows of a state, for the array that [#rowsOf] fills.
+    /// Returns an upper bound on the number of rows of a state, to size the array for
+    /// [#rowsOf].
     public int rowsAtMost() {
-        return rows.atMost();
+        return rows.maxRows();
     }
 
     /// Fills `into` with the rows of a state, in a deterministic order.
@@ -447,7 +454,7 @@ public final class Tables implements SlotValues {
         return stepsPastLastTick.enablesStep(state);
     }
 
-    /// The difference in fingerprint that a transition makes to a state.
+    /// Returns the fingerprint delta of applying a transition to a state.
     public long change(int[] state, Row row, int transition) {
         return transitions.change(state, row, transition);
     }
@@ -478,7 +485,8 @@ public final class Tables implements SlotValues {
         return transitions.taking(channel, content, message);
     }
 
-    /// The fingerprint of a state: the sum of one random word for each slot and id, modulo 2^64.
+    /// Returns the fingerprint of a state: the sum modulo 2^64 of one hash (*word*) for each
+    /// slot and id.
     public long fingerprint(int[] state) {
         return transitions.fingerprint(state);
     }
@@ -502,7 +510,7 @@ public final class Tables implements SlotValues {
             for (var state : all) {
                 word = StableHash.sequence(word, fingerprint(state));
             }
-            journal.found(Question.INITIAL, 0, 0, 0, word);
+            journal.record(EntryKind.INITIAL, 0, 0, 0, word);
             return all;
         }
     }

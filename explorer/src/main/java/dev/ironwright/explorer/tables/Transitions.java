@@ -7,7 +7,7 @@ import dev.ironwright.explorer.rows.DirectMoves;
 import dev.ironwright.explorer.rows.Moves;
 import dev.ironwright.explorer.rows.PacketBits;
 import dev.ironwright.explorer.rows.Row;
-import dev.ironwright.explorer.tables.Journal.Question;
+import dev.ironwright.explorer.tables.Journal.EntryKind;
 
 /// Applies cached transitions to state vectors, and computes successor fingerprints
 /// incrementally.
@@ -16,16 +16,16 @@ class Transitions {
     private final Tables tables;
     private final Ghosts ghosts;
     private final PacketBits bits;
-    private final boolean observed;
+    private final boolean hasGhost;
 
     Transitions(Tables tables, Ghosts ghosts) {
         this.tables = tables;
         this.ghosts = ghosts;
         bits = tables.packetBits();
-        observed = tables.hasGhost();
+        hasGhost = tables.hasGhost();
     }
 
-    /// The difference in fingerprint that a transition makes to a state.
+    /// Returns the fingerprint delta of applying a transition to a state.
     long change(int[] state, Row row, int transition) {
         return row.delta[transition] + changeBeyond(state, row, transition);
     }
@@ -39,27 +39,28 @@ class Transitions {
         var channels = tables.channels();
         int firstChannel = tables.firstChannelSlot();
         boolean asBits = bits.isBits(state);
-        int rest = taken(state, row, transition);
+        int remaining = contentAfterDelivery(state, row, transition);
         long change =
                 row.consumed < 0
                         ? 0
-                        : channels[row.channel - firstChannel].change(state[row.channel], rest);
-        for (int at = first; at < end; at += 2) {
-            int slot = code[at];
-            int before = slot == row.channel && rest >= 0 ? rest : state[slot];
+                        : channels[row.channel - firstChannel].change(
+                                state[row.channel], remaining);
+        for (int offset = first; offset < end; offset += 2) {
+            int slot = code[offset];
+            int before = slot == row.channel && remaining >= 0 ? remaining : state[slot];
             var channel = channels[slot - firstChannel];
             change +=
                     asBits
-                            ? bits.changeBySending(state, channel, code[at + 1])
-                            : channel.change(before, sending(channel, before, code[at + 1]));
+                            ? bits.changeBySending(state, channel, code[offset + 1])
+                            : channel.change(before, sending(channel, before, code[offset + 1]));
         }
-        return observed
+        return hasGhost
                 ? change + ghosts.change(state[tables.ghostSlot()], row.events[transition])
                 : change;
     }
 
     /// Returns the content of the input channel after the delivery, or -1 if it is unchanged.
-    private int taken(int[] state, Row row, int transition) {
+    private int contentAfterDelivery(int[] state, Row row, int transition) {
         return row.consumed < 0
                 ? row.code[row.start[transition] + Row.CHANNEL]
                 : taking(tables.channelAt(row.channel), state[row.channel], row.consumed);
@@ -69,32 +70,32 @@ class Transitions {
     void apply(int[] state, Row row, int transition, Arrival after) {
         boolean asBits = bits.isBits(state);
         after.from(state, asBits ? bits.slots() : tables.slots());
-        int at = row.start[transition];
+        int offset = row.start[transition];
         var code = row.code;
-        if (code[at + Row.HOST] >= 0) {
-            after.write(row.host, code[at + Row.HOST]);
+        if (code[offset + Row.HOST] >= 0) {
+            after.write(row.host, code[offset + Row.HOST]);
         }
-        int rest = taken(state, row, transition);
-        if (rest >= 0) {
-            after.write(row.channel, rest);
+        int remaining = contentAfterDelivery(state, row, transition);
+        if (remaining >= 0) {
+            after.write(row.channel, remaining);
         }
-        if (code[at + Row.SHARED] >= 0) {
-            after.write(row.other, code[at + Row.SHARED]);
+        if (code[offset + Row.SHARED] >= 0) {
+            after.write(row.other, code[offset + Row.SHARED]);
         }
-        if (code[at + Row.ENVIRONMENT] >= 0) {
-            after.write(tables.environmentSlot(), code[at + Row.ENVIRONMENT]);
+        if (code[offset + Row.ENVIRONMENT] >= 0) {
+            after.write(tables.environmentSlot(), code[offset + Row.ENVIRONMENT]);
         }
-        int sends = code[at + Row.SENDS];
-        for (int i = 0, place = at + Row.SENDS + 1; i < sends; i++, place += 2) {
-            int slot = code[place];
+        int sends = code[offset + Row.SENDS];
+        for (int i = 0, sendOffset = offset + Row.SENDS + 1; i < sends; i++, sendOffset += 2) {
+            int slot = code[sendOffset];
             var channel = tables.channelAt(slot);
             if (!asBits) {
-                after.write(slot, sending(channel, after.state()[slot], code[place + 1]));
-            } else if (bits.send(after.state(), channel, code[place + 1])) {
+                after.write(slot, sending(channel, after.state()[slot], code[sendOffset + 1]));
+            } else if (bits.send(after.state(), channel, code[sendOffset + 1])) {
                 after.markChanged(slot);
             }
         }
-        if (observed) {
+        if (hasGhost) {
             after.write(
                     tables.ghostSlot(),
                     ghosts.after(state[tables.ghostSlot()], row.events[transition]));
@@ -116,43 +117,43 @@ class Transitions {
     }
 
     final int taking(Channel channel, int content, int message) {
-        int known = channel.afterTaking(content, message);
-        return known != PairMap.ABSENT ? known : computeTaking(channel, content, message);
+        int cached = channel.afterTaking(content, message);
+        return cached != PairMap.ABSENT ? cached : computeTaking(channel, content, message);
     }
 
     private int computeTaking(Channel channel, int content, int message) {
         assert channel.content(content).contains(message) : "the message is not in flight";
         synchronized (tables) {
-            int known = channel.afterTaking(content, message);
-            if (known != PairMap.ABSENT) {
-                return known;
+            int cached = channel.afterTaking(content, message);
+            if (cached != PairMap.ABSENT) {
+                return cached;
             }
             int id = channel.computeAfterTaking(content, message);
             tables.journal()
-                    .found(Question.TAKEN, channel.slot(), content, message, channel.word(id));
+                    .record(EntryKind.TAKEN, channel.slot(), content, message, channel.word(id));
             return id;
         }
     }
 
     final int sending(Channel channel, int content, int bundle) {
-        int known = channel.afterSending(content, bundle);
-        return known != PairMap.ABSENT ? known : computeSending(channel, content, bundle);
+        int cached = channel.afterSending(content, bundle);
+        return cached != PairMap.ABSENT ? cached : computeSending(channel, content, bundle);
     }
 
     private int computeSending(Channel channel, int content, int bundle) {
         synchronized (tables) {
-            int again = channel.afterSending(content, bundle);
-            if (again != PairMap.ABSENT) {
-                return again;
+            int cached = channel.afterSending(content, bundle);
+            if (cached != PairMap.ABSENT) {
+                return cached;
             }
             int id = channel.computeAfterSending(content, bundle);
             tables.journal()
-                    .found(Question.SENT, channel.slot(), content, bundle, channel.word(id));
+                    .record(EntryKind.SENT, channel.slot(), content, bundle, channel.word(id));
             return id;
         }
     }
 
-    /// The fingerprint of a state: the sum of one random word for each slot and id, modulo 2^64.
+    /// See [Tables#fingerprint].
     long fingerprint(int[] state) {
         long sum = 0;
         for (int host = 0; host < tables.hosts(); host++) {

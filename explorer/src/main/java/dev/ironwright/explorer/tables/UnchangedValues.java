@@ -21,7 +21,7 @@ final class UnchangedValues {
     private final Tables tables;
 
     /// The slots and ids already checked.
-    private final Set<Long> known = new HashSet<>();
+    private final Set<Long> checked = new HashSet<>();
 
     UnchangedValues(Tables tables) {
         this.tables = tables;
@@ -60,14 +60,14 @@ final class UnchangedValues {
     private boolean hostsUnchanged(HostsReader hostsReader, int states) {
         var hosts = hostsReader.hosts();
         return IntStream.range(0, hosts.length)
-                .allMatch(place ->
+                .allMatch(index ->
                         unchanged(
-                                hosts[place],
-                                tables.states(hosts[place]),
-                                hostsReader.state(states, place)));
+                                hosts[index],
+                                tables.states(hosts[index]),
+                                hostsReader.state(states, index)));
     }
 
     private boolean unchanged(int slot, Interner values, int id) {
-        return !known.add((long) slot << Integer.SIZE | id) || values.unchanged(id);
+        return !checked.add((long) slot << Integer.SIZE | id) || values.unchanged(id);
     }
 }

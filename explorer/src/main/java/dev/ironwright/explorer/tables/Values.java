@@ -19,7 +19,7 @@ import java.util.Optional;
 public final class Values {
 
     /// A deterministic order, even for packets with the same string form.
-    private static final Comparator<Packet<?>> AS_WRITTEN =
+    private static final Comparator<Packet<?>> BY_TEXT =
             Comparator.<Packet<?>, String>comparing(Packet::toString)
                     .thenComparingLong(packet -> StableHash.of(packet.message()));
 
@@ -61,7 +61,7 @@ public final class Values {
                     .forEach(channel -> {
                         var packets = new ArrayList<>(channel.packets(state[channel.slot()]));
                         if (!ordered) {
-                            packets.sort(AS_WRITTEN);
+                            packets.sort(BY_TEXT);
                         }
                         all.addAll(packets);
                     });
@@ -122,12 +122,12 @@ public final class Values {
         }
     }
 
-    private static void require(String what, Object found, Object wanted) {
-        if (!found.equals(wanted)) {
+    private static void require(String part, Object actual, Object expected) {
+        if (!actual.equals(expected)) {
             throw new IllegalArgumentException(
                     ("the state belongs to a different model instance: '%s' is %s, but"
                                     + " should be %s")
-                            .formatted(what, found, wanted));
+                            .formatted(part, actual, expected));
         }
     }
 }

@@ -63,7 +63,7 @@ class TransitionSelectorTest {
                         tables, Integer.MAX_VALUE, state -> StateVectors.successors(tables, state));
         var reduction = new Reduction(tables, Reduction.Effort.DEFAULT, _ -> new NoClaims());
         reduction.learn();
-        var selector = reduction.chooser();
+        var selector = reduction.createSelector();
 
         var selected =
                 StateVectors.reachable(

@@ -65,7 +65,7 @@ final class BreadthFirst implements SearchAlgorithm {
     private final Findings findings;
     private final List<Worker> workers;
     private final List<int[]> initial = new ArrayList<>();
-    private final long began = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private long nanosBefore;
     private Frontier level;
     private PackedLayout layout = new PackedLayout(new int[0]);
@@ -91,7 +91,7 @@ final class BreadthFirst implements SearchAlgorithm {
                 context.plan()
                         .storage()
                         .checkpoints()
-                        .map(wanted -> new CheckpointSaver(wanted, tables, context.plan()));
+                        .map(options -> new CheckpointSaver(options, tables, context.plan()));
         log =
                 saver.map(CheckpointSaver::log)
                         .orElseGet(() -> ChunkLog.temporary(context.plan().storage().room()));
@@ -124,10 +124,10 @@ final class BreadthFirst implements SearchAlgorithm {
     public Exploration run() {
         try (var pool = new WorkerPool(tables, context.plan(), visited::close)) {
             begin(Progress.Phase.INITIAL_STATES);
-            enter(pool);
+            initialize(pool);
             begin(Progress.Phase.SEARCH);
             save();
-            levels(pool);
+            expandLevels(pool);
             save();
         } catch (LimitReachedException _) {
             // The limit is already recorded and appears in the verdict.
@@ -183,7 +183,7 @@ final class BreadthFirst implements SearchAlgorithm {
         context.listener().on(new Progress.Began(next));
     }
 
-    private void levels(WorkerPool pool) {
+    private void expandLevels(WorkerPool pool) {
         while (queued() > 0) {
             if (!level.begun()) {
                 totals.add(distinct());
@@ -195,11 +195,11 @@ final class BreadthFirst implements SearchAlgorithm {
             if (reduction.shouldRestart(distinct())) {
                 return;
             }
-            if (!finish(pool)) {
+            if (!finishLevel(pool)) {
                 return;
             }
             limits.clear();
-            next();
+            advanceLevel();
             if (checkpointDue()) {
                 save();
             }
@@ -207,7 +207,7 @@ final class BreadthFirst implements SearchAlgorithm {
     }
 
     /// Expands the rest of the level. Returns false if a limit or a model error stops it.
-    private boolean finish(WorkerPool pool) {
+    private boolean finishLevel(WorkerPool pool) {
         while (!level.exhausted()) {
             allowBitsIfUseful();
             if (direct.isDue(distinct())) {
@@ -229,7 +229,7 @@ final class BreadthFirst implements SearchAlgorithm {
         return true;
     }
 
-    private void next() {
+    private void advanceLevel() {
         level = level.following();
         depth += queued() > 0 ? 1 : 0;
     }
@@ -268,7 +268,7 @@ final class BreadthFirst implements SearchAlgorithm {
 
     private PackedLayout expand(WorkerPool pool) {
         var from = level;
-        var narrow = layout;
+        var startLayout = layout;
         int needed = Math.min(workers.size(), level.chunks());
         int capacity =
                 Math.clamp(
@@ -280,7 +280,7 @@ final class BreadthFirst implements SearchAlgorithm {
                                 pool.start(() ->
                                         worker.expand(
                                                 from::take,
-                                                new Frontier.Writer(log, narrow, capacity),
+                                                new Frontier.Writer(log, startLayout, capacity),
                                                 this::shouldContinue)))
                         .toList();
         var widest = layout;
@@ -291,18 +291,18 @@ final class BreadthFirst implements SearchAlgorithm {
     }
 
     /// Adds the initial states, or restores the states of a checkpoint.
-    private void enter(WorkerPool pool) {
+    private void initialize(WorkerPool pool) {
         var saved = saver.flatMap(CheckpointSaver::saved);
         if (saved.isPresent()) {
-            enterSaved(saver.orElseThrow(), saved.get(), pool);
+            restoreCheckpoint(saver.orElseThrow(), saved.get(), pool);
         } else {
-            layout = pool.call(this::enterInitialStates, this::tick);
-            next();
+            layout = pool.call(this::addInitialStates, this::tick);
+            advanceLevel();
         }
     }
 
-    private void enterSaved(CheckpointSaver from, Manifest saved, WorkerPool pool) {
-        Consumer<Chunk> reader = from.needsRecheck() ? _ -> {} : this::enterAll;
+    private void restoreCheckpoint(CheckpointSaver from, Manifest saved, WorkerPool pool) {
+        Consumer<Chunk> reader = from.needsRecheck() ? _ -> {} : this::markVisited;
         initial.addAll(pool.call(() -> from.restore(log, reader), this::tick));
         if (from.needsRecheck()) {
             new CheckpointRecheck(context, reduction, visited, log)
@@ -318,7 +318,7 @@ final class BreadthFirst implements SearchAlgorithm {
         depth = saved.position().depth();
     }
 
-    private void enterAll(Chunk chunk) {
+    private void markVisited(Chunk chunk) {
         var state = new int[tables.width()];
         for (int i = 0; i < chunk.size(); i++) {
             chunk.get(i, state, tables.slots());
@@ -327,13 +327,14 @@ final class BreadthFirst implements SearchAlgorithm {
         layout = layout.or(chunk.layout());
     }
 
-    /// The state limit does not apply to initial states, because the subset counted before
-    /// reaching it would be arbitrary. [#tick] checks the limits concurrently.
+    /// Returns false if a limit other than the state limit has been reached. The state limit
+    /// does not apply to initial states, because the subset counted before reaching it would
+    /// be arbitrary. [#tick] checks the limits concurrently.
     private boolean mayAddInitialStates() {
         return limits.reached().filter(limit -> limit != Limit.STATES).isEmpty();
     }
 
-    private PackedLayout enterInitialStates() {
+    private PackedLayout addInitialStates() {
         initial.addAll(tables.initial(this::mayAddInitialStates));
         reduction.begin(initial);
         var initialStateFilter =
@@ -357,7 +358,8 @@ final class BreadthFirst implements SearchAlgorithm {
         return writer.close();
     }
 
-    /// Called by every worker after each chunk.
+    /// Returns true if a worker should expand another chunk, and false if it must pause or
+    /// stop.
     private boolean shouldContinue() {
         return withinLimits()
                 && !checkpointDue()
@@ -372,7 +374,8 @@ final class BreadthFirst implements SearchAlgorithm {
         return !finished && limits.reached().isEmpty();
     }
 
-    /// Called about ten times per second while the workers run.
+    /// Checks the limits and reports progress, about ten times per second while the workers
+    /// run.
     private void tick() {
         limits.check();
         snapshot();
@@ -410,7 +413,7 @@ final class BreadthFirst implements SearchAlgorithm {
     }
 
     private long nanos() {
-        return nanosBefore + System.nanoTime() - began;
+        return nanosBefore + System.nanoTime() - startNanos;
     }
 
     private Counts counts() {

@@ -33,7 +33,7 @@ final class CheckpointRecheck implements StateSink {
     private final Tables tables;
     private final SearchContext context;
     private final StateReduction reduction;
-    private final FingerprintSet seen;
+    private final FingerprintSet visited;
     private final ChunkLog log;
     private final Findings findings;
 
@@ -41,11 +41,11 @@ final class CheckpointRecheck implements StateSink {
     private final LongAdder balance = new LongAdder();
 
     CheckpointRecheck(
-            SearchContext context, StateReduction reduction, FingerprintSet seen, ChunkLog log) {
+            SearchContext context, StateReduction reduction, FingerprintSet visited, ChunkLog log) {
         tables = context.tables();
         this.context = context;
         this.reduction = reduction;
-        this.seen = seen;
+        this.visited = visited;
         this.log = log;
         findings = context.newFindings();
     }
@@ -58,7 +58,7 @@ final class CheckpointRecheck implements StateSink {
             WorkerPool pool,
             BooleanSupplier proceed,
             Runnable tick) {
-        pool.run(() -> enter(initial), tick);
+        pool.run(() -> addInitialStates(initial), tick);
         var chunks = new Frontier(log, 0, log.chunks());
         int expanded = saved.position().level().next();
         var tasks =
@@ -76,14 +76,14 @@ final class CheckpointRecheck implements StateSink {
         pool.run(() -> compare(saved.counts(), workers), tick);
     }
 
-    private void enter(List<int[]> initial) {
+    private void addInitialStates(List<int[]> initial) {
         reduction.begin(initial);
         var filter =
                 new InitialStateFilter(tables, context.monitor(), findings, new RowCounts(tables));
         for (int i = 0; i < initial.size(); i++) {
             var state = reduction.representative(initial.get(i));
             long key = reduction.key(state, tables);
-            if (seen.add(key) && filter.admits(state, i)) {
+            if (visited.add(key) && filter.admits(state, i)) {
                 filter.check(state, add(key, 0, state, tables.slots()));
             }
         }
@@ -108,7 +108,7 @@ final class CheckpointRecheck implements StateSink {
     }
 
     private Worker worker(Findings into) {
-        var worker = reduction.worker(context.monitor(), seen, into, context.plan().deadlock());
+        var worker = reduction.worker(context.monitor(), visited, into, context.plan().deadlock());
         worker.assumeUncheckedParents();
         worker.writeTo(this);
         return worker;
@@ -130,20 +130,21 @@ final class CheckpointRecheck implements StateSink {
                 "the reachable states or their steps differ");
     }
 
-    /// The saved findings are kept, so each must still be true of the state that it names.
+    /// Verifies that the saved violations, deadlock and goals agree with those of the recheck.
+    /// Each must still occur in its recorded state, because the resumed search keeps them.
     private void compare(Findings saved) {
         var claims = tables.instance().model().claims();
-        for (var broken : findings.broken()) {
+        for (var violation : findings.broken()) {
             require(
-                    saved.broken().stream().anyMatch(it -> it.claim() == broken.claim()),
+                    saved.broken().stream().anyMatch(it -> it.claim() == violation.claim()),
                     "claim %s is violated within the saved states"
-                            .formatted(claims.get(broken.claim()).name()));
+                            .formatted(claims.get(violation.claim()).name()));
         }
-        for (var broken : saved.broken()) {
+        for (var violation : saved.broken()) {
             require(
-                    isReproduced(broken),
+                    isReproduced(violation),
                     "the saved violation of %s was not reproduced"
-                            .formatted(claims.get(broken.claim()).name()));
+                            .formatted(claims.get(violation.claim()).name()));
         }
         require(
                 saved.deadlock()
@@ -162,12 +163,14 @@ final class CheckpointRecheck implements StateSink {
         return context.monitor().meets(goal, Arrival.at(state(number)));
     }
 
-    private boolean isReproduced(Findings.Violation broken) {
-        if (broken.state() >= 0 && broken.ordinal() < 0) {
-            return context.monitor().breaks(broken.claim(), Arrival.at(state(broken.state())));
+    private boolean isReproduced(Findings.Violation violation) {
+        if (violation.state() >= 0 && violation.ordinal() < 0) {
+            return context.monitor()
+                    .breaks(violation.claim(), Arrival.at(state(violation.state())));
         }
-        return findings.broken().contains(broken)
-                || (broken.state() >= 0 && findingsFrom(broken.state()).broken().contains(broken));
+        return findings.broken().contains(violation)
+                || (violation.state() >= 0
+                        && findingsFrom(violation.state()).broken().contains(violation));
     }
 
     private Findings findingsFrom(long number) {
@@ -190,13 +193,14 @@ final class CheckpointRecheck implements StateSink {
         }
     }
 
-    /// The keys of an exact search are not random, and may be zero.
+    /// Returns a nonzero hash of a state key for the checksum. Keys cannot be summed directly,
+    /// because those of an exact search are not random and may be zero.
     private static long hash(long key) {
         return StableHash.mix(key) | 1;
     }
 
     @Override
-    public long add(long fingerprint, long asleep, int[] state, int slotsInUse) {
+    public long add(long fingerprint, long sleepSet, int[] state, int slotsInUse) {
         balance.add(hash(fingerprint));
         return 0;
     }

@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 /// restores them on resume.
 final class CheckpointSaver implements AutoCloseable {
 
-    private final Checkpoints wanted;
+    private final Checkpoints options;
     private final CheckpointFolder folder;
     private final Tables tables;
     private final Map<String, String> subject;
@@ -37,31 +37,31 @@ final class CheckpointSaver implements AutoCloseable {
     private final boolean needsRecheck;
     private final long room;
     private final Identity identity;
-    private volatile long last = System.nanoTime();
+    private volatile long lastSaveNanos = System.nanoTime();
 
     /// @throws dev.ironwright.explorer.CheckpointException when the folder cannot be used
-    CheckpointSaver(Checkpoints wanted, Tables tables, Plan plan) {
-        this.wanted = wanted;
+    CheckpointSaver(Checkpoints options, Tables tables, Plan plan) {
+        this.options = options;
         this.tables = tables;
         room = plan.storage().room();
         identity = plan.storage().identity();
         subject = Subject.of(tables.instance(), plan);
         saved =
-                switch (wanted.origin()) {
+                switch (options.origin()) {
                     case ANEW -> Optional.empty();
-                    case SAVED -> Optional.of(CheckpointFolder.read(wanted.folder()));
+                    case SAVED -> Optional.of(CheckpointFolder.read(options.folder()));
                 };
         needsRecheck = saved.isPresent() && Subject.needsRecheck(saved.get().subject(), subject);
         if (saved.isPresent() && LevelStore.isOfCluster(saved.get())) {
             throw new CheckpointException(
                     ("the checkpoint in %s was written by a cluster search. Resume it"
                                     + " on a cluster.")
-                            .formatted(wanted.folder()));
+                            .formatted(options.folder()));
         }
         folder =
                 saved.isPresent()
-                        ? CheckpointFolder.reopen(wanted.folder())
-                        : CheckpointFolder.create(wanted.folder());
+                        ? CheckpointFolder.reopen(options.folder())
+                        : CheckpointFolder.create(options.folder());
         tables.journal().begin();
     }
 
@@ -101,7 +101,7 @@ final class CheckpointSaver implements AutoCloseable {
         try {
             log.readAll(
                     chunk -> {
-                        requireSame(chunk);
+                        requireMatchingIds(chunk);
                         reader.accept(chunk);
                     },
                     _ -> {});
@@ -111,19 +111,20 @@ final class CheckpointSaver implements AutoCloseable {
         return initial;
     }
 
-    /// Verifies that the restored ids are those with which the chunk was packed.
-    private void requireSame(Chunk chunk) {
+    /// Verifies that a saved chunk is consistent with the restored value ids, by recomputing
+    /// the fingerprint of its first state.
+    private void requireMatchingIds(Chunk chunk) {
         var state = new int[tables.width()];
         chunk.get(0, state, tables.slots());
         if (identity == Identity.FINGERPRINT && tables.fingerprint(state) != chunk.fingerprint(0)) {
             throw CheckpointErrors.damaged(
-                    "the journal does not match the saved states in " + wanted.folder());
+                    "the journal does not match the saved states in " + options.folder());
         }
     }
 
     /// Returns true if the workers should pause for a checkpoint.
     boolean due() {
-        return System.nanoTime() - last > wanted.every().toNanos();
+        return System.nanoTime() - lastSaveNanos > options.every().toNanos();
     }
 
     /// Writes a checkpoint. All workers must be paused.
@@ -141,14 +142,14 @@ final class CheckpointSaver implements AutoCloseable {
                             folder.journalSum(),
                             level,
                             depth);
-            folder.write(new Manifest(subject, wanted.request(), position, counts));
-            last = System.nanoTime();
+            folder.write(new Manifest(subject, options.request(), position, counts));
+            lastSaveNanos = System.nanoTime();
         } catch (NoSuchFileException _) {
             // The folder was deleted. Continue without a checkpoint rather than lose the
             // search.
-            last = System.nanoTime();
+            lastSaveNanos = System.nanoTime();
         } catch (IOException e) {
-            throw new DiskException("cannot write the checkpoint in " + wanted.folder(), e);
+            throw new DiskException("cannot write the checkpoint in " + options.folder(), e);
         }
     }
 

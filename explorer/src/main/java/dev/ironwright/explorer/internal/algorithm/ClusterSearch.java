@@ -68,7 +68,7 @@ final class ClusterSearch implements SearchAlgorithm {
     private final ClusterPaths paths;
     private final List<int[]> initial = new ArrayList<>();
     private final List<Long> found = new ArrayList<>();
-    private final long began = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private long distinct;
     private long queued;
     private int depth;
@@ -92,7 +92,7 @@ final class ClusterSearch implements SearchAlgorithm {
         try (var pool = new WorkerPool(tables, context.plan().withWorkers(1), () -> {})) {
             context.listener().on(new Progress.Began(Progress.Phase.INITIAL_STATES));
             awaitWorkers();
-            pool.call(this::enter, this::tick);
+            pool.call(this::initialize, this::tick);
             context.listener().on(new Progress.Began(Progress.Phase.SEARCH));
             while (queued > 0) {
                 // A paused search waits between levels.
@@ -119,10 +119,10 @@ final class ClusterSearch implements SearchAlgorithm {
             findings.failed(new Findings.Failure(mistake.get(), -1, -1));
         }
         var extent = new Exploration.Extent(census(), limits.reached(), depth, List.copyOf(found));
-        var ending =
+        var result =
                 new Exploration.Found(
                         findings, new Paths(tables, paths, initial), Order.BREADTH_FIRST);
-        return new Exploration(tables, context.monitor(), ending, totals, extent);
+        return new Exploration(tables, context.monitor(), result, totals, extent);
     }
 
     private void awaitWorkers() {
@@ -136,9 +136,9 @@ final class ClusterSearch implements SearchAlgorithm {
     }
 
     private LevelTask task(int level) {
-        long open = 0;
+        long unreachedGoals = 0;
         for (int goal = 0; goal < context.monitor().goalNames().size(); goal++) {
-            open |= findings.met(goal) ? 0 : 1L << goal;
+            unreachedGoals |= findings.met(goal) ? 0 : 1L << goal;
         }
         return new LevelTask(
                 store.files().folder().toString(),
@@ -146,12 +146,12 @@ final class ClusterSearch implements SearchAlgorithm {
                 partitions,
                 context.plan().deadlock(),
                 context.plan().keepsGoing(),
-                open,
+                unreachedGoals,
                 context.plan().stepTime().toNanos());
     }
 
     /// Adds the initial states and any checkpointed levels.
-    private int enter() {
+    private int initialize() {
         initial.addAll(tables.initial(() -> limits.reached().isEmpty()));
         partitions = store.saved() > 0 ? store.read(1).partitions() : cluster.partitions();
         var before = task(0);
@@ -159,11 +159,11 @@ final class ClusterSearch implements SearchAlgorithm {
         var outbox = member.outbox(before, unpublished);
         var rowCounts = new RowCounts(tables);
         var filter = new InitialStateFilter(tables, context.monitor(), findings, rowCounts);
-        var words = new HashSet<Long>();
+        var fingerprints = new HashSet<Long>();
         for (int i = 0; i < initial.size(); i++) {
             var state = initial.get(i);
             long fingerprint = tables.fingerprint(state);
-            if (words.add(fingerprint) && filter.admits(state, i)) {
+            if (fingerprints.add(fingerprint) && filter.admits(state, i)) {
                 filter.check(state, paths.begin(i));
                 outbox.add(fingerprint, i, 0, -1, state);
             }
@@ -187,8 +187,8 @@ final class ClusterSearch implements SearchAlgorithm {
         return 0;
     }
 
-    private List<Merged> merged(List<PartitionData> parcels, LevelTask before) {
-        var byPartition = parcels.stream().collect(Collectors.groupingBy(PartitionData::to));
+    private List<Merged> merged(List<PartitionData> batches, LevelTask before) {
+        var byPartition = batches.stream().collect(Collectors.groupingBy(PartitionData::to));
         return IntStream.range(0, before.partitions())
                 .mapToObj(partition ->
                         member.merge(
@@ -267,53 +267,54 @@ final class ClusterSearch implements SearchAlgorithm {
     }
 
     /// Confirms each distinct finding by expanding one state in which it was reported.
-    private void confirm(List<Finding> sightings, LevelTask task) {
+    private void confirm(List<Finding> reports, LevelTask task) {
         var first = new HashMap<List<Object>, Finding>();
         var inOrder =
-                sightings.stream()
+                reports.stream()
                         .sorted(
                                 Comparator.comparing(Finding::kind)
                                         .thenComparingInt(Finding::what)
                                         .thenComparingLong(Finding::state))
                         .toList();
         for (var each : inOrder) {
-            boolean alone =
+            boolean oncePerKind =
                     each.kind() == Finding.Kind.MISTAKE
                             || each.kind() == Finding.Kind.BROKEN && !context.plan().keepsGoing();
-            first.putIfAbsent(List.of(each.kind(), alone ? 0 : each.what()), each);
+            first.putIfAbsent(List.of(each.kind(), oncePerKind ? 0 : each.what()), each);
         }
         first.values().forEach(each -> confirm(each, task));
     }
 
-    private void confirm(Finding seen, LevelTask task) {
-        var mistake = seen.mistake();
+    private void confirm(Finding finding, LevelTask task) {
+        var mistake = finding.mistake();
         if (mistake.isPresent()
-                && (seen.state() == -1 || mistake.get().kind() == Mistake.Kind.STEP_HANGS)) {
+                && (finding.state() == -1 || mistake.get().kind() == Mistake.Kind.STEP_HANGS)) {
             findings.failed(new Findings.Failure(mistake.get(), -1, -1));
             return;
         }
-        long number = paths.to(seen.state(), task);
+        long number = paths.to(finding.state(), task);
         paths.expand(number, context.monitor(), findings, context.plan().deadlock());
-        if (!isConfirmed(seen)) {
-            findings.failed(new Findings.Failure(mistake.orElseGet(this::unstable), number, -1));
+        if (!isConfirmed(finding)) {
+            findings.failed(
+                    new Findings.Failure(mistake.orElseGet(this::nondeterminismError), number, -1));
         }
     }
 
-    private boolean isConfirmed(Finding seen) {
-        return switch (seen.kind()) {
+    private boolean isConfirmed(Finding finding) {
+        return switch (finding.kind()) {
             case BROKEN ->
                     findings.broken().stream()
                             .anyMatch(it ->
                                     context.plan().keepsGoing()
-                                            ? it.claim() == seen.what()
-                                            : it.claim() <= seen.what());
+                                            ? it.claim() == finding.what()
+                                            : it.claim() <= finding.what());
             case STUCK -> findings.deadlock().isPresent();
-            case GOAL -> findings.met(seen.what());
+            case GOAL -> findings.met(finding.what());
             case MISTAKE -> findings.failure().isPresent();
         };
     }
 
-    private Mistake unstable() {
+    private Mistake nondeterminismError() {
         return new Mistake(
                 Mistake.Kind.UNSTABLE,
                 Mistake.Site.of(tables.instance().model().type()),
@@ -333,7 +334,7 @@ final class ClusterSearch implements SearchAlgorithm {
     }
 
     private long nanos() {
-        return nanosBefore + System.nanoTime() - began;
+        return nanosBefore + System.nanoTime() - startNanos;
     }
 
     private Census census() {

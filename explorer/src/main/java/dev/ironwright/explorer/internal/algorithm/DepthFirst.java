@@ -35,7 +35,7 @@ final class DepthFirst implements SearchAlgorithm {
     private final SearchLimits limits;
     private final Worker worker;
     private final List<int[]> initial = new ArrayList<>();
-    private final long began = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private long initialDistinct;
     private long polls;
     private Progress.Phase phase = Progress.Phase.INITIAL_STATES;
@@ -51,7 +51,7 @@ final class DepthFirst implements SearchAlgorithm {
                 new Worker(
                         tables,
                         context.monitor(),
-                        stack.seen(),
+                        stack.visited(),
                         findings,
                         context.plan().deadlock());
     }
@@ -60,7 +60,7 @@ final class DepthFirst implements SearchAlgorithm {
     public Exploration run() {
         try (var pool = new WorkerPool(tables, context.plan().withWorkers(1), stack::close)) {
             begin(Progress.Phase.INITIAL_STATES);
-            pool.call(this::enterInitialStates, this::tick);
+            pool.call(this::addInitialStates, this::tick);
             begin(Progress.Phase.SEARCH);
             pool.call(this::descend, this::tick);
         } catch (LimitReachedException _) {
@@ -79,12 +79,13 @@ final class DepthFirst implements SearchAlgorithm {
         return new Exploration(tables, context.monitor(), found, totals, extent());
     }
 
-    /// No level is known to be complete until the stack is empty.
+    /// Returns the explored portion of the state space. No level counts as complete unless the
+    /// search emptied its stack.
     private Exploration.Extent extent() {
         var census = census();
-        boolean emptied = limits.reached().filter(limit -> limit != Limit.DEPTH).isEmpty();
+        boolean stackEmptied = limits.reached().filter(limit -> limit != Limit.DEPTH).isEmpty();
         return new Exploration.Extent(
-                census, limits.reached(), emptied ? census.depth() : 0, List.of());
+                census, limits.reached(), stackEmptied ? census.depth() : 0, List.of());
     }
 
     private void begin(Progress.Phase next) {
@@ -95,13 +96,13 @@ final class DepthFirst implements SearchAlgorithm {
     private DepthFirstStack descend() {
         stack.expand(worker, this::shouldContinue);
         tables.verify();
-        if (limits.reached().isEmpty() && stack.cut()) {
+        if (limits.reached().isEmpty() && stack.hitDepthLimit()) {
             limits.reach(Limit.DEPTH);
         }
         return stack;
     }
 
-    private DepthFirstStack enterInitialStates() {
+    private DepthFirstStack addInitialStates() {
         initial.addAll(tables.initial(this::withinLimits));
         var initialStateFilter =
                 new InitialStateFilter(tables, context.monitor(), findings, worker.counts());
@@ -112,7 +113,7 @@ final class DepthFirst implements SearchAlgorithm {
             }
             var state = initial.get(i);
             long fingerprint = tables.fingerprint(state);
-            if (stack.seen().add(fingerprint) && initialStateFilter.admits(state, i)) {
+            if (stack.visited().add(fingerprint) && initialStateFilter.admits(state, i)) {
                 initialDistinct++;
                 long number = stack.add(fingerprint, 0, state, tables.slots());
                 stack.initial(i);
@@ -123,13 +124,13 @@ final class DepthFirst implements SearchAlgorithm {
         return stack;
     }
 
-    /// Called before each state is expanded.
+    /// Returns true if the search should expand another state.
     private boolean shouldContinue() {
-        boolean enough =
+        boolean hasResult =
                 context.plan().order() == Order.DEPTH_FIRST
                         ? findings.any()
                         : findings.failure().isPresent();
-        return !enough && withinLimits();
+        return !hasResult && withinLimits();
     }
 
     private boolean withinLimits() {
@@ -149,17 +150,17 @@ final class DepthFirst implements SearchAlgorithm {
     }
 
     private long distinct() {
-        return initialDistinct + worker.distinct() - stack.foundAgain();
+        return initialDistinct + worker.distinct() - stack.revisited();
     }
 
     private Census census() {
         return new Census(
                 distinct(),
-                initial.size() + worker.generated() - stack.generatedAgain(),
+                initial.size() + worker.generated() - stack.regenerated(),
                 stack.deepest(),
                 stack.waiting(),
                 tables.cells(),
-                Duration.ofNanos(System.nanoTime() - began));
+                Duration.ofNanos(System.nanoTime() - startNanos));
     }
 
     /// Does nothing, because [#run] releases the visited set.

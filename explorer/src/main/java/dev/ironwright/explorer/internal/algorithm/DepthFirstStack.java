@@ -25,7 +25,7 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
     /// The number of the state being expanded; those of its new successors follow.
     private static final long CURRENT = 0;
 
-    private static final long KEPT = 1L << 40;
+    private static final long FIRST_SAVED_NUMBER = 1L << 40;
 
     /// A state on the stack, waiting to be expanded.
     ///
@@ -40,22 +40,22 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
     private final DepthMap depths = new DepthMap();
     private final boolean limited;
     private final ArrayList<Entry> stack = new ArrayList<>();
-    private final List<List<Integer>> kept = new ArrayList<>();
+    private final List<List<Integer>> savedPaths = new ArrayList<>();
 
     /// The transition indexes along the path to the current state.
     private int[] path = new int[64];
 
-    /// How many states have each depth.
+    /// The number of states at each depth.
     private long[] levels = new long[64];
 
     /// The steps to the new successors of the state being expanded, or the new initial states.
     private final List<Integer> steps = new ArrayList<>();
 
     private volatile int depth;
-    private int[] found = new int[0];
-    private long foundFingerprint;
-    private volatile long foundAgain;
-    private volatile long generatedAgain;
+    private int[] addedState = new int[0];
+    private long addedFingerprint;
+    private volatile long revisited;
+    private volatile long regenerated;
 
     /// @param maxDepth the depth at which states are no longer expanded
     DepthFirstStack(int maxDepth) {
@@ -69,7 +69,7 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
         return fingerprints.bytes();
     }
 
-    VisitedSet seen() {
+    VisitedSet visited() {
         return visited;
     }
 
@@ -87,7 +87,7 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
             boolean first = !limited || depths.expand(next.fingerprint);
             worker.expand(next.state, next.fingerprint, CURRENT, this);
             if (!first) {
-                generatedAgain = generatedAgain + worker.generated() - generated;
+                regenerated = regenerated + worker.generated() - generated;
             }
             Collections.reverse(stack.subList(waiting, stack.size()));
         }
@@ -109,9 +109,9 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
     }
 
     @Override
-    public long add(long fingerprint, long asleep, int[] state, int slotsInUse) {
-        found = Arrays.copyOf(state, slotsInUse);
-        foundFingerprint = fingerprint;
+    public long add(long fingerprint, long sleepSet, int[] state, int slotsInUse) {
+        addedState = Arrays.copyOf(state, slotsInUse);
+        addedFingerprint = fingerprint;
         return CURRENT + steps.size() + 1;
     }
 
@@ -126,40 +126,41 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // one thread writes
-    private void push(int ordinal, int at) {
+    private void push(int ordinal, int stateDepth) {
         steps.add(ordinal);
-        if (at >= levels.length) {
+        if (stateDepth >= levels.length) {
             levels = Arrays.copyOf(levels, 2 * levels.length);
         }
-        levels[at]++;
-        int before = limited ? depths.before(foundFingerprint) : 0;
+        levels[stateDepth]++;
+        int before = limited ? depths.before(addedFingerprint) : 0;
         if (before > 0) {
             levels[before]--;
-            foundAgain = foundAgain + 1;
+            revisited = revisited + 1;
         }
-        if (at < maxDepth) {
-            stack.add(new Entry(found, foundFingerprint, at, ordinal));
+        if (stateDepth < maxDepth) {
+            stack.add(new Entry(addedState, addedFingerprint, stateDepth, ordinal));
         }
     }
 
     /// Saves the path to a state, and returns a number that stays valid as the search
     /// continues.
     long keep(long number) {
-        kept.add(of(number));
-        return KEPT + kept.size() - 1;
+        savedPaths.add(of(number));
+        return FIRST_SAVED_NUMBER + savedPaths.size() - 1;
     }
 
     @Override
     public List<Integer> of(long number) {
-        if (number >= KEPT) {
-            return kept.get((int) (number - KEPT));
+        if (number >= FIRST_SAVED_NUMBER) {
+            return savedPaths.get((int) (number - FIRST_SAVED_NUMBER));
         }
         var ordinals = IntStream.of(path).limit(depth).boxed();
         var last = number == CURRENT ? List.<Integer>of() : List.of(steps.get((int) number - 1));
         return Stream.concat(ordinals, last.stream()).toList();
     }
 
-    /// The depth of the deepest state; exact when a limited search was not stopped.
+    /// Returns the depth of the deepest state, which is exact if a depth-limited search ran to
+    /// completion.
     int deepest() {
         int deepest = levels.length - 1;
         while (deepest > 0 && levels[deepest] == 0) {
@@ -169,7 +170,7 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
     }
 
     /// Returns true if the depth limit left some states unexpanded.
-    boolean cut() {
+    boolean hitDepthLimit() {
         return limited && maxDepth < levels.length && levels[maxDepth] > 0;
     }
 
@@ -178,13 +179,13 @@ final class DepthFirstStack implements StateSink, PredecessorLookup, AutoCloseab
     }
 
     /// Returns the number of states revisited by a shorter path.
-    long foundAgain() {
-        return foundAgain;
+    long revisited() {
+        return revisited;
     }
 
     /// Returns the number of successors generated by repeated expansions.
-    long generatedAgain() {
-        return generatedAgain;
+    long regenerated() {
+        return regenerated;
     }
 
     @Override

@@ -100,7 +100,7 @@ public final class Exploration {
     }
 
     /// Returns true if only the depth limit stopped the search.
-    boolean goesDeeper() {
+    boolean stoppedOnlyByDepth() {
         return !findings.any() && extent.limit.equals(Optional.of(Limit.DEPTH));
     }
 
@@ -110,7 +110,7 @@ public final class Exploration {
     }
 
     /// Returns true if a limit other than the depth stopped the search.
-    boolean wasCut() {
+    boolean stoppedEarly() {
         return extent.limit.filter(limit -> limit != Limit.DEPTH).isPresent();
     }
 
@@ -121,8 +121,8 @@ public final class Exploration {
     /// Returns the verdict. A model error takes precedence, then the shortest counterexample,
     /// then a limit.
     public Verdict verdict() {
-        boolean readable = findings.keepsGoing() && !hangs();
-        if (findings.failure().isPresent() && !(readable && !found().isEmpty())) {
+        boolean canBuildTraces = findings.keepsGoing() && !hangs();
+        if (findings.failure().isPresent() && !(canBuildTraces && !found().isEmpty())) {
             return failed(findings.failure().get());
         }
         return found().isEmpty() ? remainingVerdict() : found().getFirst();
@@ -140,12 +140,9 @@ public final class Exploration {
     private List<Verdict> found() {
         if (found.isEmpty()) {
             var all = new ArrayList<Verdict>();
-            findings.deadlock()
-                    .flatMap(state -> replayed(() -> deadlock(state)))
-                    .ifPresent(all::add);
+            findings.deadlock().flatMap(state -> replay(() -> deadlock(state))).ifPresent(all::add);
             if (all.isEmpty() || findings.keepsGoing()) {
-                findings.broken()
-                        .forEach(each -> replayed(() -> violated(each)).ifPresent(all::add));
+                findings.broken().forEach(each -> replay(() -> violated(each)).ifPresent(all::add));
             }
             all.sort(
                     Comparator.comparingInt(Exploration::length)
@@ -155,9 +152,9 @@ public final class Exploration {
         return found;
     }
 
-    /// Builds a result from a trace. This evaluates steps again, and may reveal that one is impure;
-    /// the search then has a model error instead of that result.
-    private <T> Optional<T> replayed(Supplier<T> result) {
+    /// Computes a result that requires replaying a trace. If the replay reveals an impure
+    /// step, records that model error and returns empty.
+    private <T> Optional<T> replay(Supplier<T> result) {
         try {
             return Optional.of(result.get());
         } catch (MistakeException e) {
@@ -175,7 +172,7 @@ public final class Exploration {
 
     private Verdict deadlock(long state) {
         return new Verdict.Deadlock(
-                paths.trace(best(paths.to(state), new ExecutionEnd.Deadlock())));
+                paths.trace(simplify(paths.to(state), new ExecutionEnd.Deadlock())));
     }
 
     /// Returns the verdict for a search that found no violation.
@@ -191,7 +188,7 @@ public final class Exploration {
         if (failure.state() < 0 || hangs()) {
             return new Verdict.Failed(failure.mistake(), Optional.empty());
         }
-        var trace = replayed(() -> paths.trace(pathTo(failure.state(), failure.ordinal())));
+        var trace = replay(() -> paths.trace(pathTo(failure.state(), failure.ordinal())));
         return new Verdict.Failed(
                 failure.mistake(),
                 trace.filter(it -> occurredIn(it.last(), failure.mistake().site())));
@@ -214,14 +211,15 @@ public final class Exploration {
                 .anyMatch(f -> f.mistake().kind() == Mistake.Kind.STEP_HANGS);
     }
 
-    private Verdict violated(Findings.Violation broken) {
-        var ending = new ExecutionEnd.Violates(broken.claim());
-        var found = pathTo(broken.state(), broken.ordinal());
-        return paths.violated(monitor, broken.claim(), best(found, ending));
+    private Verdict violated(Findings.Violation violation) {
+        var ending = new ExecutionEnd.Violates(violation.claim());
+        var found = pathTo(violation.state(), violation.ordinal());
+        return paths.violated(monitor, violation.claim(), simplify(found, ending));
     }
 
-    /// Simplifies a shortest path, or shrinks any other path, preserving its outcome.
-    private Paths.Path best(Paths.Path found, ExecutionEnd ending) {
+    /// Returns a more readable path with the same outcome. A shortest path is replaced by the one
+    /// with the fewest faults and host switches, and any other path is shortened.
+    private Paths.Path simplify(Paths.Path found, ExecutionEnd ending) {
         if (order.shortest()) {
             return simplest(found, ending).orElse(found);
         }
@@ -232,8 +230,8 @@ public final class Exploration {
         return shorter;
     }
 
-    /// After a reduced search, this may evaluate a pruned step that fails. The result is then
-    /// empty.
+    /// Returns the simplest path with the same length and outcome. The result is empty if that
+    /// search is too large, or evaluates a failing step that a reduction had pruned.
     private Optional<Paths.Path> simplest(Paths.Path found, ExecutionEnd ending) {
         try {
             return new SimplestTrace(tables, monitor, ending, found.states().size())
@@ -245,15 +243,19 @@ public final class Exploration {
 
     /// Returns the notes that accompany the result of [#verdict].
     Remarks remarks(Verdict verdict) {
-        boolean cut = extent.limit.isPresent() && !findings.any();
+        boolean stoppedEarly = extent.limit.isPresent() && !findings.any();
         var forecast =
                 Forecast.ofTotals(extent.found).map(it -> it.atLeast(extent.census.distinct()));
-        return new Remarks(shrunkFrom, cut ? forecast : Optional.empty(), edge(verdict), further());
+        return new Remarks(
+                shrunkFrom,
+                stoppedEarly ? forecast : Optional.empty(),
+                edge(verdict),
+                additionalVerdicts());
     }
 
     /// Returns the additional violations of a keep-going search, followed by the verdict for
     /// the remaining claims.
-    private List<Verdict> further() {
+    private List<Verdict> additionalVerdicts() {
         if (!findings.keepsGoing() || hangs() || found().isEmpty()) {
             return List.of();
         }
@@ -270,7 +272,7 @@ public final class Exploration {
         }
         var beyond =
                 verdict instanceof Verdict.Violated violated
-                        ? beyond(new Values(tables).idsOf(violated.trace().last()))
+                        ? violatedConstraints(new Values(tables).idsOf(violated.trace().last()))
                         : List.<String>of();
         var leftOut =
                 monitor.constraints().stream()
@@ -280,7 +282,7 @@ public final class Exploration {
         return new Edge(leftOut, beyond, totals.stopped());
     }
 
-    private List<String> beyond(int[] state) {
+    private List<String> violatedConstraints(int[] state) {
         return monitor.constraints().stream()
                 .filter(constraint -> monitor.breaks(constraint, Arrival.at(state)))
                 .map(this::nameOf)
@@ -320,33 +322,33 @@ public final class Exploration {
 
     /// Returns the outcome of every reached crash, or none if a step hangs.
     Iterable<HostCrash> crashes() {
-        var read = new ReachedValues(tables);
-        return hangs() ? List.of() : () -> read.crashes().iterator();
+        var values = new ReachedValues(tables);
+        return hangs() ? List.of() : () -> values.crashes().iterator();
     }
 
     /// Returns the reached goals with their traces. If a step hangs, only those of earlier
     /// searches are included.
     public Map<String, Trace> goals() {
-        var met = new LinkedHashMap<>(goalsBefore);
+        var reached = new LinkedHashMap<>(goalsBefore);
         if (hangs()) {
-            return met;
+            return reached;
         }
         for (int goal = 0; goal < monitor.goalNames().size(); goal++) {
             if (findings.met(goal)) {
                 var name = monitor.goalNames().get(goal);
                 long state = findings.goalState(goal);
-                int place = goal;
-                met.computeIfAbsent(
+                int goalIndex = goal;
+                reached.computeIfAbsent(
                         name,
-                        _ -> replayed(() -> paths.trace(pathToGoal(place, state))).orElse(null));
+                        _ -> replay(() -> paths.trace(pathToGoal(goalIndex, state))).orElse(null));
             }
         }
-        return met;
+        return reached;
     }
 
     private Paths.Path pathToGoal(int goal, long state) {
         var path = paths.to(state);
-        return monitor.showsGoals() ? best(path, new ExecutionEnd.ReachesGoal(goal)) : path;
+        return monitor.showsGoals() ? simplify(path, new ExecutionEnd.ReachesGoal(goal)) : path;
     }
 
     /// Returns the action and claim coverage, which is empty if a step hangs.

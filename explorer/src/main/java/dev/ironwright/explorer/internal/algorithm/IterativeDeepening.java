@@ -13,24 +13,24 @@ import java.util.Map;
 /// Counterexamples are shortest, at the cost of expanding each level once per deeper level.
 record IterativeDeepening(SearchContext context) implements SearchAlgorithm {
 
-    private static final Duration LEAST = Duration.ofMillis(1);
+    private static final Duration MIN_TIME = Duration.ofMillis(1);
 
     @Override
     public Exploration run() {
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         Map<String, Trace> goals = new LinkedHashMap<>();
         for (int depth = 1; ; depth++) {
-            var rest = context.plan().maxTime().minusNanos(System.nanoTime() - began);
-            var once =
+            var remaining = context.plan().maxTime().minusNanos(System.nanoTime() - startNanos);
+            var iterationPlan =
                     context.plan()
                             .withMaxDepth(depth)
-                            .withMaxTime(rest.compareTo(LEAST) < 0 ? LEAST : rest);
-            var search = new DepthFirst(context.withPlan(once)).run();
-            var sofar = search.after(goals, depth - 1);
-            if (!search.goesDeeper() || depth == context.plan().maxDepth()) {
-                return sofar;
+                            .withMaxTime(remaining.compareTo(MIN_TIME) < 0 ? MIN_TIME : remaining);
+            var search = new DepthFirst(context.withPlan(iterationPlan)).run();
+            var combined = search.after(goals, depth - 1);
+            if (!search.stoppedOnlyByDepth() || depth == context.plan().maxDepth()) {
+                return combined;
             }
-            goals = sofar.goals();
+            goals = combined.goals();
         }
     }
 

@@ -41,14 +41,14 @@ final class PartialOrderStrategy {
     private static final PartialOrderUse REDUCED =
             new PartialOrderUse(true, "Partial-order reduction pruned redundant interleavings.");
 
-    private static final PartialOrderUse NOTHING =
+    private static final PartialOrderUse NOTHING_PRUNED =
             new PartialOrderUse(false, "Partial-order reduction found no step to prune.");
 
     private final Tables tables;
     private SearchContext context;
     private boolean needsTables;
     private Map<String, Trace> goals = Map.of();
-    private PartialOrderUse tried = PartialOrderUse.NONE;
+    private PartialOrderUse trialResult = PartialOrderUse.NONE;
 
     PartialOrderStrategy(SearchContext context) {
         tables = context.tables();
@@ -77,19 +77,19 @@ final class PartialOrderStrategy {
     }
 
     private Report reduced() {
-        var why = obstacle();
-        if (why.isEmpty()) {
+        var reason = obstacle();
+        if (reason.isEmpty()) {
             try {
                 return reduced(context.monitor().visibilityAnalysis().orElseThrow());
             } catch (LearningException e) {
-                why = Optional.of(String.valueOf(e.getMessage()));
+                reason = Optional.of(String.valueOf(e.getMessage()));
             }
         }
-        return unreduced(context.plan(), new PartialOrderUse(false, sentence(why.get())));
+        return unreduced(context.plan(), new PartialOrderUse(false, sentence(reason.get())));
     }
 
-    private static String sentence(String why) {
-        return "All interleavings are explored, because " + why + ".";
+    private static String sentence(String reason) {
+        return "All interleavings are explored, because " + reason + ".";
     }
 
     private Optional<String> obstacle() {
@@ -120,10 +120,10 @@ final class PartialOrderStrategy {
                 : PartialOrderSupport.obstacle(tables.instance());
     }
 
-    /// Repeats the search until it discovers no new local state or packet. A counterexample
-    /// from any iteration is valid.
-    private Report reduced(Function<LocalGraph, ClaimVisibility> sight) {
-        var reduction = new Reduction(tables, Effort.DEFAULT, sight);
+    /// Repeats the reduced search until it discovers no new host state or packet. A
+    /// counterexample from any iteration is valid.
+    private Report reduced(Function<LocalGraph, ClaimVisibility> visibilityAnalysis) {
+        var reduction = new Reduction(tables, Effort.DEFAULT, visibilityAnalysis);
         while (true) {
             var found =
                     run(
@@ -132,14 +132,14 @@ final class PartialOrderStrategy {
                                     new StateReduction.ByPartialOrder(reduction, tables)),
                             REDUCED);
             if (!reduction.used()) {
-                return found.withPartialOrder(NOTHING);
+                return found.withPartialOrder(NOTHING_PRUNED);
             }
             var trace = found.verdict().counterexample();
             if (trace.isPresent()) {
                 return shortest(trace.get(), found).orElse(found);
             }
-            boolean cut = found.verdict() instanceof Verdict.HoldsWithin;
-            if (cut || found.verdict() instanceof Verdict.Failed || !reduction.hasLearnt()) {
+            boolean incomplete = found.verdict() instanceof Verdict.HoldsWithin;
+            if (incomplete || found.verdict() instanceof Verdict.Failed || !reduction.hasGrown()) {
                 return found;
             }
         }
@@ -154,8 +154,8 @@ final class PartialOrderStrategy {
                 context.plan()
                         .withMaxDepth(trace.transitions().size() + 2)
                         .withMaxStates(Math.min(context.plan().maxStates(), MAX_SHORTENING_STATES));
-        var again = unreduced(all, PartialOrderUse.NONE);
-        if (again.verdict() instanceof Verdict.HoldsWithin) {
+        var repeated = unreduced(all, PartialOrderUse.NONE);
+        if (repeated.verdict() instanceof Verdict.HoldsWithin) {
             return Optional.of(
                     found.withPartialOrder(
                             new PartialOrderUse(
@@ -164,7 +164,7 @@ final class PartialOrderStrategy {
                                             + " interleavings; there may be a shorter trace.")));
         }
         return Optional.of(
-                again.withPartialOrder(
+                repeated.withPartialOrder(
                         new PartialOrderUse(
                                 false,
                                 "Partial-order reduction found a counterexample, and"
@@ -180,25 +180,27 @@ final class PartialOrderStrategy {
         var report = run(breadthFirst(context.plan(), all), PartialOrderUse.NONE);
         return all.restartRequested()
                 ? withCompleteDepth(report.census().depth(), reduced())
-                : report.withPartialOrder(tried);
+                : report.withPartialOrder(trialResult);
     }
 
     /// Raises the depth of an incomplete result to the depth that an earlier search completed.
-    private static Report withCompleteDepth(int whole, Report cut) {
-        return cut.verdict() instanceof Verdict.HoldsWithin(var limit, int depth, var unreached)
-                        && depth < whole
-                ? cut.withVerdict(new Verdict.HoldsWithin(limit, whole, unreached))
-                : cut;
+    private static Report withCompleteDepth(int completeDepth, Report incomplete) {
+        return incomplete.verdict()
+                                instanceof Verdict.HoldsWithin(var limit, int depth, var unreached)
+                        && depth < completeDepth
+                ? incomplete.withVerdict(new Verdict.HoldsWithin(limit, completeDepth, unreached))
+                : incomplete;
     }
 
-    /// Runs a trial with the reduction, and compares the state counts at the same depth.
+    /// Returns true if the reduction at least halves the number of states, by comparing a
+    /// trial run with `counts` at the same depth.
     private boolean isWorthwhile(List<Long> counts) {
         var reduction =
                 new Reduction(
                         tables,
                         Effort.DEFAULT,
                         context.monitor().visibilityAnalysis().orElseThrow());
-        var some =
+        var trial =
                 new RestartableReduction(
                         new StateReduction.ByPartialOrder(reduction, tables),
                         Long.MAX_VALUE,
@@ -206,37 +208,38 @@ final class PartialOrderStrategy {
         try {
             var _ =
                     run(
-                            breadthFirst(context.plan().withMaxStates(MAX_TRIAL_STATES), some),
+                            breadthFirst(context.plan().withMaxStates(MAX_TRIAL_STATES), trial),
                             PartialOrderUse.NONE);
         } catch (LearningException e) {
-            tried = new PartialOrderUse(false, sentence(String.valueOf(e.getMessage())));
+            trialResult = new PartialOrderUse(false, sentence(String.valueOf(e.getMessage())));
             return false;
         }
-        int level = Math.min(counts.size(), some.counts().size()) - 1;
-        double factor = counts.get(level) / (double) some.counts().get(level);
-        var why =
+        int level = Math.min(counts.size(), trial.counts().size()) - 1;
+        double factor = counts.get(level) / (double) trial.counts().get(level);
+        var reason =
                 "partial-order reduction shrinks the state space only by a factor of %.1f"
                         .formatted(factor);
-        tried = new PartialOrderUse(false, sentence(why));
+        trialResult = new PartialOrderUse(false, sentence(reason));
         return factor >= MIN_GAIN;
     }
 
-    private Report unreduced(Plan now, PartialOrderUse use) {
-        return run(SearchAlgorithm.of(context.withPlan(now)), use);
+    private Report unreduced(Plan searchPlan, PartialOrderUse use) {
+        return run(SearchAlgorithm.of(context.withPlan(searchPlan)), use);
     }
 
-    /// Returns a task that fills the tables by repeating a search up to the same size.
-    private static Runnable repetition(SearchContext context, Exploration done) {
-        if (!done.usedDirect()) {
+    /// Returns a task that repeats a search without direct evaluation, up to the same number
+    /// of states, so that the tables contain every reached action evaluation.
+    private static Runnable repetition(SearchContext context, Exploration finished) {
+        if (!finished.usedDirect()) {
             return () -> {};
         }
-        long states = done.wasCut() ? done.census().distinct() : Long.MAX_VALUE;
+        long states = finished.stoppedEarly() ? finished.census().distinct() : Long.MAX_VALUE;
         var plan =
                 context.plan()
                         .withOptimizations(Optimizations.TABLES)
                         .withMaxStates(states)
                         .withMaxTime(Plan.Limits.NONE.time());
-        var again =
+        var repeated =
                 new SearchContext(
                         context.tables(),
                         context.monitor(),
@@ -244,19 +247,19 @@ final class PartialOrderStrategy {
                         new Control(),
                         Progress.Listener.SILENT);
         return () -> {
-            try (var search = new BreadthFirst(again)) {
+            try (var search = new BreadthFirst(repeated)) {
                 var _ = search.run();
             }
         };
     }
 
-    private BreadthFirst breadthFirst(Plan now, StateReduction reduction) {
-        return new BreadthFirst(context.withPlan(now), reduction);
+    private BreadthFirst breadthFirst(Plan searchPlan, StateReduction reduction) {
+        return new BreadthFirst(context.withPlan(searchPlan), reduction);
     }
 
     /// Runs a search and builds its report.
-    Report run(SearchAlgorithm searching, PartialOrderUse use) {
-        try (var search = searching) {
+    Report run(SearchAlgorithm algorithm, PartialOrderUse use) {
+        try (var search = algorithm) {
             // The monitor reports each goal only once, so carry goals over between searches.
             var exploration = search.run().after(goals, 0);
             goals = exploration.goals();

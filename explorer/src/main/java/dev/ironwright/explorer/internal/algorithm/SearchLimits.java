@@ -15,7 +15,7 @@ final class SearchLimits {
     private final LongSupplier distinct;
     private final LongSupplier offHeapBytes;
     private final MemoryLimit memory;
-    private final long began = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private volatile Optional<Limit> reached = Optional.empty();
 
     /// @param distinct supplies the number of states found
@@ -65,7 +65,7 @@ final class SearchLimits {
         if (distinct.getAsLong() >= context.plan().maxStates()) {
             return Optional.of(Limit.STATES);
         }
-        if (System.nanoTime() - began > context.plan().maxTime().toNanos()) {
+        if (System.nanoTime() - startNanos > context.plan().maxTime().toNanos()) {
             return Optional.of(Limit.TIME);
         }
         return memory.exceeded(offHeapBytes.getAsLong())

@@ -127,7 +127,7 @@ interface StateReduction {
         }
 
         @Override
-        public long key(int[] state, Tables read) {
+        public long key(int[] state, Tables tables) {
             return tree.word(state);
         }
 
@@ -173,8 +173,8 @@ interface StateReduction {
         }
 
         @Override
-        public long key(int[] state, Tables read) {
-            return tree.map(it -> it.word(state)).orElseGet(() -> read.fingerprint(state));
+        public long key(int[] state, Tables tables) {
+            return tree.map(it -> it.word(state)).orElseGet(() -> tables.fingerprint(state));
         }
 
         @Override
@@ -227,13 +227,13 @@ interface StateReduction {
         public Worker worker(
                 Monitor claims, VisitedSet visited, Findings findings, boolean deadlock) {
             return new PartialOrderWorker(
-                    reduction.chooser(), tables, claims, visited, findings, deadlock);
+                    reduction.createSelector(), tables, claims, visited, findings, deadlock);
         }
 
         @Override
         public int[] representative(int[] state) {
             var arrival = Arrival.at(state.clone());
-            var _ = reduction.chooser().settle(arrival);
+            var _ = reduction.createSelector().removeDeadPackets(arrival);
             return arrival.state();
         }
 

@@ -47,7 +47,7 @@ final class SymbolicSearch implements SearchAlgorithm {
     private final WorkerPool pool;
     private final HostOrders orders;
     private final LevelSearch levels;
-    private final long began = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private final Map<String, Trace> goals = new LinkedHashMap<>();
     private SymbolicEngine engine;
     private volatile SymbolicRun run;
@@ -76,17 +76,17 @@ final class SymbolicSearch implements SearchAlgorithm {
 
     @Override
     public Exploration run() {
-        guarded(this::explore);
+        runRecordingFailure(this::explore);
         boolean hangs =
                 run.findings().failure().stream()
                         .anyMatch(it -> it.mistake().kind() == Mistake.Kind.STEP_HANGS);
         if (run.saturates() && run.findings().any() && !hangs && limits.reached().isEmpty()) {
-            guarded(this::shorten);
+            runRecordingFailure(this::shorten);
         }
         return exploration();
     }
 
-    private void guarded(Runnable task) {
+    private void runRecordingFailure(Runnable task) {
         try {
             task.run();
         } catch (LimitReachedException _) {
@@ -107,7 +107,7 @@ final class SymbolicSearch implements SearchAlgorithm {
         begin(Progress.Phase.INITIAL_STATES);
         pool.run(this::start, this::tick);
         begin(Progress.Phase.SEARCH);
-        while (isOpen() && !limits.stopBefore(run.size().depth())) {
+        while (hasWorkLeft() && !limits.stopBefore(run.size().depth())) {
             pool.run(this::expand, this::tick);
             tick();
         }
@@ -124,7 +124,7 @@ final class SymbolicSearch implements SearchAlgorithm {
         run = next;
     }
 
-    private boolean isOpen() {
+    private boolean hasWorkLeft() {
         return run.hasFrontier() && !run.findings().any();
     }
 
@@ -138,7 +138,7 @@ final class SymbolicSearch implements SearchAlgorithm {
         int threshold = tables.optimizations().threshold(REORDERING_WORK, 64);
         if (mayReorder
                 && run.saturationWork() > threshold
-                && isOpen()
+                && hasWorkLeft()
                 && engine.firstError().isEmpty()) {
             mayReorder = false;
             orders.better(run.maxDepth()).ifPresent(this::restart);
@@ -151,9 +151,9 @@ final class SymbolicSearch implements SearchAlgorithm {
     }
 
     private void restart(List<Integer> hosts) {
-        var known = Set.copyOf(exploration().goals().keySet());
+        var reachedGoals = Set.copyOf(exploration().goals().keySet());
         engine = new SymbolicEngine(context, hosts, pool, this::pollAndProbe);
-        replaceRun(new SymbolicRun(engine, true, known));
+        replaceRun(new SymbolicRun(engine, true, reachedGoals));
         start();
     }
 
@@ -170,7 +170,8 @@ final class SymbolicSearch implements SearchAlgorithm {
                 .after(goals, 0);
     }
 
-    /// A single round can take arbitrarily long, so shallow violations are looked for within it.
+    /// Checks the limits, and periodically runs a short breadth-first probe for shallow
+    /// violations, because one saturation round can take arbitrarily long.
     private void pollAndProbe() {
         poll();
         if (engine.work() >= nextProbe && run.saturates() && !run.findings().any()) {
@@ -200,7 +201,8 @@ final class SymbolicSearch implements SearchAlgorithm {
         context.listener().on(new Progress.Snapshot(phase, census, census.footprint().memory()));
     }
 
-    /// Stays below `Long.MAX_VALUE`, which as a state limit means that there is none.
+    /// Returns the number of distinct states, capped below `Long.MAX_VALUE` because that value
+    /// means "no state limit".
     private long distinct() {
         return Math.min(census().distinct(), Long.MAX_VALUE - 1);
     }
@@ -212,7 +214,7 @@ final class SymbolicSearch implements SearchAlgorithm {
                 new Census.Symbolic(size.states(), size.nodes(), !current.saturates()),
                 size.depth(),
                 tables.cells(),
-                Duration.ofNanos(System.nanoTime() - began),
+                Duration.ofNanos(System.nanoTime() - startNanos),
                 MemoryLimit.heap());
     }
 

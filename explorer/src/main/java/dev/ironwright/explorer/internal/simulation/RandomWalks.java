@@ -44,7 +44,7 @@ public final class RandomWalks {
     private BooleanSupplier timedOut = () -> false;
 
     /// The reached goals, as a bit set.
-    private long met;
+    private long reachedGoals;
 
     /// @param tables the transition tables, shared with the monitor
     public RandomWalks(Tables tables, Monitor monitor, WalkPlan plan) {
@@ -58,51 +58,52 @@ public final class RandomWalks {
 
     /// Runs the simulation with a time limit, notifying the listener after each walk.
     @CheckReturnValue
-    public WalkReport run(Control control, Duration most, Consumer<WalkReport.Lengths> listener) {
-        long began = System.nanoTime();
-        timedOut = () -> System.nanoTime() - began > most.toNanos();
+    public WalkReport run(
+            Control control, Duration timeLimit, Consumer<WalkReport.Lengths> listener) {
+        long startNanos = System.nanoTime();
+        timedOut = () -> System.nanoTime() - startNanos > timeLimit.toNanos();
         return run(control, listener);
     }
 
     /// Runs the simulation, notifying the listener after each walk.
     @CheckReturnValue
     public WalkReport run(Control control, Consumer<WalkReport.Lengths> listener) {
-        var began = System.nanoTime();
+        var startNanos = System.nanoTime();
         var random = new SplittableRandom(plan.seed());
         var lengths = WalkReport.Lengths.NONE;
-        Verdict verdict = clean(Verdict.Limit.DEPTH);
+        Verdict verdict = noViolation(Verdict.Limit.DEPTH);
         for (var i = 0; i < plan.walks(); i++) {
             if (!control.proceed()) {
-                verdict = clean(Verdict.Limit.CANCELLED);
+                verdict = noViolation(Verdict.Limit.CANCELLED);
                 break;
             }
             if (timedOut.getAsBoolean()) {
-                verdict = clean(Verdict.Limit.TIME);
+                verdict = noViolation(Verdict.Limit.TIME);
                 break;
             }
             var walk = new Walk(i, random.split());
-            var bad = walk.run(control);
+            var failure = walk.run(control);
             lengths = lengths.and(walk.length());
             listener.accept(lengths);
-            if (bad.isPresent()) {
-                verdict = bad.get();
+            if (failure.isPresent()) {
+                verdict = failure.get();
                 break;
             }
         }
-        var elapsed = Duration.ofNanos(System.nanoTime() - began);
+        var elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
         return new WalkReport(plan, verdict, lengths, coverage.reach(goals()), shrunkFrom, elapsed);
     }
 
     private List<String> goals() {
         return IntStream.range(0, monitor.goalNames().size())
-                .filter(goal -> (met >>> goal & 1) != 0)
+                .filter(goal -> (reachedGoals >>> goal & 1) != 0)
                 .mapToObj(monitor.goalNames()::get)
                 .toList();
     }
 
-    /// The verdict if no violation was found. Its depth is 0, because no level was explored
-    /// completely.
-    private static Verdict clean(Verdict.Limit limit) {
+    /// Returns the verdict for a simulation without a violation. Its depth is 0, because no
+    /// level was explored completely.
+    private static Verdict noViolation(Verdict.Limit limit) {
         return new Verdict.HoldsWithin(limit, 0, List.of());
     }
 
@@ -134,7 +135,7 @@ public final class RandomWalks {
                 }
                 var all = initial.stream().filter(it -> mayEnter(Arrival.at(it))).toList();
                 enter(all.get(random.nextInt(all.size())));
-                met |= monitor.goals(Arrival.at(path.last()));
+                reachedGoals |= monitor.goals(Arrival.at(path.last()));
                 return walk(control).map(this::verdict);
             } catch (MistakeException e) {
                 var trace = path.states().isEmpty() ? null : paths().trace(path);
@@ -148,8 +149,8 @@ public final class RandomWalks {
         }
 
         private Optional<ExecutionEnd> walk(Control control) {
-            int broken = ExecutionEnd.broken(monitor, Arrival.at(path.last()));
-            while (broken == Monitor.NONE
+            int violated = ExecutionEnd.violatedClaim(monitor, Arrival.at(path.last()));
+            while (violated == Monitor.NONE
                     && path.states().size() < plan.maxDepth()
                     && !control.stopped()
                     && !timedOut.getAsBoolean()) {
@@ -162,19 +163,20 @@ public final class RandomWalks {
                 if (!step(enabled)) {
                     return Optional.empty();
                 }
-                broken = ExecutionEnd.broken(monitor, next);
-                met |= monitor.goals(next);
+                violated = ExecutionEnd.violatedClaim(monitor, next);
+                reachedGoals |= monitor.goals(next);
                 enter(next.state().clone());
             }
-            return broken == Monitor.NONE
+            return violated == Monitor.NONE
                     ? Optional.empty()
-                    : Optional.of(new ExecutionEnd.Violates(broken));
+                    : Optional.of(new ExecutionEnd.Violates(violated));
         }
 
         /// Returns true if a walk may enter the state: it satisfies the constraints or violates
         /// a claim.
         private boolean mayEnter(Arrival state) {
-            return monitor.admits(state) || ExecutionEnd.broken(monitor, state) != Monitor.NONE;
+            return monitor.admits(state)
+                    || ExecutionEnd.violatedClaim(monitor, state) != Monitor.NONE;
         }
 
         /// Takes a random step to a state that the walk may enter. Returns false if there is
@@ -194,8 +196,8 @@ public final class RandomWalks {
 
         private List<Enabled> enabledSteps() {
             var enabled = new ArrayList<Enabled>();
-            int n = tables.rowsOf(path.last(), rows);
-            for (int r = 0; r < n; r++) {
+            int rowCount = tables.rowsOf(path.last(), rows);
+            for (int r = 0; r < rowCount; r++) {
                 for (int t = 0; t < rows[r].size(); t++) {
                     enabled.add(new Enabled(rows[r], t));
                 }

@@ -29,7 +29,7 @@ final class WalkCoverage {
         return (long) row.id() << Integer.SIZE | transition;
     }
 
-    /// How often a local step was taken.
+    /// Returns how often a transition of a row has been taken.
     int times(Row row, int transition) {
         return steps.getOrDefault(key(row, transition), 0);
     }

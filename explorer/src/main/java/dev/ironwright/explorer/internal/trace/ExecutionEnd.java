@@ -23,21 +23,21 @@ public sealed interface ExecutionEnd {
     record Deadlock() implements ExecutionEnd {}
 
     /// Returns the first claim violated by a state or the step to it, or [Monitor#NONE].
-    static int broken(Monitor monitor, Arrival at) {
-        int claim = monitor.violation(at);
-        boolean step = at.before() != null && monitor.watchesSteps();
-        int byStep = step ? monitor.stepViolation(at) : Monitor.NONE;
-        if (claim == Monitor.NONE || byStep == Monitor.NONE) {
-            return Math.max(claim, byStep);
+    static int violatedClaim(Monitor monitor, Arrival arrival) {
+        int claim = monitor.violation(arrival);
+        boolean step = arrival.before() != null && monitor.watchesSteps();
+        int stepClaim = step ? monitor.stepViolation(arrival) : Monitor.NONE;
+        if (claim == Monitor.NONE || stepClaim == Monitor.NONE) {
+            return Math.max(claim, stepClaim);
         }
-        return Math.min(claim, byStep);
+        return Math.min(claim, stepClaim);
     }
 
     /// Returns true if the state is a deadlock.
     static boolean isDeadlock(Tables tables, Monitor monitor, int[] state) {
         var rows = new Row[tables.rowsAtMost()];
-        int n = tables.rowsOf(state, rows);
-        for (int r = 0; r < n; r++) {
+        int rowCount = tables.rowsOf(state, rows);
+        for (int r = 0; r < rowCount; r++) {
             if (rows[r].progresses()) {
                 return false;
             }

@@ -42,7 +42,7 @@ public class Paths {
             return states.getLast();
         }
 
-        /// The state before the last; null when there is only one.
+        /// Returns the state before the last, or null if there is only one state.
         int @org.jspecify.annotations.Nullable [] beforeLast() {
             return states.size() < 2 ? null : states.get(states.size() - 2);
         }
@@ -50,8 +50,8 @@ public class Paths {
 
     /// Returns the path by which the state with this number was first reached.
     public Path to(long number) {
-        int place = Findings.initialIndex(number);
-        var ordinals = place < 0 ? predecessorLookup.of(number) : List.of(place);
+        int initialIndex = Findings.initialIndex(number);
+        var ordinals = initialIndex < 0 ? predecessorLookup.of(number) : List.of(initialIndex);
         var path = new Path(new ArrayList<>(), new ArrayList<>());
         path.states.add(initial.get(ordinals.getFirst()));
         ordinals.stream().skip(1).forEach(ordinal -> step(path, ordinal));
@@ -74,26 +74,26 @@ public class Paths {
 
     /// Extends a path by the transition with this index in its last state.
     public void step(Path path, int ordinal) {
-        var taken = taken(path.last(), ordinal);
-        path.states.add(taken.after);
-        path.events.add(taken.event);
+        var replayed = replay(path.last(), ordinal);
+        path.states.add(replayed.after);
+        path.events.add(replayed.event);
     }
 
     /// A replayed transition and the resulting state vector.
     @SuppressWarnings("ArrayRecordComponent")
-    record Taken(Event event, int[] after) {}
+    record Replayed(Event event, int[] after) {}
 
     /// Applies the transition with this index to a state.
-    Taken taken(int[] state, int ordinal) {
-        int n = tables.rowsOf(state, rows);
-        int rest = ordinal;
-        for (int r = 0; r < n; r++) {
-            if (rest < rows[r].size()) {
+    Replayed replay(int[] state, int ordinal) {
+        int rowCount = tables.rowsOf(state, rows);
+        int remaining = ordinal;
+        for (int r = 0; r < rowCount; r++) {
+            if (remaining < rows[r].size()) {
                 var after = new Arrival(tables.width());
-                tables.apply(state, rows[r], rest, after);
-                return new Taken(rows[r].event(rest), after.state());
+                tables.apply(state, rows[r], remaining, after);
+                return new Replayed(rows[r].event(remaining), after.state());
             }
-            rest -= rows[r].size();
+            remaining -= rows[r].size();
         }
         throw new IllegalStateException("the state has no transition with index " + ordinal);
     }
@@ -104,7 +104,7 @@ public class Paths {
 
     /// Returns the states of a path, preceded by those of the trace from which the search
     /// started.
-    List<int[]> whole(Path path) {
+    List<int[]> statesWithLeadIn(Path path) {
         var values = new Values(tables);
         var before = tables.leadIn().map(Trace::states).orElse(List.of());
         return Stream.concat(
@@ -116,7 +116,9 @@ public class Paths {
     /// Converts a path to model values, preceded by the trace from which the search started.
     public Trace trace(Path path) {
         var values = new Values(tables);
-        var before = tables.leadIn().orElseGet(() -> alone(values.of(path.states.getFirst())));
+        var before =
+                tables.leadIn()
+                        .orElseGet(() -> singleStateTrace(values.of(path.states.getFirst())));
         var transitions = new ArrayList<>(before.transitions());
         for (int i = 0; i < path.events.size(); i++) {
             var after = values.of(path.states.get(i + 1));
@@ -132,13 +134,13 @@ public class Paths {
         try {
             var tuple = monitor.failure(claim, path.beforeLast(), path.last());
             return new Verdict.Violated(
-                    name, tuple, trace, monitor.specificationRun(claim, whole(path)));
+                    name, tuple, trace, monitor.specificationRun(claim, statesWithLeadIn(path)));
         } catch (MistakeException e) {
             return new Verdict.Failed(e.mistake(), Optional.of(trace));
         }
     }
 
-    private static Trace alone(GlobalState state) {
+    private static Trace singleStateTrace(GlobalState state) {
         return new Trace(state, List.of());
     }
 }

@@ -30,18 +30,18 @@ public final class ReducedPaths extends Paths {
     }
 
     @Override
-    Taken taken(int[] state, int ordinal) {
+    Replayed replay(int[] state, int ordinal) {
         var canonical = symmetry.canonical();
         var _ = canonical.find(state);
-        var renamed = super.taken(canonical.state(), ordinal);
+        var renamed = super.replay(canonical.state(), ordinal);
         var after = canonical.word().undone(symmetry, tables, renamed.after());
-        return new Taken(eventBetween(state, after), after);
+        return new Replayed(eventBetween(state, after), after);
     }
 
     private Event eventBetween(int[] before, int[] after) {
-        int n = tables.rowsOf(before, rows);
+        int rowCount = tables.rowsOf(before, rows);
         var reached = new Arrival(tables.width());
-        for (int r = 0; r < n; r++) {
+        for (int r = 0; r < rowCount; r++) {
             for (int t = 0; t < rows[r].size(); t++) {
                 tables.apply(before, rows[r], t, reached);
                 if (Arrays.equals(reached.state(), after)) {

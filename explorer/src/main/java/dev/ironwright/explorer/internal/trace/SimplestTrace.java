@@ -30,12 +30,12 @@ public final class SimplestTrace {
     /// The state limit, since this pass can take as long as the original search.
     static final int MAX_STATES = 200_000;
 
-    private static final Comparator<Link> BEST =
+    private static final Comparator<Link> BY_COST =
             Comparator.comparingInt(Link::cost)
                     .thenComparingInt(Link::faults)
-                    .thenComparingLong(SimplestTrace::before)
-                    .thenComparingInt(SimplestTrace::lastBefore)
-                    .thenComparing(link -> link.by == null ? "" : link.by.step().toString());
+                    .thenComparingLong(SimplestTrace::predecessorFingerprint)
+                    .thenComparingInt(SimplestTrace::predecessorHost)
+                    .thenComparing(link -> link.event == null ? "" : link.event.step().toString());
 
     private final Tables tables;
     private final Monitor monitor;
@@ -74,13 +74,13 @@ public final class SimplestTrace {
     /// @param from the previous step; null at the initial state
     /// @param last the last acting host, or -1
     private record Link(
-            int cost, int faults, int last, @Nullable Link from, Node to, @Nullable Event by) {}
+            int cost, int faults, int last, @Nullable Link from, Node to, @Nullable Event event) {}
 
-    private static long before(Link link) {
+    private static long predecessorFingerprint(Link link) {
         return link.from == null ? 0 : link.from.to.fingerprint;
     }
 
-    private static int lastBefore(Link link) {
+    private static int predecessorHost(Link link) {
         return link.from == null ? -1 : link.from.last;
     }
 
@@ -88,12 +88,12 @@ public final class SimplestTrace {
     public Optional<Path> from(List<int[]> initial) {
         for (var state : initial) {
             var node = newNode(tables.fingerprint(state), state);
-            var begins = new Link(0, 0, -1, null, node, null);
+            var start = new Link(0, 0, -1, null, node, null);
             if (monitor.admits(Arrival.at(state))) {
-                node.best.put(-1, begins);
+                node.best.put(-1, start);
                 level.put(node.fingerprint, node);
-            } else if (ending instanceof ExecutionEnd.Violates && ends(node)) {
-                prunedEnds.add(begins);
+            } else if (ending instanceof ExecutionEnd.Violates && isEnd(node)) {
+                prunedEnds.add(start);
             }
         }
         seen.addAll(level.keySet());
@@ -103,23 +103,23 @@ public final class SimplestTrace {
         if (states > MAX_STATES) {
             return Optional.empty();
         }
-        level.values().stream().filter(this::ends).forEach(it -> ends.addAll(it.best.values()));
-        return (ends.isEmpty() ? prunedEnds : ends).stream().min(ENDS).map(this::path);
+        level.values().stream().filter(this::isEnd).forEach(it -> ends.addAll(it.best.values()));
+        return (ends.isEmpty() ? prunedEnds : ends).stream().min(BY_COST_AND_END).map(this::path);
     }
 
-    private static final Comparator<Link> ENDS =
+    private static final Comparator<Link> BY_COST_AND_END =
             Comparator.comparingInt(Link::cost)
                     .thenComparingInt(Link::faults)
                     .thenComparingLong(link -> link.to.fingerprint)
                     .thenComparingInt(Link::last)
-                    .thenComparing(BEST);
+                    .thenComparing(BY_COST);
 
     private Node newNode(long fingerprint, int[] state) {
         states++;
         return new Node(fingerprint, state.clone(), new HashMap<>());
     }
 
-    private boolean ends(Node node) {
+    private boolean isEnd(Node node) {
         return switch (ending) {
             case ExecutionEnd.Deadlock _ -> ExecutionEnd.isDeadlock(tables, monitor, node.state);
             case ExecutionEnd.ReachesGoal(var goal) -> monitor.meets(goal, Arrival.at(node.state));
@@ -132,8 +132,8 @@ public final class SimplestTrace {
         var after = new HashMap<Long, Node>();
         boolean last = depth == length - 1 && ending instanceof ExecutionEnd.Violates;
         for (var node : level.values()) {
-            int n = tables.rowsOf(node.state, rows);
-            for (int r = 0; r < n; r++) {
+            int rowCount = tables.rowsOf(node.state, rows);
+            for (int r = 0; r < rowCount; r++) {
                 for (int t = 0; t < rows[r].size(); t++) {
                     if (last) {
                         tryToEnd(node, rows[r], t);
@@ -153,17 +153,17 @@ public final class SimplestTrace {
     private void tryToEnd(Node node, Row row, int transition) {
         tables.apply(node.state, row, transition, next);
         if (ending instanceof ExecutionEnd.Violates(var claim) && monitor.breaks(claim, next)) {
-            boolean within = monitor.admits(next);
+            boolean admitted = monitor.admits(next);
             var end = newNode(tables.fingerprint(next.state()), next.state());
             link(node, end, row.event(transition));
-            (within ? ends : prunedEnds).addAll(end.best.values());
+            (admitted ? ends : prunedEnds).addAll(end.best.values());
         }
     }
 
     private void extend(Node node, Row row, int transition, Map<Long, Node> after) {
         long fingerprint = node.fingerprint + tables.change(node.state, row, transition);
-        var known = after.get(fingerprint);
-        if (known == null) {
+        var successor = after.get(fingerprint);
+        if (successor == null) {
             if (!seen.add(fingerprint)) {
                 return;
             }
@@ -171,10 +171,10 @@ public final class SimplestTrace {
             if (!monitor.admits(next)) {
                 return;
             }
-            known = newNode(fingerprint, next.state());
-            after.put(fingerprint, known);
+            successor = newNode(fingerprint, next.state());
+            after.put(fingerprint, successor);
         }
-        link(node, known, row.event(transition));
+        link(node, successor, row.event(transition));
     }
 
     private void link(Node from, Node to, Event event) {
@@ -194,16 +194,17 @@ public final class SimplestTrace {
                             prefix,
                             to,
                             event);
-            to.best.merge(last, link, (one, other) -> BEST.compare(one, other) <= 0 ? one : other);
+            to.best.merge(
+                    last, link, (one, other) -> BY_COST.compare(one, other) <= 0 ? one : other);
         }
     }
 
     private Path path(Link end) {
         var path = new Path(new ArrayList<>(), new ArrayList<>());
-        for (var at = end; at != null; at = at.from) {
-            path.states().addFirst(at.to.state);
-            if (at.by != null) {
-                path.events().addFirst(at.by);
+        for (var link = end; link != null; link = link.from) {
+            path.states().addFirst(link.to.state);
+            if (link.event != null) {
+                path.events().addFirst(link.event);
             }
         }
         return path;

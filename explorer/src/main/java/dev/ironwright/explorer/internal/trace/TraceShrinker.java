@@ -33,7 +33,7 @@ public final class TraceShrinker {
     private final ExecutionEnd ending;
     private final Row[] rows;
     private final Arrival next;
-    private long tried;
+    private long replayedSteps;
 
     public TraceShrinker(Tables tables, Monitor monitor, ExecutionEnd ending) {
         this.tables = tables;
@@ -45,12 +45,12 @@ public final class TraceShrinker {
 
     /// A step to replay, matched by host, action and received packet, regardless of the packets
     /// it sends.
-    private record Wanted(Object host, Object action, Object received, int event) {
+    private record StepPattern(Object host, Object action, Object received, int event) {
 
-        static Wanted of(Event event) {
+        static StepPattern of(Event event) {
             return event.step() instanceof Step.Taken taken
-                    ? new Wanted(taken.host(), taken.action(), taken.received(), event.id())
-                    : new Wanted(event.step(), "", "", event.id());
+                    ? new StepPattern(taken.host(), taken.action(), taken.received(), event.id())
+                    : new StepPattern(event.step(), "", "", event.id());
         }
 
         boolean matches(Event event) {
@@ -68,44 +68,48 @@ public final class TraceShrinker {
         do {
             before = best.events().size();
             best = shortcut(deltaDebug(best));
-        } while (best.events().size() < before && tried < MAX_STEPS);
+        } while (best.events().size() < before && replayedSteps < MAX_STEPS);
         return best;
     }
 
     private Path deltaDebug(Path path) {
         var best = path;
-        for (int run = Math.max(1, path.events().size() / 2); ; run = Math.max(1, run / 2)) {
+        for (int rangeLength = Math.max(1, path.events().size() / 2);
+                ;
+                rangeLength = Math.max(1, rangeLength / 2)) {
             int size = best.events().size();
-            best = removeRanges(best, run);
-            boolean settled = run == 1 && best.events().size() == size;
-            if (settled || tried >= MAX_STEPS) {
+            best = removeRanges(best, rangeLength);
+            boolean converged = rangeLength == 1 && best.events().size() == size;
+            if (converged || replayedSteps >= MAX_STEPS) {
                 return best;
             }
         }
     }
 
-    private Path removeRanges(Path path, int run) {
+    private Path removeRanges(Path path, int rangeLength) {
         var best = path;
-        for (int to = best.events().size(); to > 0 && tried < MAX_STEPS; to -= run) {
+        for (int to = best.events().size();
+                to > 0 && replayedSteps < MAX_STEPS;
+                to -= rangeLength) {
             int end = Math.min(to, best.events().size());
-            best = without(best, Math.max(0, end - run), end).orElse(best);
+            best = without(best, Math.max(0, end - rangeLength), end).orElse(best);
         }
         return best;
     }
 
     private Optional<Path> without(Path path, int from, int to) {
-        var wanted = new ArrayList<Wanted>();
+        var patterns = new ArrayList<StepPattern>();
         for (int i = 0; i < path.events().size(); i++) {
             if (i < from || i >= to) {
-                wanted.add(Wanted.of(path.events().get(i)));
+                patterns.add(StepPattern.of(path.events().get(i)));
             }
         }
-        return replay(path.states().getFirst(), wanted)
+        return replay(path.states().getFirst(), patterns)
                 .filter(shorter -> shorter.events().size() < path.events().size());
     }
 
     /// Replays the steps that are enabled until the required outcome is reached.
-    private Optional<Path> replay(int[] initial, List<Wanted> wanted) {
+    private Optional<Path> replay(int[] initial, List<StepPattern> patterns) {
         var path = new Path(new ArrayList<>(), new ArrayList<>());
         path.states().add(initial);
         var first = Arrival.at(initial);
@@ -115,9 +119,9 @@ public final class TraceShrinker {
         if (!monitor.admits(first)) {
             return Optional.empty();
         }
-        for (var step : wanted) {
-            tried++;
-            if (take(path, step)) {
+        for (var step : patterns) {
+            replayedSteps++;
+            if (tryStep(path, step)) {
                 var last = Arrival.of(before(path), path.last());
                 if (endsHere(last)) {
                     return Optional.of(path);
@@ -125,7 +129,7 @@ public final class TraceShrinker {
                 if (!monitor.admits(last)) {
                     path.states().removeLast();
                     path.events().removeLast();
-                } else if (ExecutionEnd.broken(monitor, last) != Monitor.NONE) {
+                } else if (ExecutionEnd.violatedClaim(monitor, last) != Monitor.NONE) {
                     return Optional.empty();
                 }
             }
@@ -147,12 +151,12 @@ public final class TraceShrinker {
         };
     }
 
-    private boolean take(Path path, Wanted step) {
+    private boolean tryStep(Path path, StepPattern step) {
         var state = path.last();
-        int n = tables.rowsOf(state, rows);
+        int rowCount = tables.rowsOf(state, rows);
         Row best = null;
         int at = -1;
-        for (int r = 0; r < n; r++) {
+        for (int r = 0; r < rowCount; r++) {
             for (int t = 0; t < rows[r].size(); t++) {
                 var event = rows[r].event(t);
                 if (event.id() == step.event || best == null && step.matches(event)) {
@@ -171,7 +175,7 @@ public final class TraceShrinker {
     }
 
     /// A predecessor link in the shortest-path search over the states of a trace.
-    private record Reached(int from, Event by) {}
+    private record Reached(int from, Event event) {}
 
     /// Returns the shortest path through the given path's states that ends with the same step.
     private Path shortcut(Path path) {
@@ -179,18 +183,18 @@ public final class TraceShrinker {
         if (last < 1) {
             return path;
         }
-        var places = new HashMap<Long, Integer>();
+        var indexes = new HashMap<Long, Integer>();
         for (int i = 0; i <= last; i++) {
-            places.putIfAbsent(tables.fingerprint(path.states().get(i)), i);
+            indexes.putIfAbsent(tables.fingerprint(path.states().get(i)), i);
         }
-        int goal = Objects.requireNonNull(places.get(tables.fingerprint(path.states().get(last))));
-        var reached = reached(path, places, goal);
+        int goal = Objects.requireNonNull(indexes.get(tables.fingerprint(path.states().get(last))));
+        var reached = reached(path, indexes, goal);
         var shorter = new Path(new ArrayList<>(), new ArrayList<>());
         int at = goal;
         while (at != 0) {
             var step = Objects.requireNonNull(reached.get(at));
             shorter.states().addFirst(path.states().get(at));
-            shorter.events().addFirst(step.by);
+            shorter.events().addFirst(step.event);
             at = step.from;
         }
         shorter.states().addFirst(path.states().getFirst());
@@ -199,19 +203,19 @@ public final class TraceShrinker {
         return shorter;
     }
 
-    private Map<Integer, Reached> reached(Path path, Map<Long, Integer> places, int goal) {
+    private Map<Integer, Reached> reached(Path path, Map<Long, Integer> indexes, int goal) {
         var reached = new HashMap<Integer, Reached>();
-        var known = new HashSet<Integer>(List.of(0));
+        var visited = new HashSet<Integer>(List.of(0));
         var queue = new ArrayDeque<Integer>(List.of(0));
-        while (!queue.isEmpty() && !known.contains(goal)) {
+        while (!queue.isEmpty() && !visited.contains(goal)) {
             int from = queue.removeFirst();
             var state = path.states().get(from);
             long fingerprint = tables.fingerprint(state);
-            int n = tables.rowsOf(state, rows);
-            for (int r = 0; r < n; r++) {
+            int rowCount = tables.rowsOf(state, rows);
+            for (int r = 0; r < rowCount; r++) {
                 for (int t = 0; t < rows[r].size(); t++) {
-                    var to = places.get(fingerprint + tables.change(state, rows[r], t));
-                    if (to != null && known.add(to)) {
+                    var to = indexes.get(fingerprint + tables.change(state, rows[r], t));
+                    if (to != null && visited.add(to)) {
                         reached.put(to, new Reached(from, rows[r].event(t)));
                         queue.add(to);
                     }

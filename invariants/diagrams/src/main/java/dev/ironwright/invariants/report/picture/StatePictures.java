@@ -42,9 +42,6 @@ import java.util.stream.Stream;
 public final class StatePictures {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final String TIMEOUT_MESSAGE =
-            "Drawing timed out after %d s. Check the Picture records for infinite loops."
-                    .formatted(TIMEOUT.toSeconds());
 
     /// The shape of a host without a picture, of which only the name is shown.
     private static final Shape EMPTY = Shape.of(Shape.Form.TEXT, "", List.of());
@@ -75,8 +72,13 @@ public final class StatePictures {
     /// Returns the picture of each state. If drawing takes more than ten seconds, every
     /// picture is an error message.
     public static List<StatePicture> of(Instance instance, List<GlobalState> states) {
+        return of(instance, states, TIMEOUT);
+    }
+
+    static List<StatePicture> of(Instance instance, List<GlobalState> states, Duration timeout) {
         var pictures = new StatePictures(instance);
         return drawOrElse(
+                timeout,
                 () -> states.stream().map(pictures::picture).toList(),
                 error ->
                         Collections.nCopies(
@@ -93,6 +95,7 @@ public final class StatePictures {
     public static Parts withPackets(Instance instance, GlobalState state, List<Packet<?>> packets) {
         return isDrawn(instance)
                 ? drawOrElse(
+                        TIMEOUT,
                         () -> new StatePictures(instance).parts(state, packets),
                         error -> new Parts(Map.of(), List.of(error), Map.of()))
                 : new Parts(Map.of(), List.of(), Map.of());
@@ -131,16 +134,23 @@ public final class StatePictures {
     }
 
     /// Draws on a separate thread. After the timeout, passes an error box to `timedOut` instead.
-    private static <T> T drawOrElse(Callable<T> drawing, Function<Shape, T> timedOut) {
+    private static <T> T drawOrElse(
+            Duration timeout, Callable<T> drawing, Function<Shape, T> timedOut) {
         try {
-            return Watchdog.callWithTimeout("pictures", TIMEOUT, drawing)
-                    .orElseGet(() -> timedOut.apply(errorBox(TIMEOUT_MESSAGE)));
+            return Watchdog.callWithTimeout("pictures", timeout, drawing)
+                    .orElseGet(() -> timedOut.apply(timeoutBox(timeout)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while drawing the state pictures", e);
         } catch (ExecutionException e) {
             throw new IllegalStateException("cannot draw the state pictures", e.getCause());
         }
+    }
+
+    private static Shape timeoutBox(Duration timeout) {
+        return errorBox(
+                "Drawing timed out after %d s. Check the Picture records for infinite loops."
+                        .formatted(timeout.toSeconds()));
     }
 
     private StatePicture picture(GlobalState state) {

@@ -1,0 +1,118 @@
+package dev.ironwright.explorer.search;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.explorer.AbstractRun;
+import dev.ironwright.explorer.partialorder.ClaimVisibility;
+import dev.ironwright.explorer.partialorder.LocalGraph;
+import dev.ironwright.explorer.rows.Row;
+import dev.ironwright.explorer.tables.Arrival;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.protocols.HostAction;
+import dev.ironwright.protocols.Local;
+import dev.ironwright.protocols.Message;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.model.Model;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+class EngineContractsTest {
+
+    record Bounds() {}
+
+    record Counter(int n) {}
+
+    static final class Toggle implements Protocol<Bounds> {
+        @Override
+        public Setup setup(Bounds bounds) {
+            return new Setup().hosts(Counter.class, 1, _ -> Outcome.to(new Counter(0)));
+        }
+
+        record Flip() implements HostAction<Counter> {
+            @Override
+            public Outcome<Counter> step(Counter self, Local at) {
+                return to(new Counter(1 - self.n));
+            }
+        }
+    }
+
+    private final Tables tables = new Tables(Model.of(Toggle.class).within(new Bounds()));
+
+    @Test
+    void rowsOfOneStateDoNotMatchAnotherState() {
+        var state = tables.initial().getFirst();
+        var rows = new Row[tables.rowsAtMost()];
+        assertEquals(1, tables.rowsOf(state, rows));
+        var enabled = new EnabledMoves();
+        enabled.add(rows[0].alone());
+        var successor = new Arrival(tables.width());
+        tables.apply(state, rows[0], 0, successor);
+
+        assertTrue(RowInputs.match(tables, state, enabled));
+        assertFalse(RowInputs.match(tables, successor.state(), enabled));
+    }
+
+    record Note() implements Message {}
+
+    @Test
+    void releasedMethodsWorkWithoutHoldingTheLockOnTheTables() {
+        tables.journal().begin();
+        var channel = tables.channel(0, 0);
+        int content = channel.contentOf(List.of(new Note()));
+
+        assertTrue(channel.carries(Note.class));
+        assertEquals(0, channel.without(content, 0));
+        assertEquals(content, channel.computeAfterSending(0, channel.bundle(List.of(new Note()))));
+        assertTrue(tables.journal().drain().isEmpty());
+    }
+
+    /// A monitor written against the deprecated method names.
+    private record Legacy(List<String> calls) implements DefaultMonitor {
+        @Override
+        @Deprecated
+        public boolean rightAtRest(int context, int[] state) {
+            return calls.add("rightAtRest");
+        }
+
+        @Override
+        @Deprecated
+        public Optional<Function<LocalGraph, ClaimVisibility>> sight() {
+            calls.add("sight");
+            return Optional.empty();
+        }
+
+        @Override
+        @Deprecated
+        public void checkLikeness() {
+            calls.add("checkLikeness");
+        }
+
+        @Override
+        @Deprecated
+        public Optional<AbstractRun> beside(int claim, List<int[]> states) {
+            calls.add("beside");
+            return Optional.empty();
+        }
+    }
+
+    @Test
+    void renamedMonitorMethodsCallOverridesOfTheDeprecatedNames() {
+        var monitor = new Legacy(new ArrayList<>());
+
+        assertTrue(monitor.allowsStuttering(0, new int[0]));
+        assertTrue(monitor.visibilityAnalysis().isEmpty());
+        monitor.checkSymmetry();
+        assertTrue(monitor.specificationRun(0, List.of()).isEmpty());
+
+        assertEquals(List.of("rightAtRest", "sight", "checkLikeness", "beside"), monitor.calls());
+    }
+}

@@ -1,0 +1,47 @@
+package dev.ironwright.launcher.architecture;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+
+/// Checks the methods that `.mvn/collector.options` excludes from inlining. The JVM ignores a
+/// name that matches nothing, so a rename would otherwise slow down the search unnoticed.
+class CompileCommandsTest {
+
+    private static final String DONT_INLINE = "-XX:CompileCommand=dontinline,";
+
+    @Test
+    void everyMethodExcludedFromInliningExists() throws IOException {
+        var patterns =
+                Files.readAllLines(Path.of("..", ".mvn", "collector.options")).stream()
+                        .filter(line -> line.startsWith(DONT_INLINE))
+                        .map(line -> line.substring(DONT_INLINE.length()))
+                        .toList();
+
+        assertFalse(patterns.isEmpty());
+        assertEquals(List.of(), patterns.stream().filter(pattern -> !exists(pattern)).toList());
+    }
+
+    /// Returns true if `Class::method` names a declared method, a constructor (`<init>`) or all
+    /// methods (`*`) of an existing class. Name prefixes match nothing.
+    private static boolean exists(String pattern) {
+        int separator = pattern.indexOf("::");
+        var method = pattern.substring(separator + 2);
+        try {
+            var type = ApiSignatures.load(pattern.substring(0, separator));
+            return method.equals("*")
+                    || method.equals("<init>")
+                    || Arrays.stream(type.getDeclaredMethods())
+                            .anyMatch(declared -> declared.getName().equals(method));
+        } catch (ClassNotFoundException _) {
+            return false;
+        }
+    }
+}
