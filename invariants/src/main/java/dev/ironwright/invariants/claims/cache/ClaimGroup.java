@@ -203,7 +203,8 @@ final class ClaimGroup implements StateCheck {
         return checkAllTuples(state, state, false);
     }
 
-    /// @param evaluate whether to evaluate on a cache miss, instead of returning false
+    /// Returns true if all tuples hold. On a cache miss, evaluates the claims if `evaluate` is
+    /// true, and otherwise returns false.
     private boolean checkAllTuples(int[] before, int[] state, boolean evaluate) {
         if (passingPairs != null && passingPairs.has(before, state)) {
             cachePolicy.countLookup();
@@ -224,7 +225,8 @@ final class ClaimGroup implements StateCheck {
         return true;
     }
 
-    /// A cache that has proved useless is tried again only when the searches do not help either.
+    /// Returns true if the result cache should be skipped because its hit rate is low. Once
+    /// skipped, it is tried again only if caching by packet searches does not help either.
     private boolean bypassesCache() {
         if (bypassed && Objects.requireNonNull(searchMemo).isUseful()) {
             return true;
@@ -318,7 +320,8 @@ final class ClaimGroup implements StateCheck {
                 : tuples.holds(partIndex, elementId, before, state);
     }
 
-    /// Checks an element paired with each element of the other part.
+    /// Returns true if the claims hold for the given element paired with each element of the
+    /// other observed part.
     private boolean holdsInAllPairs(int partIndex, int element, int[] before, int[] state) {
         int other = parts.size() - 1 - partIndex;
         var part = parts.get(other);

@@ -94,7 +94,8 @@ final class ClaimGrouping {
         return added;
     }
 
-    /// Updates the parts that a claim ranges over, and returns true if any is new.
+    /// Updates the parts of the state that a claim quantifies over, and returns true if any of
+    /// them is new.
     private boolean refreshParts(Member member) {
         boolean added = !member.initialized;
         member.initialized = true;
@@ -107,7 +108,8 @@ final class ClaimGrouping {
         return added;
     }
 
-    /// Enumerates the assignments of parts to components that use a new part, by set of parts.
+    /// Enumerates every assignment of state parts to the claim's components that uses at least
+    /// one new part, and groups the assignments by the set of parts that they use.
     private void assign(Member member, Map<ImmutableIntArray, List<List<ObservedPart>>> into) {
         int components = member.currentParts.size();
         if (components == 0) {

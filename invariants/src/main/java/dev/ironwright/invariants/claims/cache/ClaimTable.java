@@ -385,7 +385,8 @@ public final class ClaimTable {
                 : ObjectArrays.concat(all, additional.toArray(ClaimGroup[]::new), ClaimGroup.class);
     }
 
-    /// Extends the slot index: new slots are matched with all parts, old slots with new parts.
+    /// Returns the index from slots to dependent groups, extended with the slots and the
+    /// observed parts that were added since the last rebuild.
     private Dependents[][] bySlot(List<Dependents> newDependents) {
         assert Thread.holdsLock(tables);
         int known = index.bySlot.length;

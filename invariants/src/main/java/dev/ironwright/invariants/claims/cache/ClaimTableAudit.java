@@ -92,7 +92,9 @@ final class ClaimTableAudit {
                 stepSampler, claim -> confirmsChange(claim, true, before, step.state()));
     }
 
-    /// Accepts any result if the claim throws in `before`, because that error is already reported.
+    /// Returns true if the claim holds in `before` and has the cached result after the step.
+    /// Also returns true if the claim throws in `before`, because that error is already
+    /// reported.
     private boolean confirmsChange(Reference claim, boolean holds, int[] before, int[] state) {
         if (CacheAudit.isTrueWithoutError(() -> holds(claim, before, before))) {
             return agrees(claim, holds, before, state);
@@ -112,7 +114,8 @@ final class ClaimTableAudit {
         return claim.tuples.holds(before, state, tables);
     }
 
-    /// Returns true if the comparison succeeds for all claims, and charges its cost to a sampler.
+    /// Returns true if the comparison succeeds for every claim. Reports the number of
+    /// evaluated tuples to the given sampler, which postpones its next audit accordingly.
     private boolean forEachClaim(CacheAudit charged, Predicate<Reference> comparison) {
         for (var claim : references()) {
             long evaluationsBefore = claim.copy.evaluations();

@@ -174,8 +174,8 @@ final class GroupCachePolicy {
                         <= MAX_UNTRACKED_PAIRS;
     }
 
-    /// Starts read tracking, unless the cache is effective or symmetry validation needs all
-    /// tuples.
+    /// Starts tracking which fields the claims read, unless the cache already has a good hit
+    /// rate or the symmetry check must see every tuple.
     private void startTrackingIfUseful() {
         counting = false;
         trackingRuledOut =
@@ -200,8 +200,8 @@ final class GroupCachePolicy {
         evaluationsToReplay.clear();
     }
 
-    /// Clears the cache if its keys omit a newly read field, and stops tracking if it does not
-    /// help.
+    /// Replaces the cache if its keys omit a field that a claim has now read. Stops read
+    /// tracking if it has failed or the hit rate is still low.
     private void reviewTracking(GroupReadTracker tracker) {
         if (counting && evaluations == tables.optimizations().threshold(TRIAL_EVALUATIONS, 64)) {
             counting = false;

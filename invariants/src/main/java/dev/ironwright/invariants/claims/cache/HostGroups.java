@@ -119,8 +119,9 @@ final class HostGroups {
         return true;
     }
 
-    /// Checks the affected groups and caches them for this event, omitting those that depend
-    /// only on this host, whose result cannot change.
+    /// Checks the claim groups that the step affects, and caches that list for the step's
+    /// event. The list omits groups that read only this host, because the event determines
+    /// their result.
     private boolean checkAndCache(Arrival step, int[] before) {
         synchronized (tables) {
             if (checksByEvent.keyVersion != context.keyVersion()) {

@@ -199,8 +199,8 @@ public final class StepCache {
         return CacheAudit.ENABLED ? withholdIfAuditIsDue(events) : events;
     }
 
-    /// The search skips cached events without calling the monitor. An audit therefore hides
-    /// them, so that their steps reach [#auditIfWithheld].
+    /// Returns the cached events, or none if this state is sampled for an audit. The search
+    /// skips cached events, so only hidden ones reach [#auditIfWithheld].
     private long[] withholdIfAuditIsDue(long[] events) {
         if (events.length == 0 || !audit.isDue()) {
             return events;
@@ -297,8 +297,9 @@ public final class StepCache {
                 .toList();
     }
 
-    /// Returns a group's key functions. The event determines a host's next state, so the fields
-    /// read suffice for hosts. The next ghost state depends on the entire previous one.
+    /// Returns each part that a group observes, with its key function. For a host, the fields
+    /// that claims read suffice, because the event determines its next state. Other parts are
+    /// keyed by their entire value, on which their next value can depend.
     private Stream<KeyedPart> keyedParts(ClaimGroup group) {
         var keys = group.keys();
         return IntStream.range(0, keys.size())

@@ -161,7 +161,8 @@ final class LocalClaimVisibility implements ClaimVisibility {
         return new At<>(graph.id(host), graph.state(host, state));
     }
 
-    /// A claim that throws counts as violated, so that the reduction preserves the error.
+    /// Returns true if the claim fails for these two hosts. A claim that throws counts as
+    /// failing, so that partial-order reduction preserves the error.
     private boolean fails(Row row, At<?> one, At<?> other) {
         var evaluator = row.claim.evaluator;
         var values = new ArrayList<List<?>>();

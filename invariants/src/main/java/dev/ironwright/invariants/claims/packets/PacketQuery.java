@@ -109,7 +109,8 @@ final class PacketQuery {
         return result;
     }
 
-    /// Applies the predicate to the untested packets of a word. Returns false if that fails.
+    /// Applies the predicate to the untested packets in one word of the packet bit set.
+    /// Returns false if the predicate cannot be evaluated.
     private synchronized boolean test(int word, long present) {
         var updated = Arrays.copyOf(masks, Math.max(masks.length, 2 * word + 2));
         if (broader != null

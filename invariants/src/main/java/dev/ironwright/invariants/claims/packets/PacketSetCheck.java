@@ -77,7 +77,9 @@ final class PacketSetCheck extends PacketCheck {
                 == HOLDS;
     }
 
-    /// Everything that locks the tables is computed first, so that the two locks never nest.
+    /// Evaluates the claim while recording its packet searches, and caches the result.
+    /// Computes the arguments first, so that the lock on the tables and the lock on this
+    /// object never nest.
     private int evaluateWithSearches(int row, int packetNumber, Arrival state) {
         var packet = packet(packetNumber);
         if (packet != null && !claim.accepts(0, packet)) {

@@ -105,7 +105,8 @@ final class SearchCache {
         return true;
     }
 
-    /// The answers stay the same if all packets have been tested, and the same ones match.
+    /// Builds the bit masks with which a result is reused quickly. It remains valid for any
+    /// set of packets that have all been tested, and of which exactly the same ones match.
     private static long[] summary(Result result, PacketSet inFlight) {
         var summary = new long[1 + 3 * inFlight.words()];
         summary[0] = result.value;

@@ -72,7 +72,8 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements Recording
         return repeatable ? Optional.of(all) : Optional.empty();
     }
 
-    /// A retained predicate that reads this list fails, so that the claim is evaluated again.
+    /// Returns the candidate packets that satisfy the predicate. Reports a failure if the
+    /// predicate itself reads this list, so that the claim is evaluated again.
     private long matching(Predicate<Packet<?>> matches, int word, long candidates) {
         long matching = filters.matching(matches, word, candidates);
         return readEntirely ? PacketQuery.Test.FAILED : matching;
@@ -208,7 +209,8 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements Recording
             }
         }
 
-        // A stream can have null elements, which the claim's own function then receives.
+        // Returns this stage's packet-to-element function composed with `next`. Null elements
+        // are passed on, as in an ordinary stream.
         @SuppressWarnings({"ReferenceEquality", "NullAway"})
         private Function<Packet<?>, @Nullable Object> followedBy(Function<Object, Object> next) {
             var previous = element; // The result must not retain the stream.

@@ -80,7 +80,8 @@ final class RefinementSymmetryCheck implements Runnable {
         drain(checkedSteps, this::compareStep);
     }
 
-    /// Processes the queue, which grows as permuted states are evaluated.
+    /// Applies the comparison to each queued element, and to a limited number of the elements
+    /// that the comparisons themselves add. Then empties the queue.
     private <T> void drain(Queue<T> queue, Consumer<T> compare) {
         int remainingFromSearch = queue.size();
         while (!queue.isEmpty() && (remainingFromSearch > 0 || extraChecks < MAX_EXTRA)) {
