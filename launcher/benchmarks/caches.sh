@@ -11,12 +11,11 @@ read -ra ironwright <<<"${IRONWRIGHT:-}"
 [ ${#ironwright[@]} -gt 0 ] || ironwright=("$root/ironwright")
 
 # caches|arguments of "check"
-workloads='GROUP_RESULTS PASSING_PAIRS HOST_GROUPS STEPS|two-phase-commit --set resourceManagers=8
-PACKET_MASKS STEPS HOST_GROUPS|paxos
-PASSING_PAIRS|lamport-mutex --set lastTime=7
-PASSING_PAIRS SLOT_PAIRS HOST_GROUPS READ_TRACKING STEPS|raft
-PACKET_SEARCHES READ_TRACKING|iron-kv:large --max-states 150000
-SLOT_PAIRS HOST_GROUPS READ_TRACKING|iron-rsl:large --max-states 200000'
+workloads='GROUP_RESULTS PACKET_MASKS|multi-paxos
+PASSING_PAIRS|two-phase-commit --set resourceManagers=8 --property Consistent
+HOST_GROUPS STEPS|two-phase-commit --set resourceManagers=8
+PACKET_SEARCHES|iron-kv:large --max-depth 9
+READ_TRACKING|iron-rsl:large --max-depth 27'
 
 caches='' models=()
 while [ $# -gt 0 ]; do

@@ -91,7 +91,7 @@ public final class FixedTuple {
         synchronized (tables) {
             var claim = at(state);
             boolean present = allPacketsInFlight(state);
-            return evaluator.answer(claim, "", () -> evaluation.answer(claim, present));
+            return evaluator.invoke(claim, "", () -> evaluation.answer(claim, present));
         }
     }
 

@@ -78,13 +78,16 @@ public final class StateClaims {
         var last = values.idsOf(trace.last());
         if (trace.transitions().isEmpty()) {
             return asViolations(
-                    IntStream.concat(claims.broken(last), claims.initialRefinementViolations(last)),
+                    IntStream.concat(
+                            claims.violatedInvariants(last),
+                            claims.initialRefinementViolations(last)),
                     last,
                     last);
         }
         var before = values.idsOf(trace.states().get(trace.length() - 2));
-        var broken = claims.broken(Arrival.of(before, last));
-        return asViolations(IntStream.concat(claims.broken(last), broken), before, last);
+        var broken = claims.violatedStepClaims(Arrival.of(before, last));
+        return asViolations(
+                IntStream.concat(claims.violatedInvariants(last), broken), before, last);
     }
 
     /// Returns the same claims as [#violations], each with its failing tuples and their
@@ -96,8 +99,8 @@ public final class StateClaims {
         var stepViolations =
                 hasNoSteps
                         ? claims.initialRefinementViolations(last)
-                        : claims.broken(Arrival.of(before, last));
-        return IntStream.concat(claims.broken(last), stepViolations)
+                        : claims.violatedStepClaims(Arrival.of(before, last));
+        return IntStream.concat(claims.violatedInvariants(last), stepViolations)
                 .mapToObj(claim -> diagnose(claim, claims.failures(claim, before, last)))
                 .toList();
     }
@@ -112,7 +115,7 @@ public final class StateClaims {
     }
 
     private Why diagnoseTuple(int claim, FalseTuple tuple) {
-        return claims.answer(
+        return claims.invoke(
                 claim,
                 tuple.claim(),
                 "why",
@@ -136,7 +139,7 @@ public final class StateClaims {
 
     /// Returns the names of the goals that the state satisfies.
     public List<String> goalsMet(GlobalState state) {
-        return claims.metBy(values.idsOf(state));
+        return claims.goalsReachedIn(values.idsOf(state));
     }
 
     private Optional<Violation> asViolation(int claim, int[] before, int[] after) {

@@ -5,7 +5,8 @@ import dev.ironwright.explorer.tables.SlotValues;
 
 import java.util.List;
 
-/// The abstraction function of a refinement: maps protocol states to ids of specification states.
+/// The abstraction function of a refinement: maps protocol states to ids of specification
+/// states.
 public interface Abstraction {
 
     /// Returns the id of the abstract state.
@@ -14,7 +15,8 @@ public interface Abstraction {
     /// Like [#idOf(int[])], for a state that may have temporary ids.
     int idOf(int[] state, SlotValues decoder);
 
-    /// Like [#idOf(int[], SlotValues)], for the state after a step, which memoizes the result.
+    /// Like [#idOf(int[], SlotValues)], for the state after a step, which memoizes the
+    /// result.
     int idAfter(Arrival step, SlotValues decoder);
 
     /// Returns the abstract state with this id.

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 /// The states of all hosts of one role, as observed by a claim that selects a witness among
 /// them.
-public record AllHostsPart(Tables tables, List<Integer> hosts, PairMap folds, List<int[]> views)
+public record AllHostsPart(Tables tables, List<Integer> hosts, PairMap pairIds, List<int[]> views)
         implements ObservedPart {
 
     AllHostsPart(Tables tables, List<Integer> hosts) {
@@ -21,24 +21,24 @@ public record AllHostsPart(Tables tables, List<Integer> hosts, PairMap folds, Li
 
     @Override
     public int view(int[] before, int[] state) {
-        int folded = 0;
+        int prefixId = 0;
         for (int i = 0; i < hosts.size(); i++) {
             int host = hosts.get(i);
-            int cached = folds.get(folded, state[host]);
-            folded = cached == PairMap.ABSENT ? computeFold(folded, state[host]) : cached;
+            int cached = pairIds.get(prefixId, state[host]);
+            prefixId = cached == PairMap.ABSENT ? internNewPair(prefixId, state[host]) : cached;
         }
-        return folded;
+        return prefixId;
     }
 
-    private int computeFold(int folded, int state) {
+    private int internNewPair(int prefixId, int state) {
         synchronized (tables) {
-            int cached = folds.get(folded, state);
+            int cached = pairIds.get(prefixId, state);
             if (cached != PairMap.ABSENT) {
                 return cached;
             }
-            var prefix = views.get(folded);
+            var prefix = views.get(prefixId);
             views.add(IntStream.concat(IntStream.of(prefix), IntStream.of(state)).toArray());
-            folds.put(folded, state, views.size() - 1);
+            pairIds.put(prefixId, state, views.size() - 1);
             return views.size() - 1;
         }
     }

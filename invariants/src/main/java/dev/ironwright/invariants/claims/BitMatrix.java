@@ -4,8 +4,8 @@ import java.util.Arrays;
 
 /// A size-limited bit set of id pairs, used to cache the pairs that passed a check.
 ///
-/// Threads share it without locking. Bits are never cleared, and an update lost in a race only
-/// causes the check to be repeated.
+/// Threads share it without locking. Bits are never cleared, and an update lost in a race
+/// only causes the check to be repeated.
 public final class BitMatrix {
 
     private static final long[] EMPTY_ROW = {};

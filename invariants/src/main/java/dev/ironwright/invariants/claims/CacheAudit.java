@@ -12,7 +12,8 @@ import java.util.function.BooleanSupplier;
 /// search. The counters are not synchronized, because approximate values are sufficient.
 public final class CacheAudit {
 
-    /// True if assertions are enabled. Otherwise the JIT compiler removes the code that it guards.
+    /// True if assertions are enabled. Otherwise the JIT compiler removes the code that it
+    /// guards.
     public static final boolean ENABLED = CacheAudit.class.desiredAssertionStatus();
 
     public static final String MISMATCH = "a claim cache disagrees with uncached evaluation";
@@ -47,7 +48,8 @@ public final class CacheAudit {
         return true;
     }
 
-    /// Postpones the next sample in proportion to the number of tuples that this one evaluated.
+    /// Postpones the next sample in proportion to the number of tuples that this one
+    /// evaluated.
     public void countEvaluations(long tuples) {
         nextSample += RESULTS_PER_EVALUATION * tuples;
     }
@@ -55,7 +57,8 @@ public final class CacheAudit {
     /// Returns true if uncached evaluation gives the cached result, and false if the cache is
     /// wrong. An evaluation that throws counts as false.
     ///
-    /// @param sources the evaluators whose results were cached, with the claim to report first
+    /// @param sources the evaluators whose results were cached, with the claim to report
+    ///   first
     /// @throws MistakeException if the results differ and the model may be nondeterministic
     public static boolean agrees(
             boolean cached, BooleanSupplier uncached, List<ClaimEvaluator> sources) {

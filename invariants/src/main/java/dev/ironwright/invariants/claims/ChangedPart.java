@@ -9,8 +9,8 @@ import dev.ironwright.protocols.HostId;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The values of a host's state, the shared variables or the ghost variables before and after a
-/// step, as observed by a step invariant.
+/// The values of a host's state, the shared variables or the ghost variables before and after
+/// a step, as observed by a step invariant.
 public record ChangedPart(Tables tables, int slot, PairMap pairs, List<int[]> views)
         implements ObservedPart {
 

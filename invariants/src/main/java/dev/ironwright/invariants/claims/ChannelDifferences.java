@@ -26,7 +26,7 @@ final class ChannelDifferences {
         var added =
                 ImmutableIntArray.copyOf(
                         reader.messagesOfView(later).stream()
-                                .filter(m -> !earlierMessages.contains(m)));
+                                .filter(message -> !earlierMessages.contains(message)));
         store(earlier, later, added);
         return added;
     }

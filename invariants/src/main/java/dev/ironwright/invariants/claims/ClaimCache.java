@@ -9,9 +9,6 @@ public enum ClaimCache {
     /// `PassingPairs`: one bit for each pair of values for which a group holds.
     PASSING_PAIRS,
 
-    /// `SlotPairCheck`: one bit for each pair of values for which several groups hold.
-    SLOT_PAIRS,
-
     /// `HostGroups`: the groups that each transition of a host affects.
     HOST_GROUPS,
 
@@ -27,6 +24,7 @@ public enum ClaimCache {
     /// `StepCache`: the transitions that satisfy all step invariants and refinements.
     STEPS,
 
-    /// `CachedAbstraction` and `RefinementTable`: abstract states, and the steps between them.
+    /// `CachedAbstraction` and `RefinementTable`: abstract states, and the steps between
+    /// them.
     REFINEMENTS
 }

@@ -48,7 +48,7 @@ public final class ClaimEvaluator {
     private final String method;
 
     /// The values of each component; state-dependent components have none.
-    private final Object[][] constants;
+    private final Object[][] constantDomains;
 
     private final EvaluationLog log = new EvaluationLog();
     private final LongAdder evaluationCount = new LongAdder();
@@ -73,7 +73,7 @@ public final class ClaimEvaluator {
         this.tables = tables;
         this.type = type;
         this.domains = List.copyOf(domains);
-        constants = domains.stream().map(List::toArray).toArray(Object[][]::new);
+        constantDomains = domains.stream().map(List::toArray).toArray(Object[][]::new);
         constructor = Records.constructor(type.record());
         method = type.witness().isPresent() ? "witness" : "holds";
         stateComponents =
@@ -172,7 +172,7 @@ public final class ClaimEvaluator {
                 count++;
                 boolean fails = failsOrThrowsModelError(claim, candidates);
                 if (CacheAudit.ENABLED) {
-                    log.add(tuple, again -> fails(again, candidates) == fails);
+                    log.add(tuple, repeatedClaim -> fails(repeatedClaim, candidates) == fails);
                 }
                 var listener = onEvaluation;
                 if (listener != null) {
@@ -236,8 +236,8 @@ public final class ClaimEvaluator {
 
     /// Returns the values of each component, with none for those that depend on the state.
     Object[][] newRanges() {
-        var ranges = new Object[constants.length][];
-        System.arraycopy(constants, 0, ranges, 0, ranges.length);
+        var ranges = new Object[constantDomains.length][];
+        System.arraycopy(constantDomains, 0, ranges, 0, ranges.length);
         return ranges;
     }
 
@@ -277,7 +277,8 @@ public final class ClaimEvaluator {
 
     /// Logs an evaluation of a claim that has exactly one tuple, for [#requireReproducible].
     ///
-    /// @param hasSameResult repeats the evaluation, and compares the result with the first one
+    /// @param hasSameResult repeats the evaluation, and compares the result with the first
+    ///   one
     public void logEvaluation(List<List<?>> values, Predicate<Claim> hasSameResult) {
         log.add(onlyTuple(values), hasSameResult);
     }
@@ -310,7 +311,7 @@ public final class ClaimEvaluator {
     }
 
     /// Runs a method of the claim, converting exceptions into model errors.
-    public <T> T answer(Claim claim, String method, Supplier<T> code) {
+    public <T> T invoke(Claim claim, String method, Supplier<T> code) {
         return tables.invoker()
                 .invoke(
                         type.record(),
@@ -417,8 +418,8 @@ public final class ClaimEvaluator {
         return witness.isEmpty() || !((Witnessed) claim).accepts(witness.get());
     }
 
-    /// Returns true if the witness is one of the candidates. Compares by identity first, which
-    /// usually succeeds and reads no fields.
+    /// Returns true if the witness is one of the candidates. Compares by identity first,
+    /// which usually succeeds and reads no fields.
     @SuppressWarnings("ReferenceEquality")
     private static boolean isAmong(List<?> candidates, Object witness) {
         return candidates.stream().anyMatch(each -> each == witness)

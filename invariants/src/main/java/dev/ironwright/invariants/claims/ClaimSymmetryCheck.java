@@ -20,8 +20,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /// Verifies that a claim respects the model's declared symmetry.
 ///
-/// Every evaluation is repeated with interchangeable hosts or values swapped, and must give the
-/// same result. The swapped arguments are then swapped again, up to a limit.
+/// Every evaluation is repeated with interchangeable hosts or values swapped, and must give
+/// the same result. The swapped arguments are then swapped again, up to a limit.
 public final class ClaimSymmetryCheck implements Runnable {
 
     /// The maximum number of tuples to check beyond those that the search evaluated.
@@ -90,7 +90,7 @@ public final class ClaimSymmetryCheck implements Runnable {
         for (var exchange : exchanges) {
             var image = evaluationUnderSwap(evaluation, exchange);
             if (image.fails() != evaluation.fails()) {
-                throw differs(
+                throw asymmetryError(
                         evaluation, exchange, "%s: %s".formatted(image.claim(), describe(image)));
             }
             if (queuedTuples.add(new Tuple(image.claim(), image.candidates()))) {
@@ -106,7 +106,7 @@ public final class ClaimSymmetryCheck implements Runnable {
             var candidates = candidates(evaluation.candidates(), images);
             return new Evaluation(claim, candidates, evaluator.fails(claim, candidates));
         } catch (MistakeException e) {
-            throw differs(evaluation, exchange, e.mistake().what());
+            throw asymmetryError(evaluation, exchange, e.mistake().what());
         }
     }
 
@@ -125,7 +125,7 @@ public final class ClaimSymmetryCheck implements Runnable {
         return evaluation.fails() == (evaluation.claim() instanceof Reachable) ? "true" : "false";
     }
 
-    private static MistakeException differs(
+    private static MistakeException asymmetryError(
             Evaluation evaluation, Exchange exchange, String image) {
         return AsymmetryMistake.differs(
                 evaluation.claim().getClass(),

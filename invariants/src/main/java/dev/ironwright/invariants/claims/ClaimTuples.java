@@ -26,9 +26,9 @@ public final class ClaimTuples {
 
     /// The parts that each component ranges over; null if it does not depend on the state.
     ///
-    /// @param kinds the value of [Tables#kinds] for which they are complete
+    /// @param channelKinds the value of [Tables#kinds] for which they are complete
     @SuppressWarnings("ArrayRecordComponent")
-    private record Ranges(int kinds, ObservedPart[][] parts) {}
+    private record Ranges(int channelKinds, ObservedPart[][] parts) {}
 
     public ClaimTuples(Tables tables, ObservedParts registry, PreparedClaim claim) {
         this.tables = tables;
@@ -57,7 +57,8 @@ public final class ClaimTuples {
                 : (List<?>) candidates.valueIn(before, state, decoder);
     }
 
-    /// Returns true if the claim may depend on a channel, including those that do not exist yet.
+    /// Returns true if the claim may depend on a channel, including those that do not exist
+    /// yet.
     public boolean readsChannels() {
         return readsChannels(claim.type());
     }
@@ -118,8 +119,8 @@ public final class ClaimTuples {
         return values;
     }
 
-    /// Returns the packets that a `Packet` component ranges over, in a state that stores one bit
-    /// for each packet instead of an id for each channel.
+    /// Returns the packets that a `Packet` component ranges over, in a state that stores one
+    /// bit for each packet instead of an id for each channel.
     private Object[] packetsInBitForm(int component, int[] state) {
         var messageType = ((Component.Packets) claim.type().components().get(component)).message();
         var inFlight = new PacketSet();
@@ -133,7 +134,7 @@ public final class ClaimTuples {
 
     private ObservedPart[][] parts() {
         var current = ranges;
-        return current.kinds == tables.kinds() ? current.parts : findParts();
+        return current.channelKinds == tables.kinds() ? current.parts : findParts();
     }
 
     private ObservedPart[][] findParts() {

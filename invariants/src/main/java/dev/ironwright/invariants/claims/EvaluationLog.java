@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// Retains the first evaluations of a claim, so that a [CacheAudit] can tell a nondeterministic
-/// claim from a wrong cache. Thread-safe.
+/// Retains the first evaluations of a claim, so that a [CacheAudit] can tell a
+/// nondeterministic claim from a wrong cache. Thread-safe.
 final class EvaluationLog {
 
     private static final int CAPACITY = 1 << 12;
@@ -21,7 +21,8 @@ final class EvaluationLog {
 
     private record Entry(List<Object> tuple, Predicate<Claim> hasSameResult) {}
 
-    /// @param hasSameResult repeats the evaluation, and compares the result with the first one
+    /// @param hasSameResult repeats the evaluation, and compares the result with the first
+    ///   one
     void add(Object[] tuple, Predicate<Claim> hasSameResult) {
         if (full) {
             return;

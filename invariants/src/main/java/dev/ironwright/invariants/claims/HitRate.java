@@ -6,9 +6,9 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /// Detects a cache that misses too often to be useful.
 ///
-/// Lookups are counted only during a sample of the misses, because workers would contend for the
-/// counter. Hit rates tend to rise as a search grows, so a low rate expires, and is measured again
-/// after twice as many misses.
+/// Lookups are counted only during a sample of the misses, because workers would contend for
+/// the counter. Hit rates tend to rise as a search grows, so a low rate expires, and is
+/// measured again after twice as many misses.
 public final class HitRate {
 
     /// The number of misses in a sample. The first sample starts after as many.

@@ -18,9 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// An incremental linearizability checker for client histories.
 ///
 /// For each history it caches the possible configurations of the sequential specification,
-/// derived from those of the history without its last event. At a response, pending operations
-/// are executed in every order, and the configurations that yield the observed result are kept.
-/// The history is linearizable if any configuration remains.
+/// derived from those of the history without its last event. At a response, pending
+/// operations are executed in every order, and the configurations that yield the observed
+/// result are kept. The history is linearizable if any configuration remains.
 public final class Linearizability {
 
     private final Map<Key, Set<Configuration>> configurationsByHistory = new ConcurrentHashMap<>();

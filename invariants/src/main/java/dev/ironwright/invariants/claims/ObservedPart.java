@@ -20,9 +20,9 @@ import java.util.stream.IntStream;
 /// A part of the state that a claim can quantify over, such as a host or the packets of a
 /// channel.
 ///
-/// Its content in a given state is identified by an integer, the *view*. A view consists of the
-/// *elements* that the quantifier ranges over. A channel has one element per packet; most other
-/// parts have a single element, whose id equals the view.
+/// Its content in a given state is identified by an integer, the *view*. A view consists of
+/// the *elements* that the quantifier ranges over. A channel has one element per packet; most
+/// other parts have a single element, whose id equals the view.
 public sealed interface ObservedPart
         permits ObservedPart.Host,
                 ObservedPart.Packets,

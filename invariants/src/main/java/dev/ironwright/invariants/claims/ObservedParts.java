@@ -25,7 +25,7 @@ public final class ObservedParts {
     private final Map<Class<?>, InboxReader> readers = new HashMap<>();
     private final Map<Class<?>, Map<Channel, ObservedPart>> partsByChannel = new HashMap<>();
     private final Map<Class<?>, List<ObservedPart>> partsByMessageType = new HashMap<>();
-    private int kinds;
+    private int channelKinds;
     private final Function<ClaimType, Abstraction> abstractions;
     private final Map<Component, ObservedPart> candidates = new HashMap<>();
 
@@ -35,8 +35,8 @@ public final class ObservedParts {
         this.abstractions = abstractions;
     }
 
-    /// Returns the parts that a component ranges over. For packets, the list grows as channels
-    /// are discovered.
+    /// Returns the parts that a component ranges over. For packets, the list grows as
+    /// channels are discovered.
     public List<ObservedPart> of(Component component) {
         synchronized (tables) {
             return switch (component) {
@@ -60,8 +60,8 @@ public final class ObservedParts {
     }
 
     private List<ObservedPart> packetParts(Class<?> message) {
-        if (kinds != tables.kinds()) {
-            kinds = tables.kinds();
+        if (channelKinds != tables.kinds()) {
+            channelKinds = tables.kinds();
             partsByMessageType.clear();
         }
         var cached = partsByMessageType.get(message);
@@ -73,7 +73,9 @@ public final class ObservedParts {
     }
 
     private List<ObservedPart> findPacketParts(Class<?> message) {
-        var reader = readers.computeIfAbsent(message, m -> new InboxReader(tables, -1, m));
+        var reader =
+                readers.computeIfAbsent(
+                        message, messageType -> new InboxReader(tables, -1, messageType));
         var created = partsByChannel.computeIfAbsent(message, _ -> new HashMap<>());
         var parts = new ArrayList<ObservedPart>();
         for (var channel : tables.channels()) {

@@ -4,7 +4,8 @@ import dev.ironwright.protocols.model.ClaimType;
 
 import java.util.Optional;
 
-/// A claim with its evaluator and, if it is existential, the source of its witness candidates.
+/// A claim with its evaluator and, if it is existential, the source of its witness
+/// candidates.
 public record PreparedClaim(ClaimEvaluator evaluator, Optional<ObservedPart> candidates) {
 
     public static PreparedClaim of(ClaimEvaluator evaluator, ObservedParts parts) {

@@ -39,7 +39,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/// Tests that the audit blames the cache for a wrong entry, and the model for an impure claim.
+/// Tests that the audit blames the cache for a wrong entry, and the model for an impure
+/// claim.
 class CacheAuditTest {
 
     /// The seeds are fixed, because a wrong entry is detected only where a claim is false.

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Inspects and corrupts the caches of a monitor through reflection, so that the caches need no
-/// methods for tests.
+/// Inspects and corrupts the caches of a monitor through reflection, so that the caches need
+/// no methods for tests.
 final class CacheInternals {
 
     /// Wrong entries are planted for all ids below this one.
@@ -92,7 +92,7 @@ final class CacheInternals {
     private Stream<BitMatrix> bitMatrices(ClaimCache cache) {
         return switch (cache) {
             case PASSING_PAIRS -> valuesOf("PassingPairs", "passed", BitMatrix.class);
-            case SLOT_PAIRS -> valuesOf("SlotPairCheck", "passed", BitMatrix.class);
+
             case PACKET_MASKS -> valuesOf("PacketTupleCheck", "passed", BitMatrix.class);
             case STEPS -> valuesOf("StepCache$Generation", "holds", BitMatrix.class);
             default -> throw new IllegalArgumentException(cache + " has no bit matrix");
@@ -101,24 +101,24 @@ final class CacheInternals {
 
     private Stream<PairMap> resultMaps(ClaimCache cache) {
         return cache == ClaimCache.REFINEMENTS
-                ? valuesOf("RefinementTable", "verdicts", PairMap.class)
+                ? valuesOf("RefinementTable", "stepResults", PairMap.class)
                 : valuesOf("GroupResultCache", "resultsByPart", Object.class)
                         .flatMap(maps -> ((List<?>) maps).stream())
                         .map(PairMap.class::cast);
     }
 
-    private Stream<Object[][]> checksByEvent() {
-        return valuesOf("HostGroups$ChecksByEvent", "checks", Object[][].class);
+    private Stream<Object[][]> cachedGroupLists() {
+        return valuesOf("HostGroups$GroupsByEvent", "groupLists", Object[][].class);
     }
 
     /// Returns true if a cache contains at least one entry.
     boolean hasEntries(ClaimCache cache) {
         return switch (cache) {
-            case PASSING_PAIRS, SLOT_PAIRS, PACKET_MASKS, STEPS ->
+            case PASSING_PAIRS, PACKET_MASKS, STEPS ->
                     bitMatrices(cache)
                             .anyMatch(bits -> ids().anyMatch(row -> bits.row(row).length > 0));
             case GROUP_RESULTS, REFINEMENTS -> resultMaps(cache).anyMatch(map -> map.size() > 0);
-            case HOST_GROUPS -> checksByEvent().anyMatch(checks -> checks[0] != null);
+            case HOST_GROUPS -> cachedGroupLists().anyMatch(lists -> lists[0] != null);
             case READ_TRACKING -> instancesOf("SlotProjection").findAny().isPresent();
             case PACKET_SEARCHES -> instancesOf("SearchCache$Result").findAny().isPresent();
         };
@@ -127,21 +127,21 @@ final class CacheInternals {
     /// Adds entries that make a cache report that claims hold, whether or not they do.
     void plantWrongEntries(ClaimCache cache) {
         switch (cache) {
-            case PASSING_PAIRS, SLOT_PAIRS, PACKET_MASKS, STEPS ->
+            case PASSING_PAIRS, PACKET_MASKS, STEPS ->
                     bitMatrices(cache)
                             .forEach(bits ->
                                     ids().forEach(row -> ids().forEach(bit -> bits.add(row, bit))));
             case GROUP_RESULTS, REFINEMENTS ->
                     resultMaps(cache).forEach(CacheInternals::fillWithPasses);
             case HOST_GROUPS ->
-                    checksByEvent()
-                            .forEach(checks ->
+                    cachedGroupLists()
+                            .forEach(lists ->
                                     Arrays.setAll(
-                                            checks,
+                                            lists,
                                             i ->
-                                                    checks[i] == null
+                                                    lists[i] == null
                                                             ? null
-                                                            : Arrays.copyOf(checks[i], 0)));
+                                                            : Arrays.copyOf(lists[i], 0)));
             case READ_TRACKING ->
                     valuesOf("SlotProjection", "idsByValue", int[].class)
                             .forEach(projections -> Arrays.fill(projections, 1));
@@ -160,7 +160,8 @@ final class CacheInternals {
                         .forEach(second -> results.put(first, second, HOLDS)));
     }
 
-    /// Stores few results, because a search cache is cleared at 32 when thresholds are minimal.
+    /// Stores few results, because a search cache is cleared at 32 when thresholds are
+    /// minimal.
     private static void putPassesWithoutSearches(Object cache) {
         try {
             var put =

@@ -47,7 +47,8 @@ final class RandomClaims implements Protocol<RandomClaims.Bounds> {
             return Math.floorMod(StableHash.of(List.of(seed, List.of(inputs))), choices);
         }
 
-        /// Returns false for a few inputs, and only in late phases, so that the caches fill first.
+        /// Returns false for a few inputs, and only in late phases, so that the caches fill
+        /// first.
         boolean allows(int phases, Object... inputs) {
             return phases < PHASES - 1 || pick(12, phases, List.of(inputs)) != 0;
         }
@@ -66,7 +67,6 @@ final class RandomClaims implements Protocol<RandomClaims.Bounds> {
                 switch (cache) {
                     case GROUP_RESULTS, PASSING_PAIRS, HOST_GROUPS, READ_TRACKING ->
                             List.of("TwoHosts");
-                    case SLOT_PAIRS -> List.of("TwoHostsAndNote", "TwoHostsAndAck");
                     case PACKET_MASKS -> List.of("HostAndNote");
                     case PACKET_SEARCHES -> List.of("HostAndSearch");
                     case STEPS -> List.of("TwoChanges");
@@ -98,22 +98,6 @@ final class RandomClaims implements Protocol<RandomClaims.Bounds> {
         public boolean holds() {
             return bounds.allows(
                     one.state().phase() + other.state().phase() / 2, one.id(), other.id());
-        }
-    }
-
-    record TwoHostsAndNote(At<Node> one, At<Node> other, Packet<Note> note, Bounds bounds)
-            implements Invariant {
-        @Override
-        public boolean holds() {
-            return !one.equals(other) || bounds.allows(one.state().phase(), one.id(), note);
-        }
-    }
-
-    record TwoHostsAndAck(At<Node> one, At<Node> other, Packet<Ack> ack, Bounds bounds)
-            implements Invariant {
-        @Override
-        public boolean holds() {
-            return !one.equals(other) || bounds.allows(one.state().phase(), one.id(), ack);
         }
     }
 

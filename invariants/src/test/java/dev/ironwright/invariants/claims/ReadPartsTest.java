@@ -69,8 +69,8 @@ class ReadPartsTest {
     @SuppressWarnings("ArrayRecordComponent")
     private record EvaluationCounts(long[] tracked, long[] untracked) {}
 
-    /// Explores the states that violate no claim, and asserts that monitors with and without read
-    /// tracking give the same results for every step from them.
+    /// Explores the states that violate no claim, and asserts that monitors with and without
+    /// read tracking give the same results for every step from them.
     private static EvaluationCounts assertAgreement(Instance instance) {
         var tables = new Tables(instance);
         var settings = CacheSettings.of(tables.optimizations());
@@ -98,7 +98,9 @@ class ReadPartsTest {
                     assertSameStep(violatedClaim, tracked, before, row.event(i).id(), step);
                     assertEquals(untracked.violation(step), tracked.nextViolation(step));
                     assertEquals(untracked.violation(step), tracked.violation(step));
-                    assertEquals(untracked.metBy(step.state()), tracked.metBy(step.state()));
+                    assertEquals(
+                            untracked.goalsReachedIn(step.state()),
+                            tracked.goalsReachedIn(step.state()));
                     if (untracked.violation(step) == Monitor.NONE
                             && untracked.admits(step)
                             && seen.add(ImmutableIntArray.copyOf(step.state()))) {
@@ -110,7 +112,8 @@ class ReadPartsTest {
         return new EvaluationCounts(tracked.tuples(), untracked.tuples());
     }
 
-    /// Checks a step through the step cache, as a search does, and asserts the expected result.
+    /// Checks a step through the step cache, as a search does, and asserts the expected
+    /// result.
     private static void assertSameStep(
             int violatedClaim, Claims claims, int[] before, int event, Arrival step) {
         int context = claims.stepContext(before);

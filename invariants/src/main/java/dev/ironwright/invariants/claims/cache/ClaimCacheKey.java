@@ -7,12 +7,12 @@ import dev.ironwright.invariants.reading.ReadSet;
 
 import java.util.List;
 
-/// Maps a part of the state to an integer cache key. Claims cannot distinguish two values that
-/// have the same key.
+/// Maps a part of the state to an integer cache key. Claims cannot distinguish two values
+/// that have the same key.
 sealed interface ClaimCacheKey {
 
     /// Returns the key. Only step invariants use `before`.
-    int of(int[] before, int[] state);
+    int keyIn(int[] before, int[] state);
 
     /// Returns true if the change to this slot is guaranteed to leave the key unchanged.
     boolean ignoresChange(int slot, int[] before, int[] state);
@@ -21,7 +21,7 @@ sealed interface ClaimCacheKey {
     record ByValue(ObservedPart part) implements ClaimCacheKey {
 
         @Override
-        public int of(int[] before, int[] state) {
+        public int keyIn(int[] before, int[] state) {
             return part.view(before, state);
         }
 
@@ -39,7 +39,7 @@ sealed interface ClaimCacheKey {
             List<ObservedPart.SlotRef> slots,
             List<SlotProjection> projections,
             boolean compared,
-            PairMap folds,
+            PairMap pairIds,
             Tables tables)
             implements ClaimCacheKey {
 
@@ -62,17 +62,17 @@ sealed interface ClaimCacheKey {
         }
 
         @Override
-        public int of(int[] before, int[] state) {
-            int folded = projectedId(0, before, state);
+        public int keyIn(int[] before, int[] state) {
+            int prefixId = projectedId(0, before, state);
             for (int i = 1; i < projections.size(); i++) {
-                folded = fold(folded, projectedId(i, before, state));
+                prefixId = internPair(prefixId, projectedId(i, before, state));
             }
-            return compared ? 2 * folded + (valueChanges(before, state) ? 1 : 0) : folded;
+            return compared ? 2 * prefixId + (valueChanges(before, state) ? 1 : 0) : prefixId;
         }
 
         private int projectedId(int i, int[] before, int[] state) {
             var part = slots.get(i);
-            return projections.get(i).of((part.before() ? before : state)[part.slot()]);
+            return projections.get(i).projectionId((part.before() ? before : state)[part.slot()]);
         }
 
         private boolean valueChanges(int[] before, int[] state) {
@@ -80,17 +80,17 @@ sealed interface ClaimCacheKey {
             return !projections.getFirst().haveEqualValues(before[slot], state[slot]);
         }
 
-        private int fold(int folded, int next) {
-            int cached = folds.get(folded, next);
-            return cached == PairMap.ABSENT ? computeFold(folded, next) : cached;
+        private int internPair(int prefixId, int next) {
+            int cached = pairIds.get(prefixId, next);
+            return cached == PairMap.ABSENT ? internNewPair(prefixId, next) : cached;
         }
 
-        private int computeFold(int folded, int next) {
+        private int internNewPair(int prefixId, int next) {
             synchronized (tables) {
-                int cached = folds.get(folded, next);
+                int cached = pairIds.get(prefixId, next);
                 if (cached == PairMap.ABSENT) {
-                    cached = folds.size();
-                    folds.put(folded, next, cached);
+                    cached = pairIds.size();
+                    pairIds.put(prefixId, next, cached);
                 }
                 return cached;
             }

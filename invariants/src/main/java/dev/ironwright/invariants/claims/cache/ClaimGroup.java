@@ -18,16 +18,17 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Incrementally checks all claims that quantify over the same parts of the state, such as one
-/// particular host and one channel.
+/// Incrementally checks all claims that quantify over the same parts of the state, such as
+/// one particular host and one channel.
 ///
 /// After a step, only the tuples (combinations of quantified values) that contain a changed
 /// value are checked. The result is cached by that value and the ids of the other parts, so a
-/// new packet costs one lookup regardless of what else its channel contains. If the hit rate is
-/// low, the cache is keyed by only the fields that the claims read (see [GroupReadTracker]).
+/// new packet costs one lookup regardless of what else its channel contains. If the hit rate
+/// is low, the cache is keyed by only the fields that the claims read (see
+/// [GroupReadTracker]).
 ///
 /// A reachability goal is treated as its negation: it "holds" until it is reached.
-final class ClaimGroup implements StateCheck {
+final class ClaimGroup {
 
     private final Tables tables;
     private final List<ObservedPart> parts;
@@ -122,9 +123,9 @@ final class ClaimGroup implements StateCheck {
                 : holdsIfCheckedBefore(before, state);
     }
 
-    /// Requires that this group has checked `before`, so that its reads there are recorded.
-    @Override
-    public boolean holdsIfCheckedBefore(int[] before, int[] state) {
+    /// A faster [#holdsIfHeldBefore]. Requires that this group has itself checked `before`,
+    /// so that its reads there are recorded.
+    boolean holdsIfCheckedBefore(int[] before, int[] state) {
         if (passingPairs != null && passingPairs.has(before, state)) {
             cachePolicy.countLookup();
             return true;
@@ -203,8 +204,8 @@ final class ClaimGroup implements StateCheck {
         return checkAllTuples(state, state, false);
     }
 
-    /// Returns true if all tuples hold. On a cache miss, evaluates the claims if `evaluate` is
-    /// true, and otherwise returns false.
+    /// Returns true if all tuples hold. On a cache miss, evaluates the claims if `evaluate`
+    /// is true, and otherwise returns false.
     private boolean checkAllTuples(int[] before, int[] state, boolean evaluate) {
         if (passingPairs != null && passingPairs.has(before, state)) {
             cachePolicy.countLookup();
@@ -261,7 +262,7 @@ final class ClaimGroup implements StateCheck {
     private boolean holds(int partIndex, int element, int[] before, int[] state, boolean evaluate) {
         var cache = cachePolicy.cache();
         cachePolicy.countLookup();
-        int cached = cache.of(partIndex, key(cache, partIndex, element, before, state));
+        int cached = cache.get(partIndex, key(cache, partIndex, element, before, state));
         return cached == GroupResultCache.UNKNOWN
                 ? evaluate && evaluate(partIndex, element, before, state)
                 : cached == GroupResultCache.HOLDS;
@@ -273,7 +274,7 @@ final class ClaimGroup implements StateCheck {
         if (singleLookup) {
             return cache.keyOfAll(before, state);
         }
-        int folded =
+        int prefixId =
                 parts.get(partIndex).isMultiValued()
                         ? element
                         : cache.keyOf(partIndex, before, state);
@@ -283,17 +284,17 @@ final class ClaimGroup implements StateCheck {
                 if (parts.get(other).isMultiValued() && parts.get(other).isEmpty(otherKey)) {
                     return GroupResultCache.NO_TUPLES;
                 }
-                folded = cache.fold(folded, otherKey);
+                prefixId = cache.internPair(prefixId, otherKey);
             }
         }
         return GroupResultCache.key(
-                folded, candidates == null ? 0 : cache.keyOf(parts.size(), before, state));
+                prefixId, candidates == null ? 0 : cache.keyOf(parts.size(), before, state));
     }
 
     private boolean evaluate(int partIndex, int element, int[] before, int[] state) {
         synchronized (tables) {
             var cache = cachePolicy.cache();
-            int cached = cache.of(partIndex, key(cache, partIndex, element, before, state));
+            int cached = cache.get(partIndex, key(cache, partIndex, element, before, state));
             if (cached != GroupResultCache.UNKNOWN) {
                 return cached == GroupResultCache.HOLDS;
             }

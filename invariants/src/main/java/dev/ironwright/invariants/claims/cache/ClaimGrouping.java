@@ -20,8 +20,8 @@ import java.util.Set;
 /// Builds one [ClaimGroup] for each combination of hosts, channels and variables that claims
 /// quantify over.
 ///
-/// The search discovers channels as packets are sent and never removes one, so each update only
-/// adds the groups that involve a new channel.
+/// The search discovers channels as packets are sent and never removes one, so each update
+/// only adds the groups that involve a new channel.
 final class ClaimGrouping {
 
     private final Tables tables;
@@ -30,7 +30,8 @@ final class ClaimGrouping {
     private final Map<ObservedPart, Integer> partIndices = new HashMap<>();
     private final Map<Key, ClaimGroup> groups = new HashMap<>();
 
-    /// A claim, with the current and previously grouped state parts of each of its components.
+    /// A claim, with the current and previously grouped state parts of each of its
+    /// components.
     private static final class Member {
         final ClaimType type;
         final ClaimEvaluator evaluator;
@@ -94,8 +95,8 @@ final class ClaimGrouping {
         return added;
     }
 
-    /// Updates the parts of the state that a claim quantifies over, and returns true if any of
-    /// them is new.
+    /// Updates the parts of the state that a claim quantifies over, and returns true if any
+    /// of them is new.
     private boolean refreshParts(Member member) {
         boolean added = !member.initialized;
         member.initialized = true;
@@ -108,8 +109,8 @@ final class ClaimGrouping {
         return added;
     }
 
-    /// Enumerates every assignment of state parts to the claim's components that uses at least
-    /// one new part, and groups the assignments by the set of parts that they use.
+    /// Enumerates every assignment of state parts to the claim's components that uses at
+    /// least one new part, and groups the assignments by the set of parts that they use.
     private void assign(Member member, Map<ImmutableIntArray, List<List<ObservedPart>>> into) {
         int components = member.currentParts.size();
         if (components == 0) {

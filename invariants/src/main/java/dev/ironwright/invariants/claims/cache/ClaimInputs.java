@@ -12,11 +12,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 
-/// Determines the inputs of a claim or an abstraction function for symbolic search, optionally
-/// restricted to the fields that it has read so far.
+/// Determines the inputs of a claim or an abstraction function for symbolic search,
+/// optionally restricted to the fields that it has read so far.
 ///
 /// Claims are pure. If an evaluation reads only the recorded fields, all values that agree in
-/// them therefore give the same result. Otherwise the inputs grow, and the search starts over.
+/// them therefore give the same result. Otherwise the inputs grow, and the search starts
+/// over.
 final class ClaimInputs {
     private static final IntUnaryOperator WHOLE_VALUE = IntUnaryOperator.identity();
 
@@ -65,7 +66,8 @@ final class ClaimInputs {
         keys = List.of();
     }
 
-    /// Runs an evaluation that records its reads, if they are tracked, and adjusts the inputs.
+    /// Runs an evaluation that records its reads, if they are tracked, and adjusts the
+    /// inputs.
     void track(Consumer<GroupReadTracker> evaluation) {
         var current = tracker;
         if (current == null) {

@@ -22,8 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/// Creates the queries with which symbolic search evaluates one claim: one for each assignment
-/// of hosts to its components. A packet component is assigned the host that sent the packet.
+/// Creates the queries with which symbolic search evaluates one claim: one for each
+/// assignment of hosts to its components. A packet component is assigned the host that sent
+/// the packet.
 public final class ClaimQueries {
     private final Tables tables;
     private final ClaimEvaluator evaluator;
@@ -108,13 +109,13 @@ public final class ClaimQueries {
     }
 
     private final class Query implements ClaimQuery {
-        private final List<Choice> assigned;
+        private final List<Choice> assignment;
 
         /// The version of the inputs that the search knows.
         private int reportedVersion;
 
-        Query(List<Choice> assigned) {
-            this.assigned = assigned;
+        Query(List<Choice> assignment) {
+            this.assignment = assignment;
         }
 
         @Override
@@ -136,8 +137,8 @@ public final class ClaimQueries {
         private List<Input> inputs(boolean restricted) {
             var inputs = new ArrayList<Input>();
             int packets = 0;
-            for (int i = 0; i < assigned.size(); i++) {
-                switch (assigned.get(i)) {
+            for (int i = 0; i < assignment.size(); i++) {
+                switch (assignment.get(i)) {
                     case Choice.Part(var part) ->
                             claimInputs.addInputs(i, part, false, restricted, inputs);
                     case Choice.Sender(var message, int host) ->
@@ -145,7 +146,7 @@ public final class ClaimQueries {
                 }
             }
             if (candidates != null) {
-                claimInputs.addInputs(assigned.size(), candidates, false, restricted, inputs);
+                claimInputs.addInputs(assignment.size(), candidates, false, restricted, inputs);
             }
             abstractions.forEach((abstraction, abstractionInputs) -> {
                 var parts = abstraction.parts();
@@ -188,9 +189,9 @@ public final class ClaimQueries {
         }
 
         private List<List<?>> values(int[] before, int[] state, List<Packet<?>> packets) {
-            var values = new ArrayList<List<?>>(assigned.size());
+            var values = new ArrayList<List<?>>(assignment.size());
             int packet = 0;
-            for (var choice : assigned) {
+            for (var choice : assignment) {
                 values.add(
                         List.of(
                                 choice instanceof Choice.Part(var part)

@@ -57,7 +57,7 @@ public final class ClaimTable {
     /// @param packets the checks for the claims that are not in groups, if there are any
     @SuppressWarnings("ArrayRecordComponent")
     private record Index(
-            int kinds,
+            int channelKinds,
             ClaimGroup[] all,
             Dependents[][] bySlot,
             HostGroups[] byHost,
@@ -89,8 +89,8 @@ public final class ClaimTable {
             return true;
         }
 
-        /// Also skips changes to unread fields, which requires that the groups have checked
-        /// `before`.
+        /// Like [#holdsIfHeldBefore], but also skips changes to fields that no claim reads.
+        /// Requires that the groups have themselves checked `before`.
         boolean holdsIfCheckedBefore(int slot, int[] before, int[] state) {
             if (part.ignoresChange(slot, before, state)) {
                 return true;
@@ -157,7 +157,7 @@ public final class ClaimTable {
     }
 
     /// Returns the number of tuples evaluated.
-    public long tuples() {
+    public long evaluationCount() {
         return claims.stream().mapToLong(claim -> claim.evaluator().evaluations()).sum();
     }
 
@@ -194,8 +194,8 @@ public final class ClaimTable {
     ///
     /// @throws SlowClaimException if the limit is exceeded
     public boolean holdsIfHeldBefore(Arrival state, Duration timeLimit) {
-        long end = System.nanoTime() + timeLimit.toNanos();
-        evaluators().forEach(each -> each.setDeadline(end));
+        long deadline = System.nanoTime() + timeLimit.toNanos();
+        evaluators().forEach(each -> each.setDeadline(deadline));
         try {
             return checkChangedSlots(state);
         } finally {
@@ -203,8 +203,9 @@ public final class ClaimTable {
         }
     }
 
-    /// A faster [#holdsIfHeldBefore(Arrival)] that skips changes to fields that no claim reads.
-    /// Requires that this table has itself checked `before`, and found that the claim holds.
+    /// A faster [#holdsIfHeldBefore(Arrival)] that skips changes to fields that no claim
+    /// reads. Requires that this table has itself checked `before`, and found that the claim
+    /// holds.
     public boolean holdsIfCheckedBefore(Arrival state, int[] before) {
         boolean holds = checkChangedFields(state, before);
         assert audit.confirmsIfCheckedBefore(holds, before, state.state()) : CacheAudit.MISMATCH;
@@ -307,8 +308,8 @@ public final class ClaimTable {
         return tuples.getFirst();
     }
 
-    /// Returns true if the first claim needs the id of a channel's content, rather than only a
-    /// [dev.ironwright.explorer.rows.PacketSet].
+    /// Returns true if the first claim needs the id of a channel's content, rather than only
+    /// a [dev.ironwright.explorer.rows.PacketSet].
     public boolean readsContents() {
         return uncached().readsChannels()
                 && (packetClaims.isEmpty() || packetClaims.getFirst().readsContents());
@@ -316,7 +317,7 @@ public final class ClaimTable {
 
     /// Runs a method of the claim, converting exceptions into model errors.
     public <T> T invoke(Claim tuple, String method, Supplier<T> code) {
-        return claims.getFirst().evaluator().answer(tuple, method, code);
+        return claims.getFirst().evaluator().invoke(tuple, method, code);
     }
 
     /// Returns the number of evaluations in which each named premise was true.
@@ -326,31 +327,33 @@ public final class ClaimTable {
 
     private Index index() {
         var current = index;
-        return current.kinds == tables.kinds() ? current : rebuild();
+        return current.channelKinds == tables.kinds() ? current : rebuild();
     }
 
     private Index rebuild() {
         synchronized (tables) {
-            int kinds = tables.kinds();
-            if (index.kinds == kinds) {
+            int channelKinds = tables.kinds();
+            if (index.channelKinds == channelKinds) {
                 return index;
             }
             var additional = grouping.newGroups();
             var groupsByPart = new LinkedHashMap<ObservedPart, List<ClaimGroup>>();
             for (var group : additional) {
                 group.observedParts()
-                        .forEach(p ->
-                                groupsByPart.computeIfAbsent(p, _ -> new ArrayList<>()).add(group));
+                        .forEach(part ->
+                                groupsByPart
+                                        .computeIfAbsent(part, _ -> new ArrayList<>())
+                                        .add(group));
             }
             var newDependents = new ArrayList<Dependents>();
             groupsByPart.forEach((part, groupsOfPart) -> {
-                var known = dependentsOfParts.get(part);
-                if (known == null) {
-                    known = new Dependents(part);
-                    dependentsOfParts.put(part, known);
-                    newDependents.add(known);
+                var dependents = dependentsOfParts.get(part);
+                if (dependents == null) {
+                    dependents = new Dependents(part);
+                    dependentsOfParts.put(part, dependents);
+                    newDependents.add(dependents);
                 }
-                known.add(groupsOfPart);
+                dependents.add(groupsOfPart);
             });
             var bySlot = bySlot(newDependents);
             var packets =
@@ -360,7 +363,11 @@ public final class ClaimTable {
                             : index.packets;
             index =
                     new Index(
-                            kinds, concat(index.all, additional), bySlot, byHost(bySlot), packets);
+                            channelKinds,
+                            concat(index.all, additional),
+                            bySlot,
+                            byHost(bySlot),
+                            packets);
             return index;
         }
     }
@@ -389,14 +396,14 @@ public final class ClaimTable {
     /// observed parts that were added since the last rebuild.
     private Dependents[][] bySlot(List<Dependents> newDependents) {
         assert Thread.holdsLock(tables);
-        int known = index.bySlot.length;
+        int indexedSlots = index.bySlot.length;
         var bySlot = Arrays.copyOf(index.bySlot, tables.slots());
         for (int slot = 0; slot < bySlot.length; slot++) {
             int changed = slot;
             var additional =
-                    (slot < known ? newDependents : dependentsOfParts.values())
+                    (slot < indexedSlots ? newDependents : dependentsOfParts.values())
                             .stream().filter(dependents -> dependents.part.reads(changed)).toList();
-            if (slot >= known) {
+            if (slot >= indexedSlots) {
                 bySlot[slot] = additional.toArray(Dependents[]::new);
             } else if (!additional.isEmpty()) {
                 bySlot[slot] =

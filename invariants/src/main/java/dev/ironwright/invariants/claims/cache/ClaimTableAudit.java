@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/// Compares a sample of the results of a [ClaimTable] with uncached evaluation. Only assertions
-/// call it, and each method returns false only if a cache is wrong.
+/// Compares a sample of the results of a [ClaimTable] with uncached evaluation. Only
+/// assertions call it, and each method returns false only if a cache is wrong.
 ///
-/// It evaluates copies of the claims, so that evaluation counts, premise coverage and symmetry
-/// checks are the same with and without assertions.
+/// It evaluates copies of the claims, so that evaluation counts, premise coverage and
+/// symmetry checks are the same with and without assertions.
 final class ClaimTableAudit {
 
     private final Tables tables;
@@ -37,7 +37,8 @@ final class ClaimTableAudit {
 
     /// The uncached copy of one claim.
     ///
-    /// @param sources the evaluators of the original claim and of the abstractions that it reads
+    /// @param sources the evaluators of the original claim and of the abstractions that it
+    ///   reads
     private record Reference(
             ClaimEvaluator copy, ClaimTuples tuples, List<ClaimEvaluator> sources) {}
 
@@ -61,8 +62,9 @@ final class ClaimTableAudit {
         return !isDue(holds) || forEachClaim(sampler, claim -> agrees(claim, holds, before, state));
     }
 
-    /// Audits a result of [ClaimTable#holdsIfHeldBefore(Arrival)]. A search that continues after
-    /// a violation ignores the result for the claims that were already false, and so does this.
+    /// Audits a result of [ClaimTable#holdsIfHeldBefore(Arrival)]. A search that continues
+    /// after a violation ignores the result for the claims that were already false, and so
+    /// does this.
     boolean confirmsIfHeldBefore(boolean holds, Arrival step) {
         var before = step.before();
         var state = step.state();
@@ -76,8 +78,8 @@ final class ClaimTableAudit {
                                         || agrees(claim, holds, state, state));
     }
 
-    /// Audits a result of [ClaimTable#holdsIfCheckedBefore], and its precondition that no claim is
-    /// false in `before`.
+    /// Audits a result of [ClaimTable#holdsIfCheckedBefore], and its precondition that no
+    /// claim is false in `before`.
     boolean confirmsIfCheckedBefore(boolean holds, int[] before, int[] state) {
         return !isDue(holds)
                 || forEachClaim(sampler, claim -> confirmsChange(claim, holds, before, state));
@@ -116,13 +118,13 @@ final class ClaimTableAudit {
 
     /// Returns true if the comparison succeeds for every claim. Reports the number of
     /// evaluated tuples to the given sampler, which postpones its next audit accordingly.
-    private boolean forEachClaim(CacheAudit charged, Predicate<Reference> comparison) {
+    private boolean forEachClaim(CacheAudit auditSampler, Predicate<Reference> comparison) {
         for (var claim : references()) {
             long evaluationsBefore = claim.copy.evaluations();
             if (!comparison.test(claim)) {
                 return false;
             }
-            charged.countEvaluations(claim.copy.evaluations() - evaluationsBefore);
+            auditSampler.countEvaluations(claim.copy.evaluations() - evaluationsBefore);
         }
         return true;
     }

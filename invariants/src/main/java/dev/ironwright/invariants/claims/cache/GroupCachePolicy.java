@@ -14,8 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Chooses the cache keys of a [ClaimGroup]: entire values at first, then only the fields that
-/// its claims read, if the hit rate is low.
+/// Chooses the cache keys of a [ClaimGroup]: entire values at first, then only the fields
+/// that its claims read, if the hit rate is low.
 ///
 /// Incremental checking relies on earlier results, so the switch replays all earlier
 /// evaluations to record their reads too.
@@ -27,10 +27,12 @@ final class GroupCachePolicy {
     /// The ratio of lookups to evaluations above which the cache counts as effective.
     private static final int GOOD_HIT_RATIO = 64;
 
-    /// Claims over two values are cheaper to evaluate for up to this many pairs than to track.
+    /// Claims over two values are cheaper to evaluate for up to this many pairs than to
+    /// track.
     private static final int MAX_UNTRACKED_PAIRS = 1 << 18;
 
-    /// The ratio below which evaluating without the cache, and so without the lock, is faster.
+    /// The ratio below which evaluating without the cache, and so without the lock, is
+    /// faster.
     private static final int MIN_HIT_RATIO = 4;
 
     /// The number of entries at which the cache is cleared.
@@ -63,7 +65,8 @@ final class GroupCachePolicy {
     private final HitRate hitRate;
     private volatile GroupResultCache cache;
 
-    /// The arguments and result of a claim evaluation, retained for replay with read tracking.
+    /// The arguments and result of a claim evaluation, retained for replay with read
+    /// tracking.
     @SuppressWarnings("ArrayRecordComponent")
     private record Evaluation(
             int partIndex, int element, int[] before, int[] state, boolean holds) {}

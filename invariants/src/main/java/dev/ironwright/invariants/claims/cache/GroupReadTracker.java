@@ -66,7 +66,8 @@ final class GroupReadTracker {
 
     /// Returns true if the instrumented claim fails for some tuple of these values.
     ///
-    /// @param partOfComponent the index of the part that each state-dependent component ranges over
+    /// @param partOfComponent the index of the part that each state-dependent component
+    ///   ranges over
     boolean fails(
             ClaimEvaluator evaluator,
             ImmutableIntArray partOfComponent,
@@ -97,7 +98,7 @@ final class GroupReadTracker {
                             var copy = claims.copyOf(evaluator);
                             var refinement = (Refinement<?>) copy.instantiateOnlyTuple(copies);
                             readTracker.readEntirely(
-                                    copy.answer(
+                                    copy.invoke(
                                             refinement, "abstraction", refinement::abstraction));
                             return true;
                         });

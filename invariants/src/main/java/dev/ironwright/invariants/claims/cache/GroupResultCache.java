@@ -19,7 +19,7 @@ final class GroupResultCache {
     private final Tables tables;
     private final List<ClaimCacheKey> keys;
     private final boolean keyedByReads;
-    private final PairMap folds = new PairMap();
+    private final PairMap pairIds = new PairMap();
     private final List<PairMap> resultsByPart;
     private int size;
 
@@ -43,7 +43,7 @@ final class GroupResultCache {
 
     /// Returns the key of one part.
     int keyOf(int partIndex, int[] before, int[] state) {
-        return keys.get(partIndex).of(before, state);
+        return keys.get(partIndex).keyIn(before, state);
     }
 
     /// Returns true if the change to this slot leaves the keys of all parts unchanged.
@@ -57,23 +57,23 @@ final class GroupResultCache {
     }
 
     /// Interns a pair of ids as a single id.
-    int fold(int folded, int next) {
-        int cached = folds.get(folded, next);
+    int internPair(int prefixId, int next) {
+        int cached = pairIds.get(prefixId, next);
         if (cached != PairMap.ABSENT) {
             return cached;
         }
         synchronized (tables) {
-            cached = folds.get(folded, next);
+            cached = pairIds.get(prefixId, next);
             if (cached == PairMap.ABSENT) {
-                cached = folds.size();
-                folds.put(folded, next, cached);
+                cached = pairIds.size();
+                pairIds.put(prefixId, next, cached);
             }
             return cached;
         }
     }
 
-    static long key(int folded, int last) {
-        return (long) folded << Integer.SIZE | last;
+    static long key(int prefixId, int last) {
+        return (long) prefixId << Integer.SIZE | last;
     }
 
     /// Returns the key for all tuples of a group that has at most two parts.
@@ -84,7 +84,7 @@ final class GroupResultCache {
     }
 
     /// Returns the cached result, or [#UNKNOWN] on a miss.
-    int of(int partIndex, long key) {
+    int get(int partIndex, long key) {
         return key == NO_TUPLES
                 ? HOLDS
                 : resultsByPart.get(partIndex).get((int) (key >>> Integer.SIZE), (int) key);
@@ -92,7 +92,7 @@ final class GroupResultCache {
 
     void put(int partIndex, long key, boolean holds) {
         assert Thread.holdsLock(tables);
-        assert of(partIndex, key) != (holds ? VIOLATED : HOLDS) : "one key has two results";
+        assert get(partIndex, key) != (holds ? VIOLATED : HOLDS) : "one key has two results";
         resultsByPart
                 .get(partIndex)
                 .put((int) (key >>> Integer.SIZE), (int) key, holds ? HOLDS : VIOLATED);

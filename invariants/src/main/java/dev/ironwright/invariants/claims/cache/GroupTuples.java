@@ -87,8 +87,8 @@ final class GroupTuples {
         return holds(values(before, state), candidates(before, state));
     }
 
-    /// Returns true if all tuples of these values hold. Needs no lock if reads are not tracked and no
-    /// claim is added later.
+    /// Returns true if all tuples of these values hold. Needs no lock if reads are not
+    /// tracked and no claim is added later.
     ///
     /// @param values the values of each part
     /// @param witnesses the witness candidates
@@ -127,9 +127,9 @@ final class GroupTuples {
                 var stateComponents = stateComponents(assignment, values);
                 for (int component = 0; component < assignment.length(); component++) {
                     if (assignment.get(component) == partIndex) {
-                        var narrowed = new ArrayList<>(stateComponents);
-                        narrowed.set(component, singleElement);
-                        if (fails(each.getKey(), assignment, narrowed, witnesses)) {
+                        var restrictedComponents = new ArrayList<>(stateComponents);
+                        restrictedComponents.set(component, singleElement);
+                        if (fails(each.getKey(), assignment, restrictedComponents, witnesses)) {
                             return false;
                         }
                     }
@@ -160,13 +160,17 @@ final class GroupTuples {
     /// Returns true if a claim with two state-dependent components fails for this pair.
     boolean failsForPair(int partIndex, int element, int other, int otherElement) {
         assert activeTracker == null : "the reads of this evaluation would not be tracked";
-        List<?> one = List.of(parts.get(partIndex).value(element));
-        List<?> two = List.of(parts.get(other).value(otherElement));
+        List<?> firstValue = List.of(parts.get(partIndex).value(element));
+        List<?> secondValue = List.of(parts.get(other).value(otherElement));
         for (var each : assignments.entrySet()) {
             for (var assignment : each.getValue()) {
                 boolean inOrder = assignment.get(0) == partIndex;
-                if (failsInOrder(each.getKey(), inOrder ? one : two, inOrder ? two : one)
-                        || partIndex == other && failsInOrder(each.getKey(), two, one)) {
+                if (failsInOrder(
+                                each.getKey(),
+                                inOrder ? firstValue : secondValue,
+                                inOrder ? secondValue : firstValue)
+                        || partIndex == other
+                                && failsInOrder(each.getKey(), secondValue, firstValue)) {
                     return true;
                 }
             }

@@ -2,7 +2,6 @@ package dev.ironwright.invariants.claims.cache;
 
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.claims.ClaimCache;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +11,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks the claims that read one host's state. Most transitions affect few of them, so the
@@ -30,40 +28,36 @@ final class HostGroups {
     private final int maxUnfilteredGroups;
     private final ClaimGroup[] allGroups;
 
-    /// The check to run for each group; groups that read the same two slots share one. Built
-    /// lazily, because a new channel often replaces this object before it is needed.
-    private final Map<ClaimGroup, StateCheck> checks = new HashMap<>();
+    private volatile GroupsByEvent groupsByEvent;
 
-    private volatile ChecksByEvent checksByEvent;
-
-    /// The checks to run after each transition. Valid until claims read additional fields.
-    private final class ChecksByEvent {
+    /// The groups to check after each transition. Valid until claims read additional fields.
+    private final class GroupsByEvent {
         final int keyVersion;
-        final Map<List<StateCheck>, Integer> ids = new HashMap<>();
-        volatile StateCheck[][] checks = new StateCheck[4][];
+        final Map<List<ClaimGroup>, Integer> ids = new HashMap<>();
+        volatile ClaimGroup[][] groupLists = new ClaimGroup[4][];
 
-        /// For each event, its index in `checks` plus 1, or 0 if unknown.
+        /// For each event, its index in `groupLists` plus 1, or 0 if unknown.
         volatile int[] byEvent = new int[64];
 
-        ChecksByEvent(int keyVersion) {
+        GroupsByEvent(int keyVersion) {
             this.keyVersion = keyVersion;
         }
 
-        StateCheck @Nullable [] of(int event) {
+        ClaimGroup @Nullable [] get(int event) {
             var current = byEvent;
             int id = event < current.length ? (int) IDS.getAcquire(current, event) : 0;
-            return id == 0 ? null : checks[id - 1];
+            return id == 0 ? null : groupLists[id - 1];
         }
 
-        void put(int event, List<StateCheck> selected) {
+        void put(int event, List<ClaimGroup> selected) {
             assert Thread.holdsLock(tables);
             assert event != Arrival.NO_EVENT : "only an event determines the change of the host";
             int id = ids.computeIfAbsent(selected, _ -> ids.size());
-            if (id == checks.length) {
-                checks = Arrays.copyOf(checks, 2 * id);
+            if (id == groupLists.length) {
+                groupLists = Arrays.copyOf(groupLists, 2 * id);
             }
-            if (checks[id] == null) {
-                checks[id] = selected.toArray(StateCheck[]::new);
+            if (groupLists[id] == null) {
+                groupLists[id] = selected.toArray(ClaimGroup[]::new);
             }
             if (event >= byEvent.length) {
                 byEvent = Arrays.copyOf(byEvent, Math.max(2 * byEvent.length, event + 1));
@@ -78,22 +72,7 @@ final class HostGroups {
         this.host = host;
         maxUnfilteredGroups = tables.optimizations().threshold(MAX_UNFILTERED_GROUPS, 0);
         this.allGroups = allGroups;
-        checksByEvent = new ChecksByEvent(context.keyVersion());
-    }
-
-    private void buildChecks() {
-        assert Thread.holdsLock(tables);
-        Stream.of(allGroups)
-                .collect(Collectors.groupingBy(group -> SlotPairCheck.otherSlot(group, host)))
-                .forEach((other, groups) -> {
-                    var pair =
-                            other.isPresent()
-                                            && groups.size() > 1
-                                            && context.settings().uses(ClaimCache.SLOT_PAIRS)
-                                    ? new SlotPairCheck(host, other.getAsInt(), groups)
-                                    : null;
-                    groups.forEach(group -> checks.put(group, pair == null ? group : pair));
-                });
+        groupsByEvent = new GroupsByEvent(context.keyVersion());
     }
 
     /// Returns true if the claims still hold after the host has changed.
@@ -103,16 +82,17 @@ final class HostGroups {
         if (allGroups.length <= maxUnfilteredGroups || step.event() == Arrival.NO_EVENT) {
             return holdsIfCheckedBefore(allGroups, step, before);
         }
-        var current = checksByEvent;
-        var affected = current.keyVersion == context.keyVersion() ? current.of(step.event()) : null;
+        var current = groupsByEvent;
+        var affected =
+                current.keyVersion == context.keyVersion() ? current.get(step.event()) : null;
         return affected == null
                 ? checkAndCache(step, before)
                 : holdsIfCheckedBefore(affected, step, before);
     }
 
-    private static boolean holdsIfCheckedBefore(StateCheck[] checks, Arrival step, int[] before) {
-        for (var check : checks) {
-            if (!check.holdsIfCheckedBefore(before, step.state())) {
+    private static boolean holdsIfCheckedBefore(ClaimGroup[] groups, Arrival step, int[] before) {
+        for (var group : groups) {
+            if (!group.holdsIfCheckedBefore(before, step.state())) {
                 return false;
             }
         }
@@ -124,26 +104,19 @@ final class HostGroups {
     /// their result.
     private boolean checkAndCache(Arrival step, int[] before) {
         synchronized (tables) {
-            if (checksByEvent.keyVersion != context.keyVersion()) {
-                checksByEvent = new ChecksByEvent(context.keyVersion());
+            if (groupsByEvent.keyVersion != context.keyVersion()) {
+                groupsByEvent = new GroupsByEvent(context.keyVersion());
             }
-            var current = checksByEvent;
+            var current = groupsByEvent;
             var affected =
                     Stream.of(allGroups)
                             .filter(it -> it.isAffectedBy(host, before, step.state()))
                             .toArray(ClaimGroup[]::new);
             boolean holds = holdsIfCheckedBefore(affected, step, before);
             if (holds) {
-                if (checks.isEmpty()) {
-                    buildChecks();
-                }
                 current.put(
                         step.event(),
-                        Stream.of(affected)
-                                .filter(it -> !it.dependsOnlyOn(host))
-                                .map(checks::get)
-                                .distinct()
-                                .toList());
+                        Stream.of(affected).filter(it -> !it.dependsOnlyOn(host)).toList());
             }
             return holds;
         }

@@ -47,11 +47,11 @@ final class SlotProjection implements IntUnaryOperator {
 
     /// Returns true if two values have the same projection.
     boolean haveSameProjection(int one, int other) {
-        return one == other || of(one) == of(other);
+        return one == other || projectionId(one) == projectionId(other);
     }
 
     /// Returns the id of a value's projection.
-    int of(int value) {
+    int projectionId(int value) {
         var current = idsByValue;
         int id = value < current.length ? (int) IDS.getAcquire(current, value) - 1 : UNKNOWN;
         return id == UNKNOWN ? project(value) : id;
@@ -59,7 +59,7 @@ final class SlotProjection implements IntUnaryOperator {
 
     @Override
     public int applyAsInt(int value) {
-        return of(value);
+        return projectionId(value);
     }
 
     private int project(int value) {

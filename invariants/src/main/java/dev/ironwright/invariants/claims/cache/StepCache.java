@@ -46,7 +46,8 @@ public final class StepCache {
     private final CacheAudit audit;
     private volatile Generation latest;
 
-    /// The cached events that an audit has withheld from the state that a thread is expanding.
+    /// The cached events that an audit has withheld from the state that a thread is
+    /// expanding.
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<BitSet> withheld = ThreadLocal.withInitial(BitSet::new);
 
@@ -57,11 +58,11 @@ public final class StepCache {
     /// @param holds the pairs of context and event that passed
     private record Generation(
             int keyVersion,
-            int kinds,
+            int channelKinds,
             int firstContext,
             List<HostKey> hosts,
             List<ClaimCacheKey> otherKeys,
-            PairMap folds,
+            PairMap pairIds,
             BitMatrix holds) {}
 
     public StepCache(
@@ -103,7 +104,7 @@ public final class StepCache {
         }
 
         /// Returns the key, or [PairMap#ABSENT] if it has not been computed.
-        int of(int[] state) {
+        int keyOf(int[] state) {
             int id = state[host];
             var cached = keysByState;
             return id < cached.length ? (int) KEYS.getAcquire(cached, id) - 1 : PairMap.ABSENT;
@@ -114,18 +115,19 @@ public final class StepCache {
             if (!ownGroups.stream().allMatch(group -> group.holdsWhenStuttering(state))) {
                 return PairMap.ABSENT;
             }
-            var all = keys.stream().map(key -> key.of(state, state)).toList();
-            int found = ids.computeIfAbsent(all, _ -> ids.size());
+            var all = keys.stream().map(key -> key.keyIn(state, state)).toList();
+            int hostKey = ids.computeIfAbsent(all, _ -> ids.size());
             int id = state[host];
             if (id >= keysByState.length) {
                 keysByState = Arrays.copyOf(keysByState, Math.max(2 * keysByState.length, id + 1));
             }
-            KEYS.setRelease(keysByState, id, found + 1);
-            return found;
+            KEYS.setRelease(keysByState, id, hostKey + 1);
+            return hostKey;
         }
     }
 
-    /// Returns the context of steps from this state, or [Monitor#NONE] if it is not yet known.
+    /// Returns the context of steps from this state, or [Monitor#NONE] if it is not yet
+    /// known.
     public int contextOf(int[] state) {
         if (CacheAudit.ENABLED) {
             withheld.get().clear();
@@ -135,24 +137,24 @@ public final class StepCache {
         }
         hitRate.countLookup();
         var generation = current();
-        int folded = 0;
+        int prefixId = 0;
         for (var host : generation.hosts) {
-            int partKey = host.of(state);
+            int partKey = host.keyOf(state);
             if (partKey == PairMap.ABSENT) {
                 partKey = computeKey(host, state);
                 if (partKey == PairMap.ABSENT) {
                     return Monitor.NONE;
                 }
             }
-            folded = fold(generation, folded, partKey);
+            prefixId = internPair(generation, prefixId, partKey);
         }
         for (var key : generation.otherKeys) {
-            folded = fold(generation, folded, key.of(state, state));
+            prefixId = internPair(generation, prefixId, key.keyIn(state, state));
         }
         for (var refinement : refinements) {
-            folded = fold(generation, folded, refinement.view(state));
+            prefixId = internPair(generation, prefixId, refinement.view(state));
         }
-        return generation.firstContext + folded;
+        return generation.firstContext + prefixId;
     }
 
     private int computeKey(HostKey host, int[] state) {
@@ -161,16 +163,16 @@ public final class StepCache {
         }
     }
 
-    private int fold(Generation generation, int folded, int partKey) {
-        int cached = generation.folds.get(folded, partKey);
+    private int internPair(Generation generation, int prefixId, int partKey) {
+        int cached = generation.pairIds.get(prefixId, partKey);
         if (cached != PairMap.ABSENT) {
             return cached;
         }
         synchronized (tables) {
-            cached = generation.folds.get(folded, partKey);
+            cached = generation.pairIds.get(prefixId, partKey);
             if (cached == PairMap.ABSENT) {
-                cached = generation.folds.size();
-                generation.folds.put(folded, partKey, cached);
+                cached = generation.pairIds.size();
+                generation.pairIds.put(prefixId, partKey, cached);
                 hitRate.countMiss();
             }
             return cached;
@@ -209,8 +211,8 @@ public final class StepCache {
         return Monitor.NO_EVENTS;
     }
 
-    /// Returns true if the step is a cache hit that was withheld, after asserting that uncached
-    /// evaluation agrees.
+    /// Returns true if the step is a cache hit that was withheld, after asserting that
+    /// uncached evaluation agrees.
     public boolean auditIfWithheld(Arrival step) {
         if (!withheld.get().get(step.event() + 1) || step.event() == Arrival.NO_EVENT) {
             return false;
@@ -246,7 +248,7 @@ public final class StepCache {
 
     private boolean isCurrent(Generation generation) {
         return generation.keyVersion == cacheContext.keyVersion()
-                && generation.kinds == tables.kinds();
+                && generation.channelKinds == tables.kinds();
     }
 
     private Generation current() {
@@ -261,7 +263,7 @@ public final class StepCache {
                 return old;
             }
             int keyVersion = cacheContext.keyVersion();
-            int kinds = tables.kinds();
+            int channelKinds = tables.kinds();
             var groups = claims.groups();
             var sharedParts =
                     groups.stream()
@@ -272,8 +274,8 @@ public final class StepCache {
             latest =
                     new Generation(
                             keyVersion,
-                            kinds,
-                            old.firstContext + old.folds.size() + 1,
+                            channelKinds,
+                            old.firstContext + old.pairIds.size() + 1,
                             IntStream.range(0, tables.hosts())
                                     .mapToObj(host -> hostKey(host, groups, sharedParts))
                                     .toList(),

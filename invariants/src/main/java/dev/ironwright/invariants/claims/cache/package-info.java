@@ -1,6 +1,8 @@
-/// Checks claims incrementally, and caches their results by the ids of the values that they read.
+/// Checks claims incrementally, and caches their results by the ids of the values that they
+/// read.
 ///
-/// [ClaimTable] is the entry point for one claim or a conjunction, and [StepCache] for transitions.
+/// [ClaimTable] is the entry point for one claim or a conjunction, and [StepCache] for
+/// transitions.
 @NullMarked
 package dev.ironwright.invariants.claims.cache;
 

@@ -68,7 +68,8 @@ public final class Claims implements InternalMonitor {
     private final ClaimTable[] finals;
     private List<Runnable> symmetryChecks = List.of();
 
-    /// True while every expanded state satisfies all invariants, which [#nextViolation] relies on.
+    /// True while every expanded state satisfies all invariants, which [#nextViolation]
+    /// relies on.
     private volatile boolean incremental;
 
     public Claims(Tables tables) {
@@ -262,8 +263,8 @@ public final class Claims implements InternalMonitor {
                 claim -> claimTables[claim].holdsFromScratch(state.state(), state.state()));
     }
 
-    /// Checks the invariants with a time limit, which does not apply to identifying a violated
-    /// one.
+    /// Checks the invariants with a time limit, which does not apply to identifying a
+    /// violated one.
     ///
     /// @throws SlowClaimException if the limit is exceeded
     public int stateViolation(Arrival state, Duration timeLimit) {
@@ -279,7 +280,7 @@ public final class Claims implements InternalMonitor {
     }
 
     /// Returns all invariants that a state violates.
-    public IntStream broken(int[] state) {
+    public IntStream violatedInvariants(int[] state) {
         return allInvariants.holdsFromScratch(state, state)
                 ? IntStream.empty()
                 : Arrays.stream(invariants)
@@ -287,12 +288,13 @@ public final class Claims implements InternalMonitor {
     }
 
     /// Returns all step invariants and refinements that a step violates.
-    public IntStream broken(Arrival step) {
+    public IntStream violatedStepClaims(Arrival step) {
         var before = Objects.requireNonNull(step.before());
         return Arrays.stream(stepClaims).filter(claim -> !holdsForStep(claim, step, before));
     }
 
-    /// Returns the refinements that map an initial state to a non-initial specification state.
+    /// Returns the refinements that map an initial state to a non-initial specification
+    /// state.
     public IntStream initialRefinementViolations(int[] initial) {
         return refinements.entrySet().stream()
                 .filter(each -> !each.getValue().checkInitial(initial))
@@ -300,7 +302,7 @@ public final class Claims implements InternalMonitor {
     }
 
     /// Returns the names of the goals that a state satisfies.
-    public List<String> metBy(int[] state) {
+    public List<String> goalsReachedIn(int[] state) {
         return goals.namesReachedIn(state);
     }
 
@@ -438,7 +440,7 @@ public final class Claims implements InternalMonitor {
     }
 
     /// Runs a method of a claim, converting exceptions into model errors.
-    public <T> T answer(int claim, Claim tuple, String method, Supplier<T> code) {
+    public <T> T invoke(int claim, Claim tuple, String method, Supplier<T> code) {
         return claimTables[claim].invoke(tuple, method, code);
     }
 
@@ -448,7 +450,7 @@ public final class Claims implements InternalMonitor {
                 .mapToLong(i ->
                         refinements.containsKey(i)
                                 ? refinements.get(i).evaluations()
-                                : claimTables[i].tuples())
+                                : claimTables[i].evaluationCount())
                 .toArray();
     }
 

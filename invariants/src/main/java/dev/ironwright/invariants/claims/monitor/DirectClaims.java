@@ -24,8 +24,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Evaluates a model's claims for one worker during direct evaluation. Claims that read a direct
-/// slot are evaluated in every state in which their inputs change; the others use their caches.
+/// Evaluates a model's claims for one worker during direct evaluation. Claims that read a
+/// direct slot are evaluated in every state in which their inputs change; the others use
+/// their caches.
 final class DirectClaims implements DefaultMonitor {
 
     private final Claims claims;

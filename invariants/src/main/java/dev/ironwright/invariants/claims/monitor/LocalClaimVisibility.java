@@ -24,14 +24,14 @@ import java.util.stream.IntStream;
 /// reduction.
 ///
 /// A claim over only one or two hosts is evaluated for every pair of local states, and a
-/// transition is invisible if it cannot hide a violation. For other claims, every transition of
-/// a role that they read is visible.
+/// transition is invisible if it cannot hide a violation. For other claims, every transition
+/// of a role that they read is visible.
 final class LocalClaimVisibility implements ClaimVisibility {
 
     private final LocalGraph graph;
     private final List<ClaimType> claims;
     private final List<HostClaim> hostClaims = new ArrayList<>();
-    private final List<ClaimType> others = new ArrayList<>();
+    private final List<ClaimType> otherClaims = new ArrayList<>();
     private final Map<Row, BitSet> violations = new ConcurrentHashMap<>();
 
     /// A claim that quantifies over one or two hosts and no other part of the state.
@@ -60,10 +60,10 @@ final class LocalClaimVisibility implements ClaimVisibility {
                                 .allMatch(i -> roleOf(claim.components().get(i)).isPresent())) {
                     hostClaims.add(new HostClaim(claim, evaluator));
                 } else {
-                    others.add(claim);
+                    otherClaims.add(claim);
                 }
             } else if (claim.is(Witnessed.class)) {
-                others.add(claim);
+                otherClaims.add(claim);
             }
         }
     }
@@ -81,7 +81,7 @@ final class LocalClaimVisibility implements ClaimVisibility {
 
     @Override
     public boolean keeps(int host, int before, int after) {
-        return others.stream().noneMatch(claim -> reads(claim, host))
+        return otherClaims.stream().noneMatch(claim -> reads(claim, host))
                 && hostClaims.stream().allMatch(claim -> keeps(claim, host, before, after));
     }
 
@@ -109,12 +109,12 @@ final class LocalClaimVisibility implements ClaimVisibility {
         for (int i = 0; i < roles.size(); i++) {
             if (hasRole(roles.get(i), host)) {
                 int component = i;
-                var others =
+                var otherHosts =
                         roles.size() == 1
                                 ? IntStream.of(host)
                                 : IntStream.range(0, graph.hosts())
                                         .filter(other -> hasRole(roles.get(1 - component), other));
-                if (!others.allMatch(
+                if (!otherHosts.allMatch(
                         other ->
                                 preservesViolations(
                                         new Row(claim, component, host, before, other),
@@ -131,11 +131,11 @@ final class LocalClaimVisibility implements ClaimVisibility {
         if (violationsBefore.isEmpty()) {
             return true;
         }
-        var is = violations(after);
+        var violationsAfter = violations(after);
         boolean sameHost = before.host == before.other;
         return sameHost
-                ? !violationsBefore.get(before.state) || is.get(after.state)
-                : violationsBefore.stream().allMatch(is::get);
+                ? !violationsBefore.get(before.state) || violationsAfter.get(after.state)
+                : violationsBefore.stream().allMatch(violationsAfter::get);
     }
 
     /// Returns the states of the other host for which the claim fails.

@@ -1,4 +1,5 @@
-/// Connects the claim caches to a search, which calls [Claims] for each new state and transition.
+/// Connects the claim caches to a search, which calls [Claims] for each new state and
+/// transition.
 @NullMarked
 package dev.ironwright.invariants.claims.monitor;
 

@@ -37,7 +37,8 @@ final class Immutability {
         this.input = input;
     }
 
-    /// Returns true if a value, or everything that a lambda captures, is known to be immutable.
+    /// Returns true if a value, or everything that a lambda captures, is known to be
+    /// immutable.
     @SuppressWarnings("ReferenceEquality")
     boolean isImmutable(@Nullable Object value) {
         if (value == null

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks claims for each packet in flight with one mask operation.
 ///
-/// A *row* identifies the other values of a tuple, such as a host's state. Each row has a mask of
-/// the packets with which the claims are known to hold, so only the remaining packets are
-/// examined individually.
+/// A *row* identifies the other values of a tuple, such as a host's state. Each row has a
+/// mask of the packets with which the claims are known to hold, so only the remaining packets
+/// are examined individually.
 abstract sealed class PacketCheck permits PacketTupleCheck, PacketSetCheck {
 
     /// The size limit of the masks. Pairs that do not fit are examined again each time.
@@ -31,7 +31,8 @@ abstract sealed class PacketCheck permits PacketTupleCheck, PacketSetCheck {
         this.subject = subject;
     }
 
-    /// Returns true if the claims hold with each of these packets, which are in flight in `state`.
+    /// Returns true if the claims hold with each of these packets, which are in flight in
+    /// `state`.
     abstract boolean holds(PacketSet packets, Arrival state);
 
     /// Decides a pair that is not in the masks.

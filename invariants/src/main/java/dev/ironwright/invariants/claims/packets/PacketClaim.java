@@ -102,7 +102,8 @@ public record PacketClaim(
         return ((Component.AllPackets) components.get(setPosition)).message();
     }
 
-    /// Evaluates the tuples with these values. A value is null if the claim has no such component.
+    /// Evaluates the tuples with these values. A value is null if the claim has no such
+    /// component.
     public boolean holds(
             @Nullable Object subjectValue, @Nullable Packet<?> packet, @Nullable Packets<?> all) {
         if (packet != null && !accepts(0, packet)) {

@@ -9,19 +9,19 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/// Applies the predicates of one claim to the packets of its `Packets` component. The results of
-/// predicates that are the same in every evaluation are shared. Thread-safe.
+/// Applies the predicates of one claim to the packets of its `Packets` component. The results
+/// of predicates that are the same in every evaluation are shared. Thread-safe.
 final class PacketFilters {
     private final Tables tables;
-    private final ClaimType owner;
+    private final ClaimType claimType;
     private final Class<?> messageType;
     private final PacketQuery allOfType;
     private final Map<Class<?>, PacketQuery> queriesByFilterClass = new ConcurrentHashMap<>();
 
-    /// @param owner the claim to report if a predicate hangs
-    PacketFilters(Tables tables, ClaimType owner, Class<?> messageType) {
+    /// @param claimType the claim to report if a predicate hangs
+    PacketFilters(Tables tables, ClaimType claimType, Class<?> messageType) {
         this.tables = tables;
-        this.owner = owner;
+        this.claimType = claimType;
         this.messageType = messageType;
         allOfType =
                 new PacketQuery((word, packets) -> matching(_ -> true, word, packets), null, false);
@@ -50,7 +50,7 @@ final class PacketFilters {
     /// See [PacketQuery.Test#matching]. A new evaluation of the claim reports any exception.
     long matching(Predicate<? super Packet<?>> matches, int word, long packets) {
         var watch = tables.invoker().watch();
-        watch.enter(owner.record(), "holds");
+        watch.enter(claimType.record(), "holds");
         try {
             long matching = 0;
             for (long remaining = packets; remaining != 0; remaining &= remaining - 1) {

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
 
-/// A search that a claim made in a `Packets` component, and its answer. The predicate is applied
-/// once to each packet, so answering the search for another set takes a few mask operations.
+/// A search that a claim made in a `Packets` component, and its result. The predicate is
+/// applied once to each packet, so repeating the search for another set takes a few mask
+/// operations.
 final class PacketQuery {
 
     /// The predicate failed for some packet.
@@ -33,45 +34,48 @@ final class PacketQuery {
     }
 
     private final Test matches;
-    private final @Nullable PacketQuery broader;
+    private final @Nullable PacketQuery coveringQuery;
     private final boolean needsAllMatches;
 
     /// For each word of a [PacketSet], the packets that were tested and those that match.
     private volatile long[] masks = {};
 
-    private boolean found;
-    private long[] expected = {};
+    private boolean hadMatch;
+    private long[] recordedMatches = {};
 
-    /// @param broader a query that is shared between evaluations, and matches every packet that this one does
-    /// @param needsAllMatches whether the answer is all matching packets, rather than whether there is one
-    PacketQuery(Test matches, @Nullable PacketQuery broader, boolean needsAllMatches) {
-        this.broader = broader;
+    /// @param coveringQuery a query that is shared between evaluations, and matches every
+    ///   packet that this one does
+    /// @param needsAllMatches whether the result is all matching packets, rather than whether
+    ///   there is one
+    PacketQuery(Test matches, @Nullable PacketQuery coveringQuery, boolean needsAllMatches) {
+        this.coveringQuery = coveringQuery;
         this.matches = matches;
         this.needsAllMatches = needsAllMatches;
     }
 
-    /// Records the answer for the set in which the claim searched. Returns false if the query
+    /// Records the result for the set in which the claim searched. Returns false if the query
     /// cannot be repeated.
     boolean recordResult(PacketSet packets) {
         int result = classify(packets);
-        found = result != NO_MATCH;
-        expected = new long[packets.words()];
-        Arrays.setAll(expected, i -> packets.word(i) & matching(i));
+        hadMatch = result != NO_MATCH;
+        recordedMatches = new long[packets.words()];
+        Arrays.setAll(recordedMatches, i -> packets.word(i) & matching(i));
         return result != UNKNOWN && (!needsAllMatches || result != MATCH_WITHOUT_BIT);
     }
 
-    /// Returns true if the query has the recorded answer in this set.
+    /// Returns true if the query has the recorded result in this set.
     boolean hasSameResult(PacketSet packets) {
         int result = classify(packets);
-        if (result == UNKNOWN || found != (result != NO_MATCH)) {
+        if (result == UNKNOWN || hadMatch != (result != NO_MATCH)) {
             return false;
         }
         return !needsAllMatches || result != MATCH_WITHOUT_BIT && hasSameMatches(packets);
     }
 
     private boolean hasSameMatches(PacketSet packets) {
-        for (int i = 0; i < Math.max(packets.words(), expected.length); i++) {
-            if ((packets.word(i) & matching(i)) != (i < expected.length ? expected[i] : 0)) {
+        for (int i = 0; i < Math.max(packets.words(), recordedMatches.length); i++) {
+            if ((packets.word(i) & matching(i))
+                    != (i < recordedMatches.length ? recordedMatches[i] : 0)) {
                 return false;
             }
         }
@@ -113,10 +117,11 @@ final class PacketQuery {
     /// Returns false if the predicate cannot be evaluated.
     private synchronized boolean test(int word, long present) {
         var updated = Arrays.copyOf(masks, Math.max(masks.length, 2 * word + 2));
-        if (broader != null
-                && ((present & ~broader.tested(word)) == 0 || broader.test(word, present))) {
+        if (coveringQuery != null
+                && ((present & ~coveringQuery.tested(word)) == 0
+                        || coveringQuery.test(word, present))) {
             // In this order, a concurrent test can only add packets to the second mask.
-            updated[2 * word] |= broader.tested(word) & ~broader.matching(word);
+            updated[2 * word] |= coveringQuery.tested(word) & ~coveringQuery.matching(word);
         }
         long untested = present & ~updated[2 * word];
         long matching = untested == 0 ? 0 : matches.matching(word, untested);

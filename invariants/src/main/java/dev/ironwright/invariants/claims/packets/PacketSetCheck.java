@@ -30,22 +30,22 @@ final class PacketSetCheck extends PacketCheck {
     private static final int MAX_BY_SET = 1 << 22;
 
     private final PacketClaim claim;
-    private final ObservedPart set;
+    private final ObservedPart packetsPart;
     private final boolean quantifiesOverPackets;
     private final boolean cachesSearches;
     private final PacketFilters filters;
     private final SearchCache bySearches;
     private final TupleMap bySet;
 
-    /// @param set the part that the `Packets` component observes
+    /// @param packetsPart the part that the `Packets` component observes
     PacketSetCheck(
             Tables tables,
             @Nullable ObservedPart subject,
-            ObservedPart set,
+            ObservedPart packetsPart,
             PacketClaim claim,
             CacheSettings settings) {
         super(tables, subject);
-        this.set = set;
+        this.packetsPart = packetsPart;
         this.claim = claim;
         cachesSearches = settings.uses(ClaimCache.PACKET_SEARCHES);
         quantifiesOverPackets = !claim.packetPositions().isEmpty();
@@ -90,7 +90,7 @@ final class PacketSetCheck extends PacketCheck {
             }
             return HOLDS;
         }
-        var all = (Packets<?>) set.valueIn(state.state(), state.state(), tables);
+        var all = (Packets<?>) packetsPart.valueIn(state.state(), state.state(), tables);
         var value = subject == null ? null : subject.value(row);
         var inFlight = state.packets(tables);
         synchronized (this) {
@@ -106,9 +106,9 @@ final class PacketSetCheck extends PacketCheck {
                 var _ = bySearches.put(row, packetNumber, Optional.empty(), HOLDS);
                 return SearchCache.READS_ALL;
             }
-            var searched = new SearchedPackets(tables, filters, all, value);
-            result = claim.holds(value, packet, searched.packets()) ? HOLDS : VIOLATED;
-            var queries = searched.finish(inFlight);
+            var recordingList = new SearchedPackets(tables, filters, all, value);
+            result = claim.holds(value, packet, recordingList.packets()) ? HOLDS : VIOLATED;
+            var queries = recordingList.finish(inFlight);
             boolean holdsForEverySet = result == HOLDS && queries.filter(List::isEmpty).isPresent();
             var _ =
                     holdsForEverySet && recordPass(row, packetNumber)
@@ -118,7 +118,7 @@ final class PacketSetCheck extends PacketCheck {
     }
 
     private int resultForSet(int row, int packetNumber, Arrival state) {
-        int view = set.view(state.state(), state.state());
+        int view = packetsPart.view(state.state(), state.state());
         var key = new TupleMap.Key(3);
         key.add(row);
         key.add(packetNumber);
@@ -127,7 +127,7 @@ final class PacketSetCheck extends PacketCheck {
         if (result != PairMap.ABSENT) {
             return result;
         }
-        var all = (Packets<?>) set.value(view);
+        var all = (Packets<?>) packetsPart.value(view);
         var value = subject == null ? null : subject.value(row);
         synchronized (this) {
             result = bySet.get(key);

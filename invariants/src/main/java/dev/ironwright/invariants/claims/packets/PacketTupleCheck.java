@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// Checks the claims that quantify over one packet and at most one other part of the state, which
-/// may be a second packet.
+/// Checks the claims that quantify over one packet and at most one other part of the state,
+/// which may be a second packet.
 final class PacketTupleCheck extends PacketCheck {
 
     private static final int HOLDS = 0;

@@ -12,13 +12,13 @@ import java.util.Optional;
 
 /// Caches the results of model code that takes a `Packets` component, for a pair of ids that
 /// identifies its other inputs. A result stays valid for every set of packets in which the
-/// searches of its evaluation have the same answers. Reads take no lock.
+/// searches of its evaluation have the same results. Reads take no lock.
 final class SearchCache {
 
     /// The result of [#get] if the code reads the entire set, so that nothing is cached.
     static final int READS_ALL = -2;
 
-    /// The number of results with different answers that are cached for a pair.
+    /// The number of results with different search results that are cached for a pair.
     private static final int MAX_RESULTS = 4;
 
     /// The number of results at which the cache is cleared, if the heap is large enough.
@@ -43,8 +43,9 @@ final class SearchCache {
         volatile Result[] results = {};
         volatile boolean readsAll;
 
-        /// The value that was found last, followed by a sufficient condition for it: for each word
-        /// of packets, those that may be present, those that matter, and which of these are.
+        /// The value that was found last, followed by a sufficient condition for it: for each
+        /// word of packets, those that may be present, those that matter, and which of these
+        /// are.
         volatile long[] summary = NO_SUMMARY;
     }
 

@@ -41,11 +41,11 @@ public final class SearchMemo {
 
     /// Consecutive states differ in few channels, so reloading a set is cheap.
     @SuppressWarnings("ThreadLocalUsage")
-    private final ThreadLocal<PacketSet> loaded = ThreadLocal.withInitial(PacketSet::new);
+    private final ThreadLocal<PacketSet> threadPackets = ThreadLocal.withInitial(PacketSet::new);
 
-    /// @param owner the claim to report if a search hangs
+    /// @param claimType the claim to report if a search hangs
     public SearchMemo(
-            Tables tables, ClaimType owner, List<ObservedPart> parts, CacheSettings settings) {
+            Tables tables, ClaimType claimType, List<ObservedPart> parts, CacheSettings settings) {
         this.tables = tables;
 
         this.parts = parts;
@@ -59,7 +59,7 @@ public final class SearchMemo {
                 supported
                         ? new PacketFilters(
                                 tables,
-                                owner,
+                                claimType,
                                 packetsOf(parts.get(setIndex)).orElseThrow().reader().type())
                         : null;
         cache = new SearchCache(tables.optimizations());
@@ -89,7 +89,7 @@ public final class SearchMemo {
         int firstId = otherParts.isEmpty() ? 0 : otherParts.getFirst().view(before, state);
         int secondId = otherParts.size() < 2 ? 0 : otherParts.getLast().view(before, state);
 
-        var inFlight = loaded.get();
+        var inFlight = threadPackets.get();
         tables.packetBits().load(state, inFlight);
         hitRate.countLookup();
         int cached = cache.get(firstId, secondId, inFlight);
@@ -118,18 +118,18 @@ public final class SearchMemo {
 
         assert setIndex >= 0 : "the code has no single Packets component";
         var first = parts.size() < 2 ? null : values.get(setIndex == 0 ? 1 : 0).getFirst();
-        var searched =
+        var recordingList =
                 new SearchedPackets(
                         tables,
                         Objects.requireNonNull(filters),
                         (Packets<?>) values.get(setIndex).getFirst(),
                         first);
         var observed = new ArrayList<>(values);
-        observed.set(setIndex, List.of(searched.packets()));
+        observed.set(setIndex, List.of(recordingList.packets()));
         var value = code.apply(observed);
         // A value that contains the observed list reads all of it here, and is then computed again.
         var _ = Objects.hashCode(value);
-        var queries = searched.finish(inFlight);
+        var queries = recordingList.finish(inFlight);
         int result = id.applyAsInt(queries.isPresent() ? value : code.apply(values));
         var _ = cache.put(firstId, secondId, queries, result);
         return result;

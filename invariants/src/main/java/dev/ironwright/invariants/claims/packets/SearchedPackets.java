@@ -22,11 +22,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The list of a `Packets` component during one evaluation, which records how the claim reads it.
+/// The list of a `Packets` component during one evaluation, which records how the claim reads
+/// it.
 ///
 /// `contains`, `isEmpty`, and streams that start with `filter` or end with a match operation
-/// become [PacketQuery]s, provided that their functions capture only immutable values. Any other
-/// access reads the entire list.
+/// become [PacketQuery]s, provided that their functions capture only immutable values. Any
+/// other access reads the entire list.
 final class SearchedPackets extends AbstractList<Packet<?>> implements RecordingList, RandomAccess {
 
     /// The result of a stream stage for a packet that an earlier filter has removed.
@@ -41,7 +42,8 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements Recording
     private List<PacketQuery> queries = new ArrayList<>();
     private boolean finished;
 
-    /// True if the claim has read the entire list, or a retained function has accessed it at all.
+    /// True if the claim has read the entire list, or a retained function has accessed it at
+    /// all.
     private volatile boolean readEntirely;
 
     /// @param input another input of the evaluation, which is known to be immutable
@@ -57,8 +59,8 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements Recording
         return new Packets(this);
     }
 
-    /// Ends the evaluation, and returns the queries on which it depended, or empty if it depended
-    /// on the entire list.
+    /// Ends the evaluation, and returns the queries on which it depended, or empty if it
+    /// depended on the entire list.
     ///
     /// @param inFlight all packets of the state
     Optional<List<PacketQuery>> finish(PacketSet inFlight) {
@@ -80,7 +82,7 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements Recording
     }
 
     private void recordQuery(
-            Predicate<Packet<?>> matches, PacketQuery broader, boolean needsAllMatches) {
+            Predicate<Packet<?>> matches, PacketQuery coveringQuery, boolean needsAllMatches) {
         // On an ordered network, equal sets of packets can be listed in different orders.
         if (finished || needsAllMatches && tables.instance().setup().network().ordered()) {
             readEntirely = true;
@@ -88,7 +90,7 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements Recording
             queries.add(
                     new PacketQuery(
                             (word, candidates) -> matching(matches, word, candidates),
-                            broader,
+                            coveringQuery,
                             needsAllMatches));
         }
     }
@@ -117,13 +119,13 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements Recording
     }
 
     @Override
-    public boolean contains(@Nullable Object wanted) {
-        if (wanted != null && immutability.isImmutable(wanted)) {
-            recordQuery(wanted::equals, filters.allOfType(), false);
+    public boolean contains(@Nullable Object expected) {
+        if (expected != null && immutability.isImmutable(expected)) {
+            recordQuery(expected::equals, filters.allOfType(), false);
         } else {
             readEntirely = true;
         }
-        return packets.contains(wanted);
+        return packets.contains(expected);
     }
 
     @Override
@@ -146,22 +148,23 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements Recording
 
         private final boolean filtered;
 
-        /// A shared query that includes the remaining packets; null before the first operation.
-        private final @Nullable PacketQuery broader;
+        /// A shared query that includes the remaining packets; null before the first
+        /// operation.
+        private final @Nullable PacketQuery coveringQuery;
 
         Stage(
                 Stream<?> stream,
                 Function<Packet<?>, @Nullable Object> element,
                 boolean filtered,
-                @Nullable PacketQuery broader) {
-            this.broader = broader;
+                @Nullable PacketQuery coveringQuery) {
+            this.coveringQuery = coveringQuery;
             this.stream = stream;
             this.element = element;
             this.filtered = filtered;
         }
 
-        private PacketQuery broader() {
-            return broader == null ? filters.allOfType() : broader;
+        private PacketQuery coveringQuery() {
+            return coveringQuery == null ? filters.allOfType() : coveringQuery;
         }
 
         Stream<?> proxy() {
@@ -186,12 +189,18 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements Recording
                                     stream.filter(test),
                                     followedBy(it -> test.test(it) ? it : REMOVED),
                                     true,
-                                    broader == null ? filters.queryCovering(test) : broader)
+                                    coveringQuery == null
+                                            ? filters.queryCovering(test)
+                                            : coveringQuery)
                             .proxy();
                 }
                 case "map" -> {
                     var mapper = (Function<Object, Object>) Objects.requireNonNull(function);
-                    return new Stage(stream.map(mapper), followedBy(mapper), filtered, broader())
+                    return new Stage(
+                                    stream.map(mapper),
+                                    followedBy(mapper),
+                                    filtered,
+                                    coveringQuery())
                             .proxy();
                 }
                 case "anyMatch", "noneMatch" ->
@@ -221,16 +230,16 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements Recording
         }
 
         @SuppressWarnings("ReferenceEquality")
-        private void recordMatchQuery(Predicate<Object> test, boolean wanted) {
-            var matching = followedBy(it -> test.test(it) == wanted ? it : REMOVED);
-            recordQuery(packet -> matching.apply(packet) != REMOVED, broader(), false);
+        private void recordMatchQuery(Predicate<Object> test, boolean expected) {
+            var matching = followedBy(it -> test.test(it) == expected ? it : REMOVED);
+            recordQuery(packet -> matching.apply(packet) != REMOVED, coveringQuery(), false);
         }
 
         @SuppressWarnings("ReferenceEquality")
         private void recordRemainingPackets() {
             if (filtered) {
                 var remaining = element;
-                recordQuery(packet -> remaining.apply(packet) != REMOVED, broader(), true);
+                recordQuery(packet -> remaining.apply(packet) != REMOVED, coveringQuery(), true);
             } else {
                 readEntirely = true;
             }

@@ -12,8 +12,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// Creates one abstraction function for each refinement, and the [ObservedParts] through which
-/// claims read abstract states.
+/// Creates one abstraction function for each refinement, and the [ObservedParts] through
+/// which claims read abstract states.
 public final class Abstractions {
 
     private final Tables tables;
@@ -43,12 +43,14 @@ public final class Abstractions {
         return settings;
     }
 
-    /// Returns the functions and parts for audits, which share no cache or counter with these.
+    /// Returns the functions and parts for audits, which share no cache or counter with
+    /// these.
     public Abstractions uncached() {
         return uncached.get();
     }
 
-    /// Avoids `computeIfAbsent`, because one refinement can read the abstract state of another.
+    /// Avoids `computeIfAbsent`, because one refinement can read the abstract state of
+    /// another.
     public CachedAbstraction of(ClaimType refinement) {
         synchronized (tables) {
             var abstraction = byRefinement.get(refinement.record());

@@ -45,7 +45,7 @@ final class CachedAbstraction implements Abstraction {
     private final ClaimEvaluator evaluator;
     private final List<ObservedPart> parts = new ArrayList<>();
     private final List<Integer> stateComponents;
-    private final PairMap folds = new PairMap();
+    private final PairMap pairIds = new PairMap();
     private final TupleMap idsByInputs;
     private final SearchMemo searchMemo;
     private final boolean readsChannels;
@@ -101,11 +101,11 @@ final class CachedAbstraction implements Abstraction {
 
     /// Returns an id for the abstraction's inputs in a state.
     int view(int[] state) {
-        int folded = 0;
+        int prefixId = 0;
         for (var part : parts) {
-            folded = fold(folded, part.view(state, state));
+            prefixId = internPair(prefixId, part.view(state, state));
         }
-        return folded;
+        return prefixId;
     }
 
     @Override
@@ -178,16 +178,16 @@ final class CachedAbstraction implements Abstraction {
         return id;
     }
 
-    private int fold(int folded, int view) {
-        int next = folds.get(folded, view);
+    private int internPair(int prefixId, int view) {
+        int next = pairIds.get(prefixId, view);
         if (next != PairMap.ABSENT) {
             return next;
         }
         synchronized (tables) {
-            next = folds.get(folded, view);
+            next = pairIds.get(prefixId, view);
             if (next == PairMap.ABSENT) {
-                next = folds.size() + 1;
-                folds.put(folded, view, next);
+                next = pairIds.size() + 1;
+                pairIds.put(prefixId, view, next);
             }
             return next;
         }
@@ -201,14 +201,15 @@ final class CachedAbstraction implements Abstraction {
     private Object evaluate(List<List<?>> tuple) {
         var value = callAbstraction(evaluator.instantiateOnlyTuple(tuple));
         if (CacheAudit.ENABLED) {
-            evaluator.logEvaluation(tuple, again -> callAbstraction(again).equals(value));
+            evaluator.logEvaluation(
+                    tuple, repeatedClaim -> callAbstraction(repeatedClaim).equals(value));
         }
         return value;
     }
 
     private Object callAbstraction(Claim claim) {
         var refinement = (Refinement<?>) claim;
-        return evaluator.answer(
+        return evaluator.invoke(
                 refinement,
                 "abstraction",
                 () ->

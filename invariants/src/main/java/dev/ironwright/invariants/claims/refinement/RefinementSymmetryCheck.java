@@ -19,9 +19,10 @@ import java.util.function.Consumer;
 
 /// Verifies that a refinement respects the model's declared symmetry.
 ///
-/// An abstract state cannot always be permuted directly: it may be a list indexed by host. This
-/// class therefore permutes protocol states. States with equal abstractions must still have
-/// equal abstractions afterwards, and a step must be allowed exactly if its permutation is.
+/// An abstract state cannot always be permuted directly: it may be a list indexed by host.
+/// This class therefore permutes protocol states. States with equal abstractions must still
+/// have equal abstractions afterwards, and a step must be allowed exactly if its permutation
+/// is.
 
 final class RefinementSymmetryCheck implements Runnable {
 
@@ -106,7 +107,7 @@ final class RefinementSymmetryCheck implements Runnable {
             } catch (MistakeException e) {
                 throw e.mistake().kind() == Mistake.Kind.NOT_SYMMETRIC
                         ? e
-                        : differs(
+                        : asymmetryError(
                                 "the abstraction function fails when interchangeable"
                                         + " hosts or values are swapped",
                                 exchange,
@@ -126,7 +127,7 @@ final class RefinementSymmetryCheck implements Runnable {
                                 .value(other)
                                 .equals(exchange.images().of(abstraction.value(abstractState)));
         if (earlierImage != null && earlierImage != other || !permutesConsistently) {
-            throw differs(
+            throw asymmetryError(
                     "the abstraction function gives inconsistent results when"
                             + " interchangeable hosts or values are swapped",
                     exchange,
@@ -139,7 +140,7 @@ final class RefinementSymmetryCheck implements Runnable {
         for (var exchange : exchanges) {
             var image = image(state, exchange);
             if (refinement.mapsToInitial(state) != refinement.mapsToInitial(image)) {
-                throw differs(
+                throw asymmetryError(
                         "swapping interchangeable hosts or values changes whether the"
                                 + " specification allows an initial state",
                         exchange,
@@ -155,7 +156,7 @@ final class RefinementSymmetryCheck implements Runnable {
             var before = image(step.before, exchange);
             var after = image(step.after, exchange);
             if (refinement.allows(before, after) != allowed) {
-                throw differs(
+                throw asymmetryError(
                         "swapping interchangeable hosts or values changes whether the"
                                 + " specification allows a step",
                         exchange,
@@ -165,7 +166,8 @@ final class RefinementSymmetryCheck implements Runnable {
         }
     }
 
-    private MistakeException differs(String rule, Exchange exchange, String one, String image) {
+    private MistakeException asymmetryError(
+            String rule, Exchange exchange, String one, String image) {
         var name = tables.instance().model().type();
         return AsymmetryMistake.differs(name, rule, exchange.words(), one, image);
     }

@@ -35,8 +35,8 @@ import java.util.function.Supplier;
 /// Checks protocol steps against the specification of one refinement.
 ///
 /// A step is allowed if it leaves the abstract state unchanged, or if the specification can
-/// make the same change within [Refinement#steps] steps. Results are cached by pair of abstract
-/// states.
+/// make the same change within [Refinement#steps] steps. Results are cached by pair of
+/// abstract states.
 public final class RefinementTable {
 
     private static final int HOLDS = 0;
@@ -57,7 +57,7 @@ public final class RefinementTable {
     /// The uncached table with which results are compared. Created on the first audit.
     private final Supplier<RefinementTable> reference;
 
-    private final PairMap verdicts = new PairMap();
+    private final PairMap stepResults = new PairMap();
     private final Map<Object, Map<Object, Action<?>>> successors = new HashMap<>();
     private @Nullable Stepper specification;
     private Consumer<int[]> onInitialState = _ -> {};
@@ -73,7 +73,7 @@ public final class RefinementTable {
     }
 
     public long evaluations() {
-        return verdicts.size() + abstraction.evaluations();
+        return stepResults.size() + abstraction.evaluations();
     }
 
     /// Instantiates the refinement's record with the values of a state.
@@ -191,20 +191,20 @@ public final class RefinementTable {
                         .isPresent();
             }
         }
-        int cached = verdicts.get(from, to);
+        int cached = stepResults.get(from, to);
         return (cached == PairMap.ABSENT ? checkAndCache(from, to, before, after, decoder) : cached)
                 == HOLDS;
     }
 
     private int checkAndCache(int from, int to, int[] before, int[] after, SlotValues decoder) {
         synchronized (tables) {
-            int cached = verdicts.get(from, to);
+            int cached = stepResults.get(from, to);
             if (cached == PairMap.ABSENT) {
                 var claim = abstraction.refinement(before, decoder);
                 var shortestPath =
                         shortestPath(abstraction.value(from), abstraction.value(to), claim);
                 cached = shortestPath.isPresent() ? HOLDS : VIOLATED;
-                verdicts.put(from, to, cached);
+                stepResults.put(from, to, cached);
                 onStepChecked.accept(before.clone(), after.clone());
             }
             return cached;
@@ -235,9 +235,9 @@ public final class RefinementTable {
     }
 
     private static List<Action<?>> append(List<Action<?>> prefix, Action<?> action) {
-        var longer = new ArrayList<>(prefix);
-        longer.add(action);
-        return List.copyOf(longer);
+        var extended = new ArrayList<>(prefix);
+        extended.add(action);
+        return List.copyOf(extended);
     }
 
     private Map<Object, Action<?>> successors(Object abstractState, Refinement<?> claim) {
