@@ -226,12 +226,13 @@ public final class ProtocolCheck {
     }
 
     private Instance instance(Loaded loaded) {
-        var all = new LinkedHashMap<String, String>();
-        loaded.variant().ifPresent(it -> all.putAll(it.settings()));
-        all.putAll(settings);
-        var whole = object.map(it -> ProtocolClass.configured(loaded, it)).orElseGet(loaded::model);
-        var model = properties.isEmpty() ? whole : whole.claiming(properties);
-        return model.within(all, network);
+        var allSettings = new LinkedHashMap<String, String>();
+        loaded.variant().ifPresent(it -> allSettings.putAll(it.settings()));
+        allSettings.putAll(settings);
+        var fullModel =
+                object.map(it -> ProtocolClass.configured(loaded, it)).orElseGet(loaded::model);
+        var model = properties.isEmpty() ? fullModel : fullModel.claiming(properties);
+        return model.within(allSettings, network);
     }
 
     private static Report check(Instance instance, Plan plan) {

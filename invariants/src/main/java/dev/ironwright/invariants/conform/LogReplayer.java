@@ -214,11 +214,11 @@ public final class LogReplayer {
     }
 
     private RecentSteps recent(Optional<ReplayedStep> more) {
-        var all = new ArrayList<>(recentSteps);
-        more.ifPresent(all::add);
+        var retained = new ArrayList<>(recentSteps);
+        more.ifPresent(retained::add);
         var logged = logs.stream().map(log -> log.host).collect(toImmutableSet());
         return new RecentSteps(
-                knownHosts, logged, oldestState.copy(), all, steps - recentSteps.size());
+                knownHosts, logged, oldestState.copy(), retained, steps - recentSteps.size());
     }
 
     private void addLog(StepFile file) throws IOException {
@@ -284,14 +284,14 @@ public final class LogReplayer {
     /// Reads the next line of each log that had reached its end, and returns whether any has
     /// one.
     private boolean readNewLines() throws IOException {
-        boolean more = false;
+        boolean foundLine = false;
         for (var log : logs) {
             if (log.file.line() == null) {
                 log.file.advance();
-                more |= log.file.line() != null;
+                foundLine |= log.file.line() != null;
             }
         }
-        return more;
+        return foundLine;
     }
 
     private Stream<HostLog> logsWithPendingLine() {

@@ -84,10 +84,10 @@ public final class RecentSteps {
         var states = new ArrayList<>(initialState.states());
         var first = state(states, receivedButNotSent(stepNumbers));
         var transitions = new ArrayList<Transition>();
-        int done = 0;
+        int applied = 0;
         for (int number : stepNumbers) {
-            steps.subList(done, number).forEach(each -> states.set(each.host, each.next));
-            done = number;
+            steps.subList(applied, number).forEach(each -> states.set(each.host, each.next));
+            applied = number;
             transitions.add(new Transition(step(number), state(states, List.of())));
         }
         return new Trace(first, transitions);

@@ -284,11 +284,11 @@ final class StepReader {
     private Inbox<?> inbox(ReadInbox action, int host, List<Packet<?>> all) {
         var type =
                 instance.model().action(action.getClass().getSimpleName()).orElseThrow().message();
-        var read =
+        var readable =
                 all.stream()
                         .filter(packet -> type.orElseThrow().isInstance(packet.message()))
                         .filter(packet -> action.reads(Objects.requireNonNull(packet.message())))
                         .toList();
-        return new Inbox(instance.hosts().get(host), (List) read);
+        return new Inbox(instance.hosts().get(host), (List) readable);
     }
 }

@@ -65,9 +65,9 @@ final class SlotHashes {
                     differences.add(hash(remainder) - hash);
                 });
         var valueHash = new ValueHash(hash, parts.build(), differences.build());
-        var all = id < hashes.length ? hashes : Arrays.copyOf(hashes, 2 * id + 1);
-        all[id] = valueHash;
-        hashes = all;
+        var table = id < hashes.length ? hashes : Arrays.copyOf(hashes, 2 * id + 1);
+        table[id] = valueHash;
+        hashes = table;
         return valueHash;
     }
 
@@ -118,27 +118,27 @@ final class SlotHashes {
             return Map.of(type.getSimpleName(), "");
         }
         var values = Arrays.stream(components).map(each -> Records.get(each, value)).toList();
-        var all = new HashMap<String, Object>();
+        var remainders = new HashMap<String, Object>();
         for (int i = 0; i < components.length; i++) {
             var remainder = new ArrayList<>(values);
             remainder.remove(i);
             var name = type.getSimpleName() + "." + components[i].getName();
-            all.put(name, Map.of(name, remainder));
+            remainders.put(name, Map.of(name, remainder));
         }
-        return all;
+        return remainders;
     }
 
     /// Maps each message type in a channel to the channel's remaining packets. The result
     /// hashes like a channel that really has only those packets.
     private static Map<String, Object> withoutTypes(List<?> packets) {
-        var all = new HashMap<String, Object>();
+        var remainders = new HashMap<String, Object>();
         for (var packet : packets) {
             var type = typeOf(packet);
-            all.computeIfAbsent(
+            remainders.computeIfAbsent(
                     type.getSimpleName() + " packets",
                     _ -> packets.stream().filter(it -> typeOf(it) != type).toList());
         }
-        return all;
+        return remainders;
     }
 
     private static Class<?> typeOf(Object packet) {

@@ -47,9 +47,9 @@ public final class StateCountFactors {
     }
 
     private SlotHashes hashesOf(int slot) {
-        var known = slots.get(slot);
-        if (known != null) {
-            return known;
+        var cached = slots.get(slot);
+        if (cached != null) {
+            return cached;
         }
         slots.compareAndSet(slot, null, new SlotHashes(tables, slot, this::indexOf));
         return slots.get(slot);
@@ -59,9 +59,9 @@ public final class StateCountFactors {
     /// states did not contain it, so its sketch starts as a copy of the overall sketch.
     private int indexOf(String part) {
         synchronized (partIndices) {
-            var known = partIndices.get(part);
-            if (known != null) {
-                return known;
+            var cached = partIndices.get(part);
+            if (cached != null) {
+                return cached;
             }
             var sketch = new HyperLogLog();
             sketch.addAll(allStates);

@@ -111,7 +111,7 @@ public final class UnboundedFields {
     private List<String> growingFields(int steps) {
         long bounds = size(tables.instance().bounds());
         int phases = steps * PHASES / STEPS;
-        var all =
+        var growing =
                 grewInPhase.entrySet().stream()
                         .filter(each ->
                                 phases > PHASES / 2
@@ -119,8 +119,8 @@ public final class UnboundedFields {
                         .filter(each -> grewInEveryPhase(each.getValue(), phases))
                         .map(Map.Entry::getKey)
                         .toList();
-        var fields = all.stream().filter(name -> !name.endsWith(PACKETS)).toList();
-        return fields.isEmpty() ? all : fields;
+        var fields = growing.stream().filter(name -> !name.endsWith(PACKETS)).toList();
+        return fields.isEmpty() ? growing : fields;
     }
 
     private static boolean grewInEveryPhase(boolean[] grewInPhase, int phases) {

@@ -58,11 +58,11 @@ public final class ChainProgress {
     ///
     /// @throws MistakeException if a chain is malformed
     public List<ChainHistory> along(List<GlobalState> states) {
-        var all = states.stream().map(values::idsOf).toList();
+        var vectors = states.stream().map(values::idsOf).toList();
         var histories = new ArrayList<ChainHistory>();
         for (var type : chains) {
             for (var tuple : new FixedTuples(tables).of(type, ChainRanks::new)) {
-                histories.add(history(tuple, all));
+                histories.add(history(tuple, vectors));
             }
         }
         return histories;

@@ -116,11 +116,11 @@ final class FairComponents {
                 starved.set(condition);
             }
         }
-        var rest =
+        var remaining =
                 Arrays.stream(members, from, to)
                         .filter(state -> !enables(state, starved))
                         .toArray();
-        addGroup(rest);
+        addGroup(remaining);
     }
 
     private boolean enables(int state, BitSet wanted) {

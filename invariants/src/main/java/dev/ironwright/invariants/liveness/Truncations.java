@@ -51,11 +51,12 @@ final class Truncations {
     Truncations(Tables tables) {
         this.tables = tables;
         instance = tables.instance();
-        var all = instance.model().limits();
+        var stepConstraints = instance.model().limits();
         assumed =
                 new StepRunner(
-                        instance, all.stream().filter(it -> isAssumed(it.record())).toList());
-        limits = all.stream().filter(it -> !isAssumed(it.record())).toList();
+                        instance,
+                        stepConstraints.stream().filter(it -> isAssumed(it.record())).toList());
+        limits = stepConstraints.stream().filter(it -> !isAssumed(it.record())).toList();
         var clocks = instance.setup().faults().clocks();
         lastTick =
                 clocks.isEmpty() || AssumedBound.reasonForLastTick(instance.setup()).isPresent()

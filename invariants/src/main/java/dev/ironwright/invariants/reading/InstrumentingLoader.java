@@ -65,9 +65,9 @@ final class InstrumentingLoader extends ClassLoader {
     }
 
     private static Map<String, Field> fields(Class<?> record) {
-        var all = new HashMap<String, Field>();
-        ReadRecorder.fieldsOf(record).forEach(field -> all.put(field.getName(), field));
-        return all;
+        var byName = new HashMap<String, Field>();
+        ReadRecorder.fieldsOf(record).forEach(field -> byName.put(field.getName(), field));
+        return byName;
     }
 
     /// Returns the instrumented copy of a class of the model.

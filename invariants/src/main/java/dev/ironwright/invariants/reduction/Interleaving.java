@@ -122,16 +122,16 @@ public final class Interleaving {
         for (int index = 0; index < events.size(); index++) {
             remaining.add(index);
         }
-        var done = new HashSet<Integer>();
+        var emitted = new HashSet<Integer>();
         var order = new ArrayList<IoEvent>();
         while (!remaining.isEmpty()) {
             var ready =
                     remaining.stream()
-                            .filter(index -> done.containsAll(prerequisites.get(index)))
+                            .filter(index -> emitted.containsAll(prerequisites.get(index)))
                             .toList();
             var next = ready.get(random.nextInt(ready.size()));
             remaining.remove((Object) next);
-            done.add(next);
+            emitted.add(next);
             order.add(events.get(next));
         }
         return order;

@@ -49,15 +49,15 @@ public final class ReductionReplay {
     private static List<AtomicStep> withSilentSteps(
             Map<String, List<Trace.Transition>> stepsByHost, List<AtomicStep> steps) {
         var lastStepOfHost = new HashMap<String, Integer>();
-        var all = new ArrayList<AtomicStep>();
+        var merged = new ArrayList<AtomicStep>();
         for (var step : steps) {
-            addSilentSteps(step.host(), lastStepOfHost, step.step() - 1, all);
-            all.add(step);
+            addSilentSteps(step.host(), lastStepOfHost, step.step() - 1, merged);
+            merged.add(step);
             lastStepOfHost.put(step.host(), step.step());
         }
-        stepsByHost.forEach(
-                (host, hostSteps) -> addSilentSteps(host, lastStepOfHost, hostSteps.size(), all));
-        return all;
+        stepsByHost.forEach((host, hostSteps) ->
+                addSilentSteps(host, lastStepOfHost, hostSteps.size(), merged));
+        return merged;
     }
 
     private static void addSilentSteps(
@@ -76,13 +76,13 @@ public final class ReductionReplay {
     }
 
     private static Map<String, List<Trace.Transition>> byHost(Trace trace) {
-        var all = new LinkedHashMap<String, List<Trace.Transition>>();
+        var grouped = new LinkedHashMap<String, List<Trace.Transition>>();
         for (var transition : trace.transitions()) {
             if (transition.step() instanceof Step.Taken stepsByHost) {
-                all.computeIfAbsent(stepsByHost.host().toString(), _ -> new ArrayList<>())
+                grouped.computeIfAbsent(stepsByHost.host().toString(), _ -> new ArrayList<>())
                         .add(transition);
             }
         }
-        return all;
+        return grouped;
     }
 }

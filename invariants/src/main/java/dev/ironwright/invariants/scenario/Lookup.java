@@ -123,16 +123,16 @@ final class Lookup {
 
     private Resolution resolve(String path) {
         var end = path.split("[.\\[]", 2)[0].length();
-        var at = resolveRoot(path.substring(0, end));
+        var resolved = resolveRoot(path.substring(0, end));
         var segments = PATH_SEGMENT.matcher(path).region(end, path.length());
-        while (segments.lookingAt() && at instanceof Resolution.Value(var value)) {
-            at =
+        while (segments.lookingAt() && resolved instanceof Resolution.Value(var value)) {
+            resolved =
                     segments.group(1) == null
                             ? element(unwrapped(value), segments.group(2))
                             : member(unwrapped(value), segments.group(1));
             segments.region(segments.end(), path.length());
         }
-        return at;
+        return resolved;
     }
 
     private Resolution resolveRoot(String name) {

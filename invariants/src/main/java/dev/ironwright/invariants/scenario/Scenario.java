@@ -157,8 +157,8 @@ public record Scenario(
     ///   variant
     /// @throws IllegalArgumentException when a setting is unknown, unreadable or out of range
     public Instance instance(Model loadedModel, Map<String, String> suggested) {
-        var all = new LinkedHashMap<>(suggested);
-        all.putAll(settings);
-        return loadedModel.within(all, network);
+        var merged = new LinkedHashMap<>(suggested);
+        merged.putAll(settings);
+        return loadedModel.within(merged, network);
     }
 }

@@ -151,7 +151,7 @@ public final class ScenarioReplayer {
         }
 
         private ReplayResult.Stop ambiguousStart(List<GlobalState> starts) {
-            var all = stepper.initial();
+            var initialStates = stepper.initial();
             var line =
                     scenario.lines().stream()
                             .filter(Line.Start.class::isInstance)
@@ -164,7 +164,7 @@ public final class ScenarioReplayer {
                             0,
                             line,
                             "%d of %d initial states match; select one with `start:` lines"
-                                    .formatted(starts.size(), all.size()),
+                                    .formatted(starts.size(), initialStates.size()),
                             new ScenarioWriter(instance).startsOf(starts));
         }
 
@@ -175,16 +175,16 @@ public final class ScenarioReplayer {
 
         /// Returns the questions after the line at which the replay stopped.
         private List<ReplayResult.Question> unreachedQuestions() {
-            var all = new ArrayList<ReplayResult.Question>();
+            var declared = new ArrayList<ReplayResult.Question>();
             int position = 0;
             for (var line : scenario.lines()) {
                 if (line instanceof Line.Play) {
                     position++;
                 } else if (line instanceof Line.Ask ask) {
-                    all.add(new ReplayResult.Question(position, ask, AnswerGrade.OPEN));
+                    declared.add(new ReplayResult.Question(position, ask, AnswerGrade.OPEN));
                 }
             }
-            return all.subList(questions.size(), all.size());
+            return declared.subList(questions.size(), declared.size());
         }
     }
 

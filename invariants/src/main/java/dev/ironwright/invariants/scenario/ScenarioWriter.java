@@ -78,17 +78,19 @@ final class ScenarioWriter {
 
     /// Returns all assertions that could distinguish an initial state from the others.
     private List<Assertion.OfState> assertions(GlobalState state) {
-        var all = new ArrayList<Assertion.OfState>();
-        state.hosts().forEach(at -> all.addAll(fields(at.id().toString(), at.state())));
-        state.shared().ifPresent(shared -> all.addAll(fields("shared", shared)));
+        var candidates = new ArrayList<Assertion.OfState>();
+        state.hosts().forEach(at -> candidates.addAll(fields(at.id().toString(), at.state())));
+        state.shared().ifPresent(shared -> candidates.addAll(fields("shared", shared)));
         state.network()
-                .forEach(packet -> all.add(new Assertion.InNetwork(PacketPattern.of(packet))));
+                .forEach(packet ->
+                        candidates.add(new Assertion.InNetwork(PacketPattern.of(packet))));
         stepper.initial().stream()
                 .flatMap(other -> other.network().stream())
                 .distinct()
                 .filter(packet -> !state.network().contains(packet))
-                .forEach(packet -> all.add(new Assertion.NotInNetwork(PacketPattern.of(packet))));
-        return all;
+                .forEach(packet ->
+                        candidates.add(new Assertion.NotInNetwork(PacketPattern.of(packet))));
+        return candidates;
     }
 
     private static List<Assertion.OfState> fields(String path, Object value) {
@@ -137,11 +139,11 @@ final class ScenarioWriter {
     }
 
     private static Map<String, String> allSettings(Instance instance) {
-        var all = new LinkedHashMap<String, String>();
+        var settings = new LinkedHashMap<String, String>();
         instance.model()
                 .bounds()
                 .values(instance.bounds())
-                .forEach((name, value) -> all.put(name, BoundsType.setting(value)));
-        return all;
+                .forEach((name, value) -> settings.put(name, BoundsType.setting(value)));
+        return settings;
     }
 }

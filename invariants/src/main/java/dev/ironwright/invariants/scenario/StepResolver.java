@@ -52,17 +52,17 @@ final class StepResolver {
         if (nameError.isPresent()) {
             return Choice.None.of(nameError.get());
         }
-        var all = stepper.successors(state);
-        var matching = all.stream().filter(each -> matches(move, each)).distinct().toList();
+        var enabled = stepper.successors(state);
+        var matching = enabled.stream().filter(each -> matches(move, each)).distinct().toList();
         if (matching.size() == 1) {
             return new Choice.One(matching.getFirst());
         }
         return matching.isEmpty()
-                ? new Choice.None(describeNoMatch(state, move), suggestions(move, all))
+                ? new Choice.None(describeNoMatch(state, move), suggestions(move, enabled))
                 : new Choice.None(
                         "the line matches %d steps, so it needs more detail"
                                 .formatted(matching.size()),
-                        format(matching, all));
+                        format(matching, enabled));
     }
 
     /// Returns the reasons why the steps that match a pattern are disabled.

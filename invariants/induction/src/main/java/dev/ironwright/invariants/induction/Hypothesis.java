@@ -96,10 +96,10 @@ final class Hypothesis {
 
     /// Returns the conditions that are assumed to be false before a step.
     List<Formula> excluded() {
-        var all = new ArrayList<>(problem.constraints());
-        singleKinds().forEach(kind -> all.add(problem.secondCopy(kind)));
-        all.addAll(invariants.values());
-        return all;
+        var conditions = new ArrayList<>(problem.constraints());
+        singleKinds().forEach(kind -> conditions.add(problem.secondCopy(kind)));
+        conditions.addAll(invariants.values());
+        return conditions;
     }
 
     /// Returns a simplified solution of a query under this hypothesis.

@@ -123,10 +123,10 @@ public record InductionReport(
     /// Returns the undecided claims, grouped by reason. A claim's actions are listed unless
     /// all of them are undecided.
     public Map<String, List<String>> undecided() {
-        var all = new LinkedHashMap<String, List<String>>();
+        var byReason = new LinkedHashMap<String, List<String>>();
         for (var each : initiation) {
             each.undecided()
-                    .ifPresent(why -> addUndecided(all, why, each.invariant() + " initially"));
+                    .ifPresent(why -> addUndecided(byReason, why, each.invariant() + " initially"));
         }
         var rows = new LinkedHashMap<String, List<String>>();
         for (var each : matrix) {
@@ -142,16 +142,16 @@ public record InductionReport(
                     matrix.stream().filter(each -> each.invariant().equals(claim)).count()
                             == actions.size();
             addUndecided(
-                    all,
+                    byReason,
                     row.substring(0, end),
                     forAllActions ? claim : claim + " after " + String.join(", ", actions));
         });
         for (var each : implications) {
             if (each.answer() instanceof InductionAnswer.Unknown(var why)) {
-                addUndecided(all, why, "whether the invariants imply " + each.property());
+                addUndecided(byReason, why, "whether the invariants imply " + each.property());
             }
         }
-        return all;
+        return byReason;
     }
 
     private static void addUndecided(Map<String, List<String>> all, String why, String subject) {
@@ -160,17 +160,17 @@ public record InductionReport(
 
     /// Returns the names of the claims that have a counterexample.
     public Set<String> broken() {
-        var all = new TreeSet<String>();
+        var names = new TreeSet<String>();
         initiation.stream()
                 .filter(each -> each.failure().isPresent())
-                .forEach(each -> all.add(each.invariant()));
+                .forEach(each -> names.add(each.invariant()));
         matrix.stream()
                 .filter(each -> each.answer() instanceof InductionAnswer.Broken)
-                .forEach(each -> all.add(each.invariant()));
+                .forEach(each -> names.add(each.invariant()));
         implications.stream()
                 .filter(each -> each.answer() instanceof InductionAnswer.Broken)
-                .forEach(each -> all.add(each.property()));
-        return all;
+                .forEach(each -> names.add(each.property()));
+        return names;
     }
 
     /// The verdict in reports: `inductive`, `not-inductive` or `unknown`.

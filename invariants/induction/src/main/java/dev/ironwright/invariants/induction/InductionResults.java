@@ -57,11 +57,13 @@ final class InductionResults {
         var actions = TransitionSet.actions(instance);
         var rows = new LinkedHashSet<>(request.invariants());
         rows.add(InductionReport.TYPES);
-        var all = new ArrayList<ClaimObligation>();
+        var obligations = new ArrayList<ClaimObligation>();
         rows.forEach(row ->
-                actions.forEach(action -> all.add(new ClaimObligation(row, Optional.of(action)))));
-        request.properties().forEach(name -> all.add(new ClaimObligation(name, Optional.empty())));
-        return all;
+                actions.forEach(
+                        action -> obligations.add(new ClaimObligation(row, Optional.of(action)))));
+        request.properties()
+                .forEach(name -> obligations.add(new ClaimObligation(name, Optional.empty())));
+        return obligations;
     }
 
     synchronized void record(Initiation each) {

@@ -77,8 +77,8 @@ public final class AdviceText {
 
     private static String commandLineOptions(
             Map<String, String> settings, Map<String, String> options) {
-        var all = new CommandLineBuilder("").settings(settings).options(options);
-        return String.join(" ", all.words());
+        var command = new CommandLineBuilder("").settings(settings).options(options);
+        return String.join(" ", command.words());
     }
 
     /// Describes a state count, such as `988,874 states in 10.0 s, of an estimated 11.00 M`.

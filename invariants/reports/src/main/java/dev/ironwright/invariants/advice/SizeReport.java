@@ -52,13 +52,13 @@ public record SizeReport(
     public static SizeReport of(
             Instance instance, Plan plan, Control control, Progress.Listener listener) {
         var levels = new LevelTotals(listener);
-        var whole = Estimate.of(instance, plan, control, levels);
-        var growths = Growth.all(instance, whole, plan, control, listener);
-        var explored = StateCount.of(whole, levels.all()).expecting(growths);
-        var found = new SizeReport(whole, growths, List.of(), List.of(), explored);
+        var estimate = Estimate.of(instance, plan, control, levels);
+        var growths = Growth.all(instance, estimate, plan, control, listener);
+        var explored = StateCount.of(estimate, levels.all()).expecting(growths);
+        var found = new SizeReport(estimate, growths, List.of(), List.of(), explored);
         var advisor = new Advisor(instance, plan, control, listener, found);
         var advice = advisor.advise();
-        return new SizeReport(whole, growths, advice, advisor.obstacles(), explored);
+        return new SizeReport(estimate, growths, advice, advisor.obstacles(), explored);
     }
 
     /// Applies the best advice that needs no change to the model, if there is any.

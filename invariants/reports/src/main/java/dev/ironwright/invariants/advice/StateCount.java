@@ -138,8 +138,9 @@ public record StateCount(
         if (!complete) {
             return new Advice.Gain(ratioAtCommonDepth, false);
         }
-        double all = Double.isInfinite(before.states) ? before.census.distinct() : before.states;
-        return new Advice.Gain(Math.max(ratioAtCommonDepth, all / found), false);
+        double totalBefore =
+                Double.isInfinite(before.states) ? before.census.distinct() : before.states;
+        return new Advice.Gain(Math.max(ratioAtCommonDepth, totalBefore / found), false);
     }
 
     /// Returns the deepest level that both searches completed.

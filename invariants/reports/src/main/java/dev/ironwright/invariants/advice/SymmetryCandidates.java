@@ -27,19 +27,19 @@ final class SymmetryCandidates {
     /// Returns a candidate for each role with several hosts, and for each domain of an action
     /// parameter.
     static List<Candidate> of(Instance instance) {
-        var all = new LinkedHashMap<Setup.Symmetry, Candidate>();
+        var candidates = new LinkedHashMap<Setup.Symmetry, Candidate>();
         for (var role : instance.setup().roles()) {
             if (role.hosts() > 1) {
                 var name = role.state().getSimpleName();
                 var symmetry = new Setup.Symmetry.OfHosts(role.state());
-                add(all, symmetry, "the hosts of " + name, ".symmetric(" + name + ".class)");
+                add(candidates, symmetry, "the hosts of " + name, ".symmetric(" + name + ".class)");
             }
         }
         for (var action : instance.model().actions()) {
-            action.parameters().forEach(parameter -> addValues(all, parameter, instance));
+            action.parameters().forEach(parameter -> addValues(candidates, parameter, instance));
         }
         var declared = Set.copyOf(instance.setup().symmetries());
-        return all.values().stream().filter(it -> !declared.contains(it.symmetry)).toList();
+        return candidates.values().stream().filter(it -> !declared.contains(it.symmetry)).toList();
     }
 
     private static void add(

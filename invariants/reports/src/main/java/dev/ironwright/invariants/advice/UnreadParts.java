@@ -81,8 +81,8 @@ final class UnreadParts {
 
     private static List<String> unread(List<String> parts, Instance instance, Duration time) {
         try {
-            var all = new UnreadParts(instance, time);
-            return parts.stream().filter(all::isUnread).toList();
+            var analysis = new UnreadParts(instance, time);
+            return parts.stream().filter(analysis::isUnread).toList();
         } catch (MistakeException _) {
             return List.of(); // a check reports it
         }
@@ -93,7 +93,7 @@ final class UnreadParts {
     private List<GlobalState> walk(long walkDeadline) {
         var random = new SplittableRandom(1);
         var initial = stepper.initial();
-        var known = new HashSet<>();
+        var seenValues = new HashSet<>();
         var found = new ArrayList<GlobalState>();
         for (int walk = 0; walk < WALKS; walk++) {
             var state = initial.get(random.nextInt(initial.size()));
@@ -101,7 +101,7 @@ final class UnreadParts {
                 if (found.size() == MAX_STATES || System.nanoTime() - walkDeadline > 0) {
                     return found;
                 }
-                if (known.addAll(readableValues(state))) {
+                if (seenValues.addAll(readableValues(state))) {
                     found.add(state);
                 }
                 var next = stepper.successors(state);

@@ -58,10 +58,10 @@ public record Envelope(String source, String destination, Tree message) {
 
     /// Groups packets that differ only in their destination.
     public static List<Letter> letters(Collection<Tree> packets) {
-        var all = LinkedHashMultiset.<Envelope>create();
-        packets.forEach(packet -> of(packet).ifPresent(all::add));
+        var envelopes = LinkedHashMultiset.<Envelope>create();
+        packets.forEach(packet -> of(packet).ifPresent(envelopes::add));
         var destinations = LinkedHashMultimap.<Letter, String>create();
-        for (var each : all.entrySet()) {
+        for (var each : envelopes.entrySet()) {
             var envelope = each.getElement();
             var group = new Letter(envelope.source, List.of(), envelope.message, each.getCount());
             destinations.put(group, envelope.destination);

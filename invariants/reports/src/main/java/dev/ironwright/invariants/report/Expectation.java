@@ -54,11 +54,11 @@ public record Expectation(String label, Optional<String> property) {
 
     /// Rejects a claim name that the model does not declare, since it could never match.
     public void checkAgainst(Model model) {
-        var known = ModelWords.properties(model);
-        property.filter(name -> !known.contains(name))
+        var declared = ModelWords.properties(model);
+        property.filter(name -> !declared.contains(name))
                 .ifPresent(name -> {
                     throw OptionException.noSuchValue(
-                            "--expect", this.toString(), "one of " + known);
+                            "--expect", this.toString(), "one of " + declared);
                 });
     }
 

@@ -20,9 +20,9 @@ public final class FileChecksum {
 
     /// Inserts the checksum as a JSON member after the first occurrence of `beginning`.
     public static String inJson(String beginning, String text) {
-        int at = text.indexOf(beginning) + beginning.length();
+        int position = text.indexOf(beginning) + beginning.length();
         var sum = "\"ironwright-checksum\":\"" + ZEROS + "\",";
-        return fillIn(text.substring(0, at) + sum + text.substring(at));
+        return fillIn(text.substring(0, position) + sum + text.substring(position));
     }
 
     /// Appends the checksum as a `#` comment.

@@ -29,21 +29,21 @@ public record ModelBounds(Instance instance) {
 
     /// Returns every bound in force.
     public List<Bound> all() {
-        var all = new ArrayList<Bound>();
+        var bounds = new ArrayList<Bound>();
         instance.model().claims().stream()
                 .filter(claim -> claim.is(Constraint.class))
-                .forEach(claim -> all.add(bound(Kind.CONSTRAINT, claim.record())));
+                .forEach(claim -> bounds.add(bound(Kind.CONSTRAINT, claim.record())));
         instance.model()
                 .limits()
-                .forEach(limit -> all.add(bound(Kind.STEP_CONSTRAINT, limit.record())));
+                .forEach(limit -> bounds.add(bound(Kind.STEP_CONSTRAINT, limit.record())));
         if (instance.setup().faults().clocks().isPresent()) {
-            all.add(
+            bounds.add(
                     new Bound(
                             Kind.LAST_TICK,
                             LAST_TICK,
                             AssumedBound.reasonForLastTick(instance.setup())));
         }
-        return all;
+        return bounds;
     }
 
     private Bound bound(Kind kind, Class<?> type) {

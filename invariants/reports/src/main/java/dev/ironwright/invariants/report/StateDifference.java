@@ -35,11 +35,11 @@ public sealed interface StateDifference {
     }
 
     private static Map<String, Tree> variables(Snapshot state) {
-        var all = new LinkedHashMap<>(state.hosts());
-        state.shared().ifPresent(it -> all.put("shared", it));
-        state.ghost().ifPresent(it -> all.put("ghost", it));
-        state.environment().ifPresent(it -> all.put("environment", it));
-        return all;
+        var byName = new LinkedHashMap<>(state.hosts());
+        state.shared().ifPresent(it -> byName.put("shared", it));
+        state.ghost().ifPresent(it -> byName.put("ghost", it));
+        state.environment().ifPresent(it -> byName.put("environment", it));
+        return byName;
     }
 
     private static void collect(String parent, ValueDiff diff, List<StateDifference> changes) {

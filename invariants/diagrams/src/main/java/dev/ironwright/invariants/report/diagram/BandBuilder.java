@@ -99,12 +99,12 @@ final class BandBuilder {
     /// Returns the x coordinates of the vertical lines at the current height, plus the given
     /// ones.
     private List<Double> verticals(double... additional) {
-        var all = new ArrayList<Double>();
-        descents.forEach(descent -> all.add(descent.x()));
+        var positions = new ArrayList<Double>();
+        descents.forEach(descent -> positions.add(descent.x()));
         for (double x : additional) {
-            all.add(x);
+            positions.add(x);
         }
-        return all;
+        return positions;
     }
 
     /// Starts the line of an arrow whose sending step is unknown or too far above to connect.

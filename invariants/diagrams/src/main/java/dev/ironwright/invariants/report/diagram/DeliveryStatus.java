@@ -44,8 +44,8 @@ record DeliveryStatus(VisibleSequence content) {
                             .limit(MAX_STEPS)
                             .map(arrow -> content.number(arrow.endsAt()))
                             .collect(Collectors.joining(", "));
-            var more = arrows.size() > MAX_STEPS ? " and later" : "";
-            parts.add(outcome + (arrows.size() == 1 ? " step " : " steps ") + numbers + more);
+            var suffix = arrows.size() > MAX_STEPS ? " and later" : "";
+            parts.add(outcome + (arrows.size() == 1 ? " step " : " steps ") + numbers + suffix);
         }
     }
 

@@ -54,8 +54,8 @@ final class HostPlacement {
     /// Returns the bounds of each subject in each state.
     List<Map<Subject, Rectangle2D>> all() {
         var groups = groups();
-        var all = new ArrayList<Map<Subject, Rectangle2D>>();
-        states.forEach(_ -> all.add(new LinkedHashMap<>()));
+        var boundsByState = new ArrayList<Map<Subject, Rectangle2D>>();
+        states.forEach(_ -> boundsByState.add(new LinkedHashMap<>()));
         double top = 0;
         for (var group : groups) {
             var placed = layOut(group);
@@ -74,12 +74,12 @@ final class HostPlacement {
             for (int i = 0; i < placed.size(); i++) {
                 double x = -(left + right) / 2;
                 double y = top - minY;
-                var state = all.get(i);
+                var state = boundsByState.get(i);
                 placed.get(i).forEach((subject, bounds) -> state.put(subject, moved(bounds, x, y)));
             }
             top += maxY - minY + verticalGap;
         }
-        return all;
+        return boundsByState;
     }
 
     private List<Group> groups() {

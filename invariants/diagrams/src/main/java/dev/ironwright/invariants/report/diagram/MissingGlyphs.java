@@ -37,14 +37,15 @@ final class MissingGlyphs implements Pen {
     }
 
     private List<String> warning(IntPredicate affected, String template) {
-        var all = characters.stream().filter(affected::test).toList();
+        var glyphs = characters.stream().filter(affected::test).toList();
         var listed =
-                all.stream()
+                glyphs.stream()
                         .limit(MAX_LISTED)
                         .map(it -> "%s (U+%04X)".formatted(Character.toString(it), it))
                         .collect(Collectors.joining(", "));
-        var more = all.size() > MAX_LISTED ? " and " + (all.size() - MAX_LISTED) + " more" : "";
-        return all.isEmpty() ? List.of() : List.of(template.formatted(listed + more));
+        var suffix =
+                glyphs.size() > MAX_LISTED ? " and " + (glyphs.size() - MAX_LISTED) + " more" : "";
+        return glyphs.isEmpty() ? List.of() : List.of(template.formatted(listed + suffix));
     }
 
     @Override

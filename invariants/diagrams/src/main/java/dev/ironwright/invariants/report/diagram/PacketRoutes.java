@@ -99,11 +99,11 @@ final class PacketRoutes {
             return new Route(arrow, outgoing ? Kind.OUTGOING : Kind.INCOMING, 0);
         }
         if (arrow.endsAt() - arrow.sentAt() <= MAX_SPAN) {
-            var until = occupiedUntil[arrow.to()];
-            for (int track = isLifelineFree(arrow) ? 0 : 1; track < until.length; track++) {
+            var trackEnds = occupiedUntil[arrow.to()];
+            for (int track = isLifelineFree(arrow) ? 0 : 1; track < trackEnds.length; track++) {
                 // Packets that the same step reads share a track.
-                if (until[track] <= arrow.sentAt() || until[track] == arrow.endsAt()) {
-                    until[track] = arrow.endsAt();
+                if (trackEnds[track] <= arrow.sentAt() || trackEnds[track] == arrow.endsAt()) {
+                    trackEnds[track] = arrow.endsAt();
                     return new Route(arrow, Kind.CONNECTED, track);
                 }
             }

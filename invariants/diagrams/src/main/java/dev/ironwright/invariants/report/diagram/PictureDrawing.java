@@ -96,11 +96,11 @@ public record PictureDrawing(PictureDiagram diagram, PictureColours colours) imp
     private void parts(Pen pen, MeasuredShape measured, Pen.Bounds bounds, Color textColour) {
         double frame = measured.shape().colour().isPresent() ? MeasuredShape.FRAME : 0;
         boolean isRow = measured.shape().form() == Form.ROW;
-        boolean left = PictureLayout.isAtLeft(measured);
+        boolean leftAligned = PictureLayout.isAtLeft(measured);
         double x = bounds.x() + frame;
         double y = bounds.y() + frame;
         for (var part : measured.parts()) {
-            double xOffset = left ? 0 : (measured.width() - 2 * frame - part.width()) / 2;
+            double xOffset = leftAligned ? 0 : (measured.width() - 2 * frame - part.width()) / 2;
             double yOffset = (measured.height() - 2 * frame - part.height()) / 2;
             shape(pen, part, isRow ? x : x + xOffset, isRow ? y + yOffset : y, textColour);
             x += isRow ? part.width() + MeasuredShape.GAP : 0;

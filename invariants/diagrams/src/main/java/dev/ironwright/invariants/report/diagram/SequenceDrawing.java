@@ -191,8 +191,8 @@ public record SequenceDrawing(
         var bounds = title.label().bounds();
         var type = new Pen.Type(LabelPlacer.SIZE, false, 0.5, colours.text());
         for (var run : title.label().runs()) {
-            var at = point(x(bounds.getCenterX()), y(run.y()));
-            pen.text(run.text(), at, type, title.label().text());
+            var position = point(x(bounds.getCenterX()), y(run.y()));
+            pen.text(run.text(), position, type, title.label().text());
         }
     }
 
@@ -273,8 +273,9 @@ public record SequenceDrawing(
     }
 
     private Pen.Bounds bounds(Label label) {
-        var at = label.bounds();
-        return new Pen.Bounds(x(at.getX()), y(at.getY()), at.getWidth(), at.getHeight());
+        var bounds = label.bounds();
+        return new Pen.Bounds(
+                x(bounds.getX()), y(bounds.getY()), bounds.getWidth(), bounds.getHeight());
     }
 
     private static void fill(Pen pen, Pen.Bounds at, Color colour) {

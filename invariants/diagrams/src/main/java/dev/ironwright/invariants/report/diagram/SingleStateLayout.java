@@ -39,9 +39,9 @@ final class SingleStateLayout {
         this.ruler = ruler;
         places.values().forEach(this::reserve);
         for (var item : state.items()) {
-            var place = places.get(item.subject());
-            if (place != null && item.shape().form() != Shape.Form.NOTHING) {
-                put(item, place);
+            var frame = places.get(item.subject());
+            if (frame != null && item.shape().form() != Shape.Form.NOTHING) {
+                put(item, frame);
             }
         }
         packets(state);
@@ -151,9 +151,9 @@ final class SingleStateLayout {
     /// Places a label on an arrow, and returns false if there is no room.
     private boolean placeLabel(Shape label, ArrowRouter router, List<Point2D> route) {
         var size = ruler.measure("packet", label);
-        var at = router.label(route, size.width(), size.height());
-        at.ifPresent(it -> put(size, it));
-        return at.isPresent();
+        var bounds = router.label(route, size.width(), size.height());
+        bounds.ifPresent(it -> put(size, it));
+        return bounds.isPresent();
     }
 
     /// Lists the messages between two hosts below the picture.
@@ -174,18 +174,18 @@ final class SingleStateLayout {
     /// Combines the messages from one host to another into one label, showing equal messages
     /// once with a count.
     private static Shape combine(Map<Shape, Integer> messages) {
-        var all = new ArrayList<Shape>();
+        var entries = new ArrayList<Shape>();
         messages.forEach((message, times) ->
-                all.add(
+                entries.add(
                         times == 1
                                 ? message
                                 : compound(Shape.Form.ROW, List.of(message, text("×" + times)))));
-        if (all.size() > MAX_MESSAGES) {
-            int more = all.size() - MAX_MESSAGES + 1;
-            all.subList(MAX_MESSAGES - 1, all.size()).clear();
-            all.add(text("and %d more".formatted(more)));
+        if (entries.size() > MAX_MESSAGES) {
+            int omitted = entries.size() - MAX_MESSAGES + 1;
+            entries.subList(MAX_MESSAGES - 1, entries.size()).clear();
+            entries.add(text("and %d more".formatted(omitted)));
         }
-        return all.size() == 1 ? all.getFirst() : compound(Shape.Form.COLUMN, all);
+        return entries.size() == 1 ? entries.getFirst() : compound(Shape.Form.COLUMN, entries);
     }
 
     private static Shape text(String text) {

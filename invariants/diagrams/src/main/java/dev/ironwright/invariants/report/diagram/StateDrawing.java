@@ -93,18 +93,18 @@ final class StateDrawing implements Drawing {
     }
 
     private static void box(Pen pen, Box box, boolean highlighted) {
-        var at = box.at();
-        pen.box(at, highlighted ? HIGHLIGHT_FILL : FILL, highlighted ? HIGHLIGHT : FRAME);
-        double y = at.y() + 0.7 * StateDiagram.PADDING + StateDiagram.LINE / 2;
+        var bounds = box.at();
+        pen.box(bounds, highlighted ? HIGHLIGHT_FILL : FILL, highlighted ? HIGHLIGHT : FRAME);
+        double y = bounds.y() + 0.7 * StateDiagram.PADDING + StateDiagram.LINE / 2;
         for (var line : box.title()) {
             pen.text(
                     line,
-                    new Point2D.Double(middle(at), y),
+                    new Point2D.Double(middle(bounds), y),
                     new Pen.Type(StateDiagram.TEXT, true, 0.5, TEXT_COLOUR),
                     line);
             y += StateDiagram.LINE;
         }
-        text(pen, box.staying(), middle(at), y + 0.8 * StateDiagram.PADDING, MUTED);
+        text(pen, box.staying(), middle(bounds), y + 0.8 * StateDiagram.PADDING, MUTED);
     }
 
     private static void text(Pen pen, List<String> lines, double x, double top, Color colour) {

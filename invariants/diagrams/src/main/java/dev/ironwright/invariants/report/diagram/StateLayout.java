@@ -137,13 +137,14 @@ final class StateLayout {
     }
 
     private static List<String> lines(Collection<TransitionLabel> labels) {
-        var all = labels.stream().map(TransitionLabel::text).toList();
-        return all.size() <= MAX_LABEL_LINES
-                ? all
+        var texts = labels.stream().map(TransitionLabel::text).toList();
+        return texts.size() <= MAX_LABEL_LINES
+                ? texts
                 : Stream.concat(
-                                all.stream().limit(MAX_LABEL_LINES - 1L),
+                                texts.stream().limit(MAX_LABEL_LINES - 1L),
                                 Stream.of(
-                                        "and %d more".formatted(all.size() - MAX_LABEL_LINES + 1)))
+                                        "and %d more"
+                                                .formatted(texts.size() - MAX_LABEL_LINES + 1)))
                         .toList();
     }
 

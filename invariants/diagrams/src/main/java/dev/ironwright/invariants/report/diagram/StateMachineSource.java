@@ -50,8 +50,8 @@ final class StateMachineSource {
 
     private void transition(int from, int to, Collection<TransitionLabel> labels) {
         if (!labels.isEmpty()) {
-            var all = labels.stream().map(TransitionLabel::text).toList();
-            source.append("s%d --> s%d : %s\n".formatted(from, to, joined(all, "\\n")));
+            var texts = labels.stream().map(TransitionLabel::text).toList();
+            source.append("s%d --> s%d : %s\n".formatted(from, to, joined(texts, "\\n")));
         }
     }
 

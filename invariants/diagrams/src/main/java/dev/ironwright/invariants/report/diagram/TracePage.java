@@ -140,8 +140,8 @@ final class TracePage {
 
     private static String state(Optional<Snapshot> before, Snapshot current) {
         var text = new StringBuilder("<section hidden>\n");
-        var old = before.map(TracePage::parts).orElseGet(() -> parts(current));
-        parts(current).forEach((name, value) -> part(name, old.get(name), value, text));
+        var oldParts = before.map(TracePage::parts).orElseGet(() -> parts(current));
+        parts(current).forEach((name, value) -> part(name, oldParts.get(name), value, text));
         text.append("<h3>network</h3>\n<ul>\n");
         var packets = current.packets();
         var earlierPackets = new ArrayList<>(before.map(Snapshot::packets).orElse(packets));
@@ -156,8 +156,9 @@ final class TracePage {
 
     private static void part(String name, @Nullable Tree before, Tree current, StringBuilder text) {
         text.append("<h3>").append(escaped(name)).append("</h3>\n<table>\n");
-        Map<String, Tree> old = before == null ? Map.of() : fields(before);
-        fields(current).forEach((field, value) -> text.append(row(field, old.get(field), value)));
+        Map<String, Tree> oldFields = before == null ? Map.of() : fields(before);
+        fields(current)
+                .forEach((field, value) -> text.append(row(field, oldFields.get(field), value)));
         text.append("</table>\n");
     }
 
@@ -167,9 +168,9 @@ final class TracePage {
         if (current.equals(before)) {
             return "<tr><th>%s</th><td>%s</td></tr>\n".formatted(name, shown);
         }
-        var old =
+        var oldValue =
                 before == null ? "" : "<del>%s</del> ".formatted(escaped(ValueText.shown(before)));
-        return "<tr class=\"new\"><th>%s</th><td>%s%s</td></tr>\n".formatted(name, old, shown);
+        return "<tr class=\"new\"><th>%s</th><td>%s%s</td></tr>\n".formatted(name, oldValue, shown);
     }
 
     /// Returns the hosts' states and the variables of a state, by display name.
@@ -185,10 +186,10 @@ final class TracePage {
         return switch (value) {
             case Tree.Fields(var fields, var _) -> fields;
             case Tree.Variant(var tag, Tree.Fields(var fields, var _)) when !fields.isEmpty() -> {
-                var all = new LinkedHashMap<String, Tree>();
-                all.put("", new Tree.Text(tag));
-                all.putAll(fields);
-                yield all;
+                var tagged = new LinkedHashMap<String, Tree>();
+                tagged.put("", new Tree.Text(tag));
+                tagged.putAll(fields);
+                yield tagged;
             }
             default -> Map.of("", value);
         };

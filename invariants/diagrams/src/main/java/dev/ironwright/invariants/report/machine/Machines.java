@@ -158,11 +158,11 @@ public final class Machines {
 
     /// The state machine of a host or role, where states that are equal in these fields are one node.
     public StateMachine machine(String subject, List<String> fields) {
-        var all = localSteps(subject);
+        var transitions = localSteps(subject);
         var host = host(subject).map(HostId::index);
-        var steps = all.steps(host);
-        var starts = all.starts(host);
-        var nodes = new StateProjection(all, fields);
+        var steps = transitions.steps(host);
+        var starts = transitions.starts(host);
+        var nodes = new StateProjection(transitions, fields);
         starts.forEach(state -> nodes.of(state).initial = true);
         var edges = new LinkedHashMap<List<Integer>, TreeSet<TransitionLabel>>();
         for (var step : steps) {

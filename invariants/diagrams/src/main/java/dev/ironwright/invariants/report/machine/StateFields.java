@@ -21,23 +21,23 @@ final class StateFields {
     private StateFields() {}
 
     static Map<String, Tree> of(Object state) {
-        var all = new LinkedHashMap<String, Tree>();
+        var flattened = new LinkedHashMap<String, Tree>();
         if (state instanceof GlobalState whole) {
-            whole.hosts().forEach(at -> all.put(at.id().toString(), Trees.of(at.state())));
-            whole.shared().ifPresent(it -> all.put("shared", Trees.of(it)));
-            all.put("network", packets(whole));
-            whole.environment().ifPresent(it -> all.put("environment", Trees.of(it)));
-            whole.ghost().ifPresent(it -> all.put("ghost", Trees.of(it)));
-            return all;
+            whole.hosts().forEach(at -> flattened.put(at.id().toString(), Trees.of(at.state())));
+            whole.shared().ifPresent(it -> flattened.put("shared", Trees.of(it)));
+            flattened.put("network", packets(whole));
+            whole.environment().ifPresent(it -> flattened.put("environment", Trees.of(it)));
+            whole.ghost().ifPresent(it -> flattened.put("ghost", Trees.of(it)));
+            return flattened;
         }
         var tree = Trees.of(state);
         if (tree instanceof Tree.Fields(var fields, var _)) {
             // The fields are used even if the record has a custom `toString`.
-            fields.forEach((name, value) -> add(name, value, all));
+            fields.forEach((name, value) -> add(name, value, flattened));
         } else {
-            add("", tree, all);
+            add("", tree, flattened);
         }
-        return all;
+        return flattened;
     }
 
     /// Returns the packets of a state as text, one element per copy, in the order of the

@@ -96,10 +96,10 @@ final class SystemSteps {
     /// Returns a minimal set of fields that distinguishes all states.
     static List<String> distinguishingFields(LocalSteps steps) {
         var fields = new ArrayList<>(steps.fields());
-        long all = countNodes(steps, fields);
+        long distinctStates = countNodes(steps, fields);
         for (var field : List.copyOf(fields).reversed()) {
             fields.remove(field);
-            if (countNodes(steps, fields) < all) {
+            if (countNodes(steps, fields) < distinctStates) {
                 fields.add(field);
             }
         }

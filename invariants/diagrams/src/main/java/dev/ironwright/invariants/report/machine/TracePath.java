@@ -58,16 +58,16 @@ public record TracePath(List<Position> positions) {
 
     /// Returns the indices of all edges that the trace takes.
     public Set<Integer> taken() {
-        var all = new TreeSet<Integer>();
-        positions.forEach(each -> all.addAll(each.taken));
-        return all;
+        var edges = new TreeSet<Integer>();
+        positions.forEach(each -> edges.addAll(each.taken));
+        return edges;
     }
 
     /// Returns the indices of all nodes that the trace visits.
     public Set<Integer> visited() {
-        var all = new TreeSet<Integer>();
-        positions.forEach(each -> all.addAll(each.places.values()));
-        return all;
+        var nodes = new TreeSet<Integer>();
+        positions.forEach(each -> nodes.addAll(each.places.values()));
+        return nodes;
     }
 
     private static Map<String, Object> parts(String subject, GlobalState state) {

@@ -48,8 +48,9 @@ public final class CounterexampleReplayer {
             var violatedNames =
                     claims.violations(new Trace(state, List.of())).stream()
                             .map(StateClaims.Violation::property);
-            var all = Stream.concat(violatedNames, claims.leavingOut(state).stream()).toList();
-            return names.stream().filter(all::contains).toList();
+            var falseClaims =
+                    Stream.concat(violatedNames, claims.leavingOut(state).stream()).toList();
+            return names.stream().filter(falseClaims::contains).toList();
         } catch (MistakeException _) {
             return names;
         }

@@ -20,32 +20,32 @@ import java.util.Set;
 record Containers(int limit) {
 
     Optional<List<Object>> sets(List<Object> elements, int largest) {
-        var all = new ArrayList<Set<Object>>(List.of(Set.of()));
+        var sets = new ArrayList<Set<Object>>(List.of(Set.of()));
         for (var element : elements) {
-            for (var smaller : List.copyOf(all)) {
+            for (var smaller : List.copyOf(sets)) {
                 if (smaller.size() < largest) {
                     var larger = ImmutableSet.builder().addAll(smaller).add(element).build();
-                    all.add(ImmutableSet.copyOf(StableSet.copyOf(larger)));
+                    sets.add(ImmutableSet.copyOf(StableSet.copyOf(larger)));
                 }
-                if (exceeds(all.size())) {
+                if (exceeds(sets.size())) {
                     return Optional.empty();
                 }
             }
         }
-        all.set(0, ImmutableSet.of());
-        return Optional.of(List.copyOf(all));
+        sets.set(0, ImmutableSet.of());
+        return Optional.of(List.copyOf(sets));
     }
 
     Optional<List<Object>> lists(List<Object> elements, int shortest, int longest) {
-        var all = new ArrayList<Object>();
+        var lists = new ArrayList<Object>();
         for (int length = shortest; length <= longest; length++) {
-            if (exceeds(all.size() + Math.pow(elements.size(), length))) {
+            if (exceeds(lists.size() + Math.pow(elements.size(), length))) {
                 return Optional.empty();
             }
             Lists.cartesianProduct(Collections.nCopies(length, elements))
-                    .forEach(list -> all.add(ImmutableList.copyOf(list)));
+                    .forEach(list -> lists.add(ImmutableList.copyOf(list)));
         }
-        return Optional.of(all);
+        return Optional.of(lists);
     }
 
     /// @param total whether every map has all the keys
@@ -56,16 +56,16 @@ record Containers(int limit) {
         if (exceeds(Math.pow(choices.size(), keys.size()))) {
             return Optional.empty();
         }
-        var all = new ArrayList<Object>();
+        var maps = new ArrayList<Object>();
         for (var chosen : Lists.cartesianProduct(Collections.nCopies(keys.size(), choices))) {
             var map = ImmutableMap.builder();
             for (int i = 0; i < keys.size(); i++) {
                 var key = keys.get(i);
                 chosen.get(i).ifPresent(value -> map.put(key, value));
             }
-            all.add(ImmutableMap.copyOf(StableMap.ordered(map.buildOrThrow())));
+            maps.add(ImmutableMap.copyOf(StableMap.ordered(map.buildOrThrow())));
         }
-        return Optional.of(all);
+        return Optional.of(maps);
     }
 
     private boolean exceeds(double count) {

@@ -43,13 +43,13 @@ public record PacketGroup(StateSpace space, Optional<HostId> host, ImmutableIntA
                 Comparator.<Packet<?>>comparingInt(p -> instance.indexOf(p.source()))
                         .thenComparingInt(p -> instance.indexOf(p.destination()))
                         .thenComparing(Packet::toString);
-        var all =
+        var packetFacts =
                 space.packets()
                         .boxed()
                         .filter(id -> isIncluded.test(space.packet(id)))
                         .sorted(Comparator.comparing(space::packet, order))
                         .toList();
-        return new PacketGroup(space, host, ImmutableIntArray.copyOf(all));
+        return new PacketGroup(space, host, ImmutableIntArray.copyOf(packetFacts));
     }
 
     /// Returns the [Packets] or [Inbox] of a state.
@@ -58,13 +58,13 @@ public record PacketGroup(StateSpace space, Optional<HostId> host, ImmutableIntA
     /// @param reversed whether to reverse the order of the packets
     @SuppressWarnings({"unchecked", "rawtypes"})
     public Object among(IntPredicate present, boolean reversed) {
-        var all = new ArrayList<Packet<?>>();
+        var members = new ArrayList<Packet<?>>();
         for (int i = 0; i < packets.length(); i++) {
             if (present.test(packets.get(i))) {
-                all.add(space.packet(packets.get(i)));
+                members.add(space.packet(packets.get(i)));
             }
         }
-        List ordered = reversed ? all.reversed() : all;
+        List ordered = reversed ? members.reversed() : members;
         return host.isPresent()
                 ? new Inbox<Message>(host.get(), ordered)
                 : new Packets<Message>(ordered);

@@ -139,15 +139,15 @@ public final class StateSpace implements Facts {
     /// changes independently of the hosts.
     private Collection<Environment> environments() {
         var rules = new Environments(instance);
-        var all = new LinkedHashSet<Environment>();
+        var reachable = new LinkedHashSet<Environment>();
         var queue = new ArrayDeque<>(List.of(Environments.calm(instance)));
         while (!queue.isEmpty()) {
             HangGuard.checkDeadline();
             var environment = queue.remove();
-            if (!all.add(environment)) {
+            if (!reachable.add(environment)) {
                 continue;
             }
-            if (all.size() > InductionLimits.DEFAULT.values()) {
+            if (reachable.size() > InductionLimits.DEFAULT.values()) {
                 throw new InductionException(
                         "the faults and clocks have too many states. Lower their budgets.");
             }
@@ -162,7 +162,7 @@ public final class StateSpace implements Facts {
                 queue.add(Environments.doubled(environment));
             }
         }
-        return all;
+        return reachable;
     }
 
     public static boolean mayCrash(Environment environment, HostId host) {

@@ -63,10 +63,11 @@ final class TypeValues {
     /// Returns the values of a state or message type. The list may contain duplicates.
     List<Object> of(Class<?> type) {
         var site = Site.of(type);
-        var all = new ArrayList<>(limit == 0 ? restrictedDomain(site, type) : values(site, type));
-        observed.added(type).stream().filter(declarations::allow).forEach(all::add);
-        sizes.putIfAbsent(site, all.size());
-        return all;
+        var domain =
+                new ArrayList<>(limit == 0 ? restrictedDomain(site, type) : values(site, type));
+        observed.added(type).stream().filter(declarations::allow).forEach(domain::add);
+        sizes.putIfAbsent(site, domain.size());
+        return domain;
     }
 
     List<FieldDomain> derived() {
@@ -117,9 +118,9 @@ final class TypeValues {
         if (raw == domains.bounds().getClass()) {
             return List.of(domains.bounds());
         }
-        var all = declarations.in(site, raw).orElseGet(() -> undeclared(site, type, raw));
-        sizes.put(site, all.size());
-        return all;
+        var domain = declarations.in(site, raw).orElseGet(() -> undeclared(site, type, raw));
+        sizes.put(site, domain.size());
+        return domain;
     }
 
     private List<Object> undeclared(Site site, Type type, Class<?> raw) {
@@ -138,9 +139,9 @@ final class TypeValues {
         }
         var suggested = declarations.listed(site, raw);
         if (suggested.isPresent()) {
-            var all = new LinkedHashSet<>(suggested.get());
-            return all.addAll(observedValues(site, raw))
-                    ? derivedDomain(site, all)
+            var domain = new LinkedHashSet<>(suggested.get());
+            return domain.addAll(observedValues(site, raw))
+                    ? derivedDomain(site, domain)
                     : suggested.get();
         }
         if (raw.isRecord() && !enclosing.contains(raw)) {
@@ -171,17 +172,17 @@ final class TypeValues {
         var observedAtSite = observedValues(site, HostId.class);
         var roles =
                 observedAtSite.stream().map(id -> ((HostId) id).role()).collect(Collectors.toSet());
-        var all = new LinkedHashSet<Object>();
-        domains.hosts().stream().filter(id -> roles.contains(id.role())).forEach(all::add);
+        var domain = new LinkedHashSet<Object>();
+        domains.hosts().stream().filter(id -> roles.contains(id.role())).forEach(domain::add);
         declarations
                 .listed(site, HostId.class)
                 .filter(named ->
                         domains.setup().roles().size() == 1 || !named.equals(domains.hosts()))
-                .ifPresent(all::addAll);
-        all.addAll(observedAtSite);
-        return all.equals(Set.copyOf(domains.hosts()))
-                ? List.copyOf(all)
-                : derivedDomain(site, all);
+                .ifPresent(domain::addAll);
+        domain.addAll(observedAtSite);
+        return domain.equals(Set.copyOf(domains.hosts()))
+                ? List.copyOf(domain)
+                : derivedDomain(site, domain);
     }
 
     private List<Object> containers(Site site, Class<?> raw, Type[] arguments) {
@@ -291,36 +292,39 @@ final class TypeValues {
     }
 
     private List<Object> restrictedDomain(Site site, Class<?> type) {
-        var all = observedValues(site, type);
-        var text = "only the %,d observed values. %s".formatted(all.size(), boundsAdvice(site));
+        var domain = observedValues(site, type);
+        var text = "only the %,d observed values. %s".formatted(domain.size(), boundsAdvice(site));
         derived.put(site, new FieldDomain(site.toString(), text, true));
-        return all;
+        return domain;
     }
 
     private List<Object> derivedDomain(Site site, Collection<Object> values) {
-        var all = new ArrayList<>(values);
-        var text = "%,d observed values".formatted(all.size());
-        if (!all.isEmpty()
-                && all.stream().allMatch(it -> it instanceof Integer || it instanceof Long)) {
-            all.sort(Comparator.comparingLong(it -> ((Number) it).longValue()));
+        var domain = new ArrayList<>(values);
+        var text = "%,d observed values".formatted(domain.size());
+        if (!domain.isEmpty()
+                && domain.stream().allMatch(it -> it instanceof Integer || it instanceof Long)) {
+            domain.sort(Comparator.comparingLong(it -> ((Number) it).longValue()));
             long span =
-                    ((Number) all.getLast()).longValue() - ((Number) all.getFirst()).longValue();
-            if (span > 0 && span == all.size() - 1) {
+                    ((Number) domain.getLast()).longValue()
+                            - ((Number) domain.getFirst()).longValue();
+            if (span > 0 && span == domain.size() - 1) {
                 derived.put(
                         site,
                         new FieldDomain(
-                                site.toString(), all.getFirst() + ".." + all.getLast(), false));
-                return all;
+                                site.toString(),
+                                domain.getFirst() + ".." + domain.getLast(),
+                                false));
+                return domain;
             }
         }
-        if (all.size() <= MAX_LISTED_VALUES) {
+        if (domain.size() <= MAX_LISTED_VALUES) {
             text =
-                    all.stream()
+                    domain.stream()
                             .map(String::valueOf)
                             .collect(Collectors.joining(", ", "{", "}"))
                             .replaceAll("\\R", " ");
         }
         derived.put(site, new FieldDomain(site.toString(), text, false));
-        return all;
+        return domain;
     }
 }

@@ -111,16 +111,16 @@ public final class RefinementEncoder {
         if (claim == null) {
             return Set.of();
         }
-        var all = new LinkedHashSet<>(List.of(from));
+        var reached = new LinkedHashSet<>(List.of(from));
         for (int step = 0; step < claim.steps(); step++) {
-            for (var value : List.copyOf(all)) {
-                all.addAll(
+            for (var value : List.copyOf(reached)) {
+                reached.addAll(
                         successors.computeIfAbsent(
                                 value,
                                 _ -> header.evaluate(() -> successors(value, claim), Set.of())));
             }
         }
-        return all;
+        return reached;
     }
 
     private Set<Object> successors(Object value, Refinement<?> claim) {

@@ -39,9 +39,9 @@ public record Axis(List<Object> values, ImmutableIntArray facts) {
     ///
     /// @param cases the indices of the values, grouped by the condition that remains for them
     public Formula exists(Map<Formula, BitSet> cases) {
-        var all = new ArrayList<Formula>();
+        var disjuncts = new ArrayList<Formula>();
         cases.forEach((remainingCondition, indices) ->
-                all.add(Formula.and(any(indices), remainingCondition)));
-        return Formula.or(all);
+                disjuncts.add(Formula.and(any(indices), remainingCondition)));
+        return Formula.or(disjuncts);
     }
 }

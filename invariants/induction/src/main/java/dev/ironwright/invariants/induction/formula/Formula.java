@@ -58,9 +58,9 @@ public final class Formula {
     }
 
     public static Formula fact(int id) {
-        var one = new BitSet();
-        one.set(id);
-        return any(one);
+        var singleton = new BitSet();
+        singleton.set(id);
+        return any(singleton);
     }
 
     public static Formula any(BitSet facts) {

@@ -72,8 +72,10 @@ public final class Inferrer {
 
     /// Returns the best result so far. Any thread may call this.
     public InferenceOutcome outcome() {
-        var known = outcome;
-        return known != null ? known : new InferenceOutcome.Unknown(budget.why(), lastBreach);
+        var published = outcome;
+        return published != null
+                ? published
+                : new InferenceOutcome.Unknown(budget.why(), lastBreach);
     }
 
     public void run() {
@@ -116,7 +118,7 @@ public final class Inferrer {
                         searches.subList(stage + 1, searches.size()));
                 return;
             }
-            var open = closure.open().get();
+            var unproved = closure.open().get();
             gaveUp = search.gaveUp();
             if (gaveUp) {
                 break;
@@ -125,7 +127,8 @@ public final class Inferrer {
             if (stage < searches.size() - 1
                     || failure == null
                     || search.canExclude(failure.space, failure.cause.step())) {
-                var cause = open.goal() instanceof Goal.Types ? open : search.cause(open);
+                var cause =
+                        unproved.goal() instanceof Goal.Types ? unproved : search.cause(unproved);
                 failure = new Failure(cause, prover.problem().space());
                 lastBreach = Optional.of(breach(cause));
             }

@@ -62,7 +62,7 @@ final class Proof {
         // If the time runs out, the dependencies that the existing proofs used must suffice.
         names.keySet().forEach(goal -> needs.put(goal, goalsUsedBy(goal)));
         for (var goal : names.keySet()) {
-            var all = new LinkedHashSet<Goal>();
+            var dependencies = new LinkedHashSet<Goal>();
             for (var prover : provers) {
                 var others =
                         names.keySet().stream()
@@ -71,7 +71,7 @@ final class Proof {
                 var violation = prover.violation(goal);
                 var optional =
                         others.stream()
-                                .filter(it -> !all.contains(it))
+                                .filter(it -> !dependencies.contains(it))
                                 .map(prover::violation)
                                 .filter(it -> !it.equals(violation))
                                 .distinct()
@@ -81,21 +81,23 @@ final class Proof {
                                 prover.problem()
                                         .solver()
                                         .smallCore(prover.query(goal, lemmas), optional));
-                others.stream().filter(it -> core.remove(prover.violation(it))).forEach(all::add);
+                others.stream()
+                        .filter(it -> core.remove(prover.violation(it)))
+                        .forEach(dependencies::add);
             }
-            needs.put(goal, all);
+            needs.put(goal, dependencies);
         }
         lemmas.forEach(lemma -> breach(lemma).ifPresent(breach -> breaches.put(lemma, breach)));
     }
 
     private Set<Goal> goalsUsedBy(Goal goal) {
-        var all = new LinkedHashSet<>(provers.getFirst().roots());
+        var usedGoals = new LinkedHashSet<>(provers.getFirst().roots());
         provers.forEach(it ->
                 it.proof(goal, lemmas)
                         .orElse(lemmas)
-                        .forEach(lemma -> all.add(new Goal.Helper(lemma))));
-        all.removeIf(it -> it.equals(goal) || it instanceof Goal.Types);
-        return all;
+                        .forEach(lemma -> usedGoals.add(new Goal.Helper(lemma))));
+        usedGoals.removeIf(it -> it.equals(goal) || it instanceof Goal.Types);
+        return usedGoals;
     }
 
     private Optional<InferenceOutcome.Breach> breach(Lemma lemma) {

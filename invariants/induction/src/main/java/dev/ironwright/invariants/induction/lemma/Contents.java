@@ -27,10 +27,10 @@ record Contents(List<Method> path, Type element) {
     /// Returns the collections of a record. Those of hosts and enum constants are omitted, since
     /// tests of membership say the same about them.
     static List<Contents> of(Class<?> owner) {
-        var all = new ArrayList<Contents>();
-        collect(TypeToken.of(owner), List.of(), all);
-        all.removeIf(it -> it.elementClass() == HostId.class || it.elementClass().isEnum());
-        return all;
+        var collections = new ArrayList<Contents>();
+        collect(TypeToken.of(owner), List.of(), collections);
+        collections.removeIf(it -> it.elementClass() == HostId.class || it.elementClass().isEnum());
+        return collections;
     }
 
     private static void collect(TypeToken<?> type, List<Method> path, List<Contents> all) {

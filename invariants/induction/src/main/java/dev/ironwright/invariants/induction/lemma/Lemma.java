@@ -110,11 +110,11 @@ public final class Lemma {
     /// Returns whether all literals hold. Does not short-circuit, so that a helper method
     /// that throws is detected.
     private boolean allHold(List<Literal> selected) {
-        boolean all = true;
+        boolean holds = true;
         for (var literal : selected) {
-            all &= literal.holds(signature.binding());
+            holds &= literal.holds(signature.binding());
         }
-        return all;
+        return holds;
     }
 
     private Formula violation(List<Axis> axes, List<Collection<BitSet>> classes, int depth) {

@@ -133,7 +133,7 @@ public final class LemmaFinder {
     }
 
     private static List<List<Member>> tuples(List<Member> members, int size) {
-        var all = new ArrayList<List<Member>>();
+        var candidates = new ArrayList<List<Member>>();
         if (size <= members.size()) {
             var indices =
                     IntStream.range(0, members.size())
@@ -141,13 +141,14 @@ public final class LemmaFinder {
                             .collect(ImmutableSet.toImmutableSet());
             Sets.combinations(indices, size)
                     .forEach(combination ->
-                            all.add(combination.stream().sorted().map(members::get).toList()));
+                            candidates.add(
+                                    combination.stream().sorted().map(members::get).toList()));
         }
-        all.removeIf(tuple ->
+        candidates.removeIf(tuple ->
                 tuple.getFirst().sort.kind() == Sort.Kind.VALUE
                         || repeatsAnOwner(tuple)
                         || size > 1 && tuple.getLast().sort.kind() == Sort.Kind.COPY);
-        return all;
+        return candidates;
     }
 
     private Optional<Lemma> shortest(Facts facts, List<List<Member>> tuples) {

@@ -83,9 +83,10 @@ public final class LemmaText {
                             .formatted(capitalized(String.join(" and ", packets)));
         }
         var premises = new ArrayList<String>();
-        var all = literals.stream().map(it -> words(it, true)).collect(Collectors.joining(" "));
+        var literalText =
+                literals.stream().map(it -> words(it, true)).collect(Collectors.joining(" "));
         packets.stream()
-                .filter(name -> !List.of(all.split("\\W+")).contains(name))
+                .filter(name -> !List.of(literalText.split("\\W+")).contains(name))
                 .forEach(name -> premises.add(name + " is in the network"));
         literals.subList(0, literals.size() - 1).forEach(it -> premises.add(words(it, true)));
         var conclusion = words(literals.getLast(), false);
@@ -147,8 +148,8 @@ public final class LemmaText {
                                     components(Sort.Kind.PACKET).stream()
                                             .filter(it -> !mentioned.contains(it))
                                             .findFirst());
-            var full = phrase(premise.map(it -> it + " implies ").orElse("") + conclusion);
-            name = full.length() <= MAX_NAME_LENGTH ? full : phrase(conclusion);
+            var fullName = phrase(premise.map(it -> it + " implies ").orElse("") + conclusion);
+            name = fullName.length() <= MAX_NAME_LENGTH ? fullName : phrase(conclusion);
         }
         var start = SourceVersion.isName(name) ? name : "Lemma" + name;
         var uniqueName = start;

@@ -117,19 +117,19 @@ final class Signature {
 
     /// Returns, for each component, the index on its axis at which the values of each fact start.
     private int[][] indices(Facts facts) {
-        var all = new int[sorts.size()][facts.size() + 1];
-        for (int component = 0; component < all.length; component++) {
-            int[] starts = all[component];
+        var startIndices = new int[sorts.size()][facts.size() + 1];
+        for (int component = 0; component < startIndices.length; component++) {
+            int[] starts = startIndices[component];
             axes(facts).get(component).facts().forEach(fact -> starts[fact + 1]++);
             Arrays.setAll(starts, i -> i == 0 ? 0 : starts[i - 1] + starts[i]);
         }
-        return all;
+        return startIndices;
     }
 
     private int[][] ranges(Facts facts, int[][] indices, int[] state) {
-        var all = new int[sorts.size()][];
+        var valueIndices = new int[sorts.size()][];
         Arrays.setAll(
-                all,
+                valueIndices,
                 i ->
                         sorts.get(i).kind() == Sort.Kind.VALUE
                                 ? IntStream.range(0, axes(facts).get(i).size()).toArray()
@@ -142,7 +142,7 @@ final class Signature {
                                             }
                                         })
                                         .toArray());
-        return all;
+        return valueIndices;
     }
 
     private int observe(Facts facts, int[][] ranges, Set<Long> visitedTuples) {

@@ -51,10 +51,10 @@ final class Traits {
         var instance = sample.instance();
         for (var fact : sample.axis(Packet.class::isInstance).values()) {
             var packet = (Packet<?>) fact;
-            var at = instance.local(instance.indexOf(packet.source()));
+            var sender = instance.local(instance.indexOf(packet.source()));
             onlyToNext.merge(
                     Map.entry(packet.source().role(), packet.message().getClass()),
-                    at.role().size() > 2 && at.next().equals(packet.destination()),
+                    sender.role().size() > 2 && sender.next().equals(packet.destination()),
                     Boolean::logicalAnd);
         }
         Maps.filterValues(onlyToNext, it -> it).keySet().forEach(key -> rings.add(key.getKey()));

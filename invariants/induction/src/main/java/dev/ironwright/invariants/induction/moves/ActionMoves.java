@@ -142,14 +142,14 @@ final class ActionMoves {
         var allowed = new BitSet();
         space.factsOf(space.environmentSlot())
                 .forEach(fact -> {
-                    var now = (Environment) space.value(fact);
+                    var environment = (Environment) space.value(fact);
                     allowed.set(
                             fact,
-                            now.isUp(self)
-                                    && now.isUp(partner)
-                                    && now.connects(sender, self)
-                                    && now.connects(self, partner)
-                                    && clock.stream().allMatch(now.clock(self)::equals));
+                            environment.isUp(self)
+                                    && environment.isUp(partner)
+                                    && environment.connects(sender, self)
+                                    && environment.connects(self, partner)
+                                    && clock.stream().allMatch(environment.clock(self)::equals));
                 });
         return Formula.any(allowed);
     }
@@ -261,10 +261,10 @@ final class ActionMoves {
 
     private LocalTransition escaping(
             ImmutableIntArray before, Formula guard, List<Packet<?>> sent, Escape escape) {
-        var none = ImmutableIntArray.of();
+        var noPackets = ImmutableIntArray.of();
         var label =
                 new TransitionSignature(
-                        action.type().name(), step(sent), slots, received, false, none, true);
+                        action.type().name(), step(sent), slots, received, false, noPackets, true);
         return new LocalTransition(label, before, before, guard, Optional.of(escape));
     }
 

@@ -133,12 +133,12 @@ public final class TransitionSet {
     }
 
     private void readInboxes(Consumer<LocalTransition> out) {
-        var all = new ArrayList<ActionMoves>();
+        var readers = new ArrayList<ActionMoves>();
         for (var action : instance.actions()) {
             if (action.action() instanceof ReadInbox<?, ?>) {
                 hosts(action.type().state())
                         .forEach(host ->
-                                all.add(
+                                readers.add(
                                         new ActionMoves(
                                                 space,
                                                 invoker,
@@ -147,8 +147,8 @@ public final class TransitionSet {
                                                 -1)));
             }
         }
-        all.forEach(moves -> work.charge(moves.cost()));
-        all.forEach(moves -> moves.generate(this::open, out));
+        readers.forEach(moves -> work.charge(moves.cost()));
+        readers.forEach(moves -> moves.generate(this::open, out));
     }
 
     private void add(LocalTransition move) {

@@ -134,19 +134,20 @@ public final class Sample implements Facts {
         if (cached != null) {
             return cached;
         }
-        var all = new BitSet();
+        var matches = new BitSet();
         switch (formula.operator()) {
-            case ANY -> formula.facts().forEach(fact -> all.or(statesByFact.get(fact)));
-            case OR -> formula.operands().forEach(each -> all.or(satisfying(each, formulaCache)));
+            case ANY -> formula.facts().forEach(fact -> matches.or(statesByFact.get(fact)));
+            case OR ->
+                    formula.operands().forEach(each -> matches.or(satisfying(each, formulaCache)));
             case AND -> {
-                all.set(0, states.size());
-                formula.operands().forEach(each -> all.and(satisfying(each, formulaCache)));
+                matches.set(0, states.size());
+                formula.operands().forEach(each -> matches.and(satisfying(each, formulaCache)));
             }
             case NOT, NEXT, ESCAPES ->
                     throw new IllegalArgumentException("unsupported: " + formula.operator());
         }
-        cache.put(formula, all);
-        return all;
+        cache.put(formula, matches);
+        return matches;
     }
 
     @Override

@@ -76,18 +76,18 @@ public final class Walker implements Facts {
     }
 
     private List<Node> expand(Node from) {
-        var all = new ArrayList<Node>();
+        var successors = new ArrayList<Node>();
         int count = claims.admits(Arrival.at(from.vector)) ? tables.rowsOf(from.vector, rows) : 0;
         for (int r = 0; r < count; r++) {
             for (int t = 0; t < rows[r].size(); t++) {
                 var after = new Arrival(tables.width());
                 tables.apply(from.vector, rows[r], t, after);
                 if (!Arrays.equals(after.state(), from.vector)) {
-                    all.add(new Node(after.state(), from, rows[r].event(t).step()));
+                    successors.add(new Node(after.state(), from, rows[r].event(t).step()));
                 }
             }
         }
-        return all;
+        return successors;
     }
 
     /// Returns whether a state violates an invariant of the instance.
@@ -118,24 +118,24 @@ public final class Walker implements Facts {
 
     /// Returns the ids of the facts that hold in a state.
     public int[] factsOf(Node state) {
-        var all = ImmutableIntArray.builder();
+        var factIds = ImmutableIntArray.builder();
         for (int host = 0; host < tables.hosts(); host++) {
             int slot = host;
-            add(all, state, slot, id -> host(slot, id));
+            add(factIds, state, slot, id -> host(slot, id));
         }
         if (tables.hasShared()) {
-            add(all, state, tables.sharedSlot(), id -> List.of(tables.shared(id)));
+            add(factIds, state, tables.sharedSlot(), id -> List.of(tables.shared(id)));
         }
         if (tables.hasGhost()) {
-            add(all, state, tables.ghostSlot(), id -> List.of(tables.ghost(id)));
+            add(factIds, state, tables.ghostSlot(), id -> List.of(tables.ghost(id)));
         }
         if (tables.hasEnvironment()) {
-            add(all, state, tables.environmentSlot(), id -> List.of(tables.environment(id)));
+            add(factIds, state, tables.environmentSlot(), id -> List.of(tables.environment(id)));
         }
         for (var channel : tables.channels()) {
-            add(all, state, channel.slot(), id -> withCopies(channel.packets(id)));
+            add(factIds, state, channel.slot(), id -> withCopies(channel.packets(id)));
         }
-        return all.build().toArray();
+        return factIds.build().toArray();
     }
 
     private void add(
@@ -152,13 +152,13 @@ public final class Walker implements Facts {
     }
 
     private static List<?> withCopies(List<Packet<?>> packets) {
-        var all = new LinkedHashSet<>();
+        var packetFacts = new LinkedHashSet<>();
         for (var packet : packets) {
-            if (!all.add(packet)) {
-                all.add(new SecondCopy(packet));
+            if (!packetFacts.add(packet)) {
+                packetFacts.add(new SecondCopy(packet));
             }
         }
-        return List.copyOf(all);
+        return List.copyOf(packetFacts);
     }
 
     private int id(Object fact) {

@@ -194,14 +194,14 @@ public final class InductionProblem {
 
     private Formula inputs(FactStep step) {
         var move = step.move().orElseThrow();
-        var all = new ArrayList<>(List.of(move.guard()));
+        var conjuncts = new ArrayList<>(List.of(move.guard()));
         if (move.escape().isEmpty()) {
-            all.add(Formula.fact(step.before().nextSetBit(space.first(space.ghostSlot()))));
+            conjuncts.add(Formula.fact(step.before().nextSetBit(space.first(space.ghostSlot()))));
         }
-        move.before().forEach(fact -> all.add(Formula.fact(fact)));
+        move.before().forEach(fact -> conjuncts.add(Formula.fact(fact)));
         if (move.label().received() >= 0) {
-            all.add(Formula.fact(move.label().received()));
+            conjuncts.add(Formula.fact(move.label().received()));
         }
-        return Formula.and(all);
+        return Formula.and(conjuncts);
     }
 }

@@ -137,9 +137,9 @@ final class ComparedSteps {
                 }
             }
         }
-        var all = new ArrayList<>(notes);
+        var sentences = new ArrayList<>(notes);
         if (!missing.isEmpty()) {
-            all.add(
+            sentences.add(
                     new Sentence(
                             Severity.CAUTION,
                             "Never compared: ",
@@ -147,7 +147,7 @@ final class ComparedSteps {
                                     + ". Enable these actions with --set or a named"
                                     + " configuration."));
         }
-        return all;
+        return sentences;
     }
 
     private static boolean isEnabled(Outcome<?> outcome) {

@@ -91,13 +91,13 @@ public record Generation(
                                 report.verdict().label(),
                                 report.census().distinct(),
                                 counts.cells());
-                var whole = project.checked(evidence).withRuntime();
-                write(whole, edited);
+                var fullProject = project.checked(evidence).withRuntime();
+                write(fullProject, edited);
                 var differences =
                         project.server().isPresent()
                                 ? ShippedSettings.differences(instance, server)
                                 : List.<String>of();
-                yield text.written(counts, whole.files().size(), output.folder, differences);
+                yield text.written(counts, fullProject.files().size(), output.folder, differences);
             }
             case Conformance.Different different -> text.different(different);
             case Conformance.Uncompilable(var errors) -> text.uncompilable(errors);
