@@ -27,10 +27,10 @@ public final class Main {
         var console = new Console(utf8Stream(out), utf8Stream(err), ProcessEnvironment.ofProcess());
         var commands = new Commands(console);
         if (!arguments.isEmpty() && !arguments.getFirst().equals("window")) {
-            Interruption.listen(() -> commands.leave(arguments, out));
+            Interruption.listen(() -> commands.reportInterrupt(arguments, out));
         }
         int exit = commands.run(arguments);
-        Interruption.over();
+        Interruption.commandFinished();
         // YARN reports a driver that calls System.exit as failed, even with status 0.
         if (exit != 0 || !"cluster".equals(System.getProperty("spark.submit.deployMode"))) {
             System.exit(exit);
@@ -39,7 +39,7 @@ public final class Main {
 
     /// Runs a command line without a terminal, and returns its exit code.
     public static int run(String[] args, PrintStream out, PrintStream err) {
-        return new Commands(new Console(out, err, ProcessEnvironment.unwatched()))
+        return new Commands(new Console(out, err, ProcessEnvironment.withoutTerminal()))
                 .run(List.of(args));
     }
 

@@ -87,7 +87,8 @@ public final class Commands {
         var exitCode = runReportingFailures(arguments);
         console.err().flush();
         if (console.out().checkError()) {
-            console.note("The output is incomplete, because writing to standard output failed.");
+            console.printErr(
+                    "The output is incomplete, because writing to standard output failed.");
             return ExitCode.SYSTEM.number();
         }
         return exitCode.number();
@@ -97,7 +98,7 @@ public final class Commands {
     ///
     /// @return whether the process may exit; false while machine-readable output is being
     /// written
-    public boolean leave(List<String> arguments, ProcessOutput out) {
+    public boolean reportInterrupt(List<String> arguments, ProcessOutput out) {
         if (new RawArguments(arguments).format() == Format.TEXT || out.claim()) {
             report(Failure.interrupted(), arguments);
             console.out().flush();
@@ -122,7 +123,7 @@ public final class Commands {
         var rawArguments = new RawArguments(arguments);
         new FailureReport(failure)
                 .report(rawArguments.format(), rawArguments.model(), arguments, console);
-        var debug = arguments.contains("--debug") || console.around().debugs();
+        var debug = arguments.contains("--debug") || console.processEnvironment().isDebugEnabled();
         if (failure.exit() == ExitCode.SYSTEM && debug) {
             thrown.printStackTrace(console.err());
         }

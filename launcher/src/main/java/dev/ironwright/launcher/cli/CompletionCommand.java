@@ -78,8 +78,8 @@ final class CompletionCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions given, Console console) {
-        var shell = given.parameter(0).orElseThrow();
+    public ExitCode run(ParsedOptions parsed, Console console) {
+        var shell = parsed.parameter(0).orElseThrow();
         switch (shell) {
             case "bash" -> console.out().print(bash());
             case "zsh" -> console.print(new ZshCompletion(commands()).lines());

@@ -46,9 +46,9 @@ final class NewCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions given, Console console) throws IOException {
-        var folder = folder(given.parameter(0).orElseThrow());
-        var template = Template.of(given.choice("--template", Template.labels()));
+    public ExitCode run(ParsedOptions parsed, Console console) throws IOException {
+        var folder = folder(parsed.parameter(0).orElseThrow());
+        var template = Template.of(parsed.choice("--template", Template.labels()));
         var project = new NewProject(name(folder), template, Version.NUMBER);
         requireEmptyOrAbsent(folder);
         project.writeTo(folder);

@@ -59,19 +59,19 @@ final class ResumeCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions given, Console console) {
-        var location = given.parameter(0).orElseThrow();
+    public ExitCode run(ParsedOptions parsed, Console console) {
+        var location = parsed.parameter(0).orElseThrow();
         if (Locations.isUrl(location) && ClusterProvider.find().isEmpty()) {
-            return new ClusterProcess(console).run("resume", given);
+            return new ClusterProcess(console).run("resume", parsed);
         }
         var folder = Locations.path(location);
         var saved = CheckpointFolder.read(folder);
         var type = saved.subject().getOrDefault("model", "");
-        var words = CheckpointArguments.words(saved.request(), type, given.options());
+        var words = CheckpointArguments.words(saved.request(), type, parsed.options());
         var line = new CommandLine(Commands.specOf("check")).setOverwrittenOptionsAllowed(true);
         var effectiveOptions = new ParsedOptions(line.parseArgs(words.toArray(String[]::new)));
         if (ClusterProcess.isNeeded(effectiveOptions)) {
-            return new ClusterProcess(console).run("resume", given, effectiveOptions);
+            return new ClusterProcess(console).run("resume", parsed, effectiveOptions);
         }
         var request = CheckArguments.of(effectiveOptions);
         var resumed = request.resuming(folder, words, effectiveOptions);
@@ -82,7 +82,7 @@ final class ResumeCommand implements Command {
                     || Library.builtIn().entry(withoutVariant(words.getFirst())).isEmpty()) {
                 throw e;
             }
-            console.note(
+            console.printErr(
                     ("The built-in model %s has changed since the checkpoint, so the"
                                     + " search starts again.")
                             .formatted(words.getFirst()));

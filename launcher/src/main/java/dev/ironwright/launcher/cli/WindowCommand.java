@@ -75,8 +75,8 @@ final class WindowCommand implements Command {
     ///
     /// @param words the arguments for [WorkbenchApp]
     static ExitCode open(List<String> words, Console console) {
-        if (console.around().display() == ProcessEnvironment.Display.MISSING) {
-            return reportCannotOpen(missingDisplayMessage(console.around()), console);
+        if (console.processEnvironment().display() == ProcessEnvironment.Display.MISSING) {
+            return reportCannotOpen(missingDisplayMessage(console.processEnvironment()), console);
         }
         try {
             WorkbenchApp.main(words.toArray(String[]::new));
@@ -120,8 +120,8 @@ final class WindowCommand implements Command {
     }
 
     private static ExitCode reportCannotOpen(String why, Console console) {
-        console.note(LineWrapper.fold(why, "  "));
-        console.note(
+        console.printErr(LineWrapper.fold(why, "  "));
+        console.printErr(
                 List.of(
                         "These commands need no window:",
                         "  ./ironwright list                     lists the built-in protocols",

@@ -13,21 +13,21 @@ import java.io.PrintStream;
 import java.util.List;
 
 /// A command's output streams. Results go to `out`; progress, warnings and logs go to `err`.
-public record Console(PrintStream out, PrintStream err, ProcessEnvironment around) {
+public record Console(PrintStream out, PrintStream err, ProcessEnvironment processEnvironment) {
 
     /// Returns the colours for standard output.
     public AnsiStyle style() {
-        return around.style(OUT);
+        return processEnvironment.style(OUT);
     }
 
     /// Returns the colours for standard error.
     public AnsiStyle errStyle() {
-        return around.style(ERR);
+        return processEnvironment.style(ERR);
     }
 
     /// Returns a console that prints results to `err`, leaving standard output free for data.
     public Console redirectedToErr() {
-        return new Console(err, err, around);
+        return new Console(err, err, processEnvironment);
     }
 
     /// Prints a line of the result.
@@ -46,12 +46,12 @@ public record Console(PrintStream out, PrintStream err, ProcessEnvironment aroun
     }
 
     /// Prints a diagnostic line to standard error.
-    public void note(String line) {
+    public void printErr(String line) {
         err.println(ControlCharacters.text(Program.named(line), errStyle()));
     }
 
     /// Prints diagnostic lines to standard error.
-    public void note(List<String> lines) {
-        lines.forEach(this::note);
+    public void printErr(List<String> lines) {
+        lines.forEach(this::printErr);
     }
 }

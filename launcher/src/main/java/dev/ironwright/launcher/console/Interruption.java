@@ -62,7 +62,7 @@ public final class Interruption {
     }
 
     /// Marks the command as finished. Blocks if a signal is already terminating the process.
-    public static void over() {
+    public static void commandFinished() {
         PROCESS.end();
     }
 

@@ -48,7 +48,7 @@ public record ProcessEnvironment(
     }
 
     /// Returns an environment without terminals, variables or a display, as in a test.
-    public static ProcessEnvironment unwatched() {
+    public static ProcessEnvironment withoutTerminal() {
         return new ProcessEnvironment(Map.of(), Set.of(), Display.MISSING);
     }
 
@@ -88,7 +88,7 @@ public record ProcessEnvironment(
     }
 
     /// Returns whether the stream is connected to a terminal.
-    public boolean watches(Stream stream) {
+    public boolean hasTerminal(Stream stream) {
         return terminals.contains(stream);
     }
 
@@ -98,14 +98,16 @@ public record ProcessEnvironment(
     }
 
     /// Returns whether to print stack traces for internal errors.
-    public boolean debugs() {
+    public boolean isDebugEnabled() {
         return !environment.getOrDefault("IRONWRIGHT_DEBUG", "").isEmpty();
     }
 
     /// Returns the colours for a stream: none if it is redirected or the user disabled them.
     public AnsiStyle style(Stream stream) {
         var plain =
-                !environment.getOrDefault("NO_COLOR", "").isEmpty() || isDumb() || !watches(stream);
+                !environment.getOrDefault("NO_COLOR", "").isEmpty()
+                        || isDumb()
+                        || !hasTerminal(stream);
         return plain ? AnsiStyle.NONE : AnsiStyle.ANSI;
     }
 }

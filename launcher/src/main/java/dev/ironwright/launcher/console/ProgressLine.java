@@ -26,8 +26,8 @@ public final class ProgressLine {
     public ProgressLine(Console console, LongSupplier nanoTime) {
         this.console = console;
         this.inPlace =
-                console.around().watches(ProcessEnvironment.Stream.ERR)
-                        && !console.around().isDumb();
+                console.processEnvironment().hasTerminal(ProcessEnvironment.Stream.ERR)
+                        && !console.processEnvironment().isDumb();
         this.nanoTime = nanoTime;
         this.lastUpdateNanos = nanoTime.getAsLong();
     }
@@ -45,7 +45,7 @@ public final class ProgressLine {
             console.err().flush();
             shown = true;
         } else {
-            console.note(line.get());
+            console.printErr(line.get());
         }
     }
 

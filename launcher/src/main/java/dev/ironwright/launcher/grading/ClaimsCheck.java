@@ -42,11 +42,11 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
                 if (!(result.report().verdict() instanceof Verdict.Holds)) {
                     var feedback = new Feedback(result, model.sources());
                     var outcome =
-                            level.naming(
+                            level.labelWithBounds(
                                     bounds,
                                     level.hidden()
                                             ? feedback.hidden(level)
-                                            : feedback.shown(level));
+                                            : feedback.withCounterexample(level));
                     return Outcome.of(
                             0,
                             bugs,
@@ -95,7 +95,8 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
     /// because only those claims may earn points.
     private LivenessReport check(Level level, Map<String, String> bounds, Loaded model) {
         return new ModelCheck(
-                        instantiate(level, bounds, model), level.limited(plan).withDeadlock(false))
+                        instantiate(level, bounds, model),
+                        level.applyLimits(plan).withDeadlock(false))
                 .run(new Control(), Progress.Listener.SILENT);
     }
 

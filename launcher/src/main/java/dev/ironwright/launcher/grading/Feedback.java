@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 record Feedback(LivenessReport result, Sources sources) {
 
     /// Returns full feedback, with the counterexample or the reason why a goal is unreachable.
-    Outcome shown(Level level) {
+    Outcome withCounterexample(Level level) {
         var report = result.report();
         var verdict = report.verdict();
         var out = new DocumentBuilder();

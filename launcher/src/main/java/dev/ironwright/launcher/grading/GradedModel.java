@@ -60,15 +60,16 @@ record GradedModel(Lab lab, Loaded handout, Loaded submitted, List<String> broke
         int count = level.configurations().size();
         for (var bounds : level.configurations()) {
             var result =
-                    new ModelCheck(instantiate(level, bounds), level.limited(plan))
+                    new ModelCheck(instantiate(level, bounds), level.applyLimits(plan))
                             .run(new Control(), Progress.Listener.SILENT);
             var feedback = new Feedback(result, submitted.sources());
-            var outcome = level.hidden() ? feedback.hidden(level) : feedback.shown(level);
+            var outcome =
+                    level.hidden() ? feedback.hidden(level) : feedback.withCounterexample(level);
             if (!outcome.passed() || count == 1) {
                 boolean hangs =
                         result.report().verdict() instanceof Verdict.Failed(var mistake, var _)
                                 && mistake.kind() == Mistake.Kind.STEP_HANGS;
-                return new Checked(level.naming(bounds, outcome), hangs);
+                return new Checked(level.labelWithBounds(bounds, outcome), hangs);
             }
         }
         var message = "Holds in all %d configurations.".formatted(count);

@@ -82,7 +82,7 @@ public final class Grader {
         var folder = Files.createTempDirectory("ironwright-grade");
         try {
             var builder =
-                    new ProcessBuilder(sandbox.around(folder, command(folder)))
+                    new ProcessBuilder(sandbox.wrap(folder, command(folder)))
                             .directory(folder.toFile());
             var process = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
             running.add(process);

@@ -39,7 +39,7 @@ public record Level(
     }
 
     /// Names the configuration in an outcome's message, unless the level has only one.
-    Outcome naming(Map<String, String> bounds, Outcome outcome) {
+    Outcome labelWithBounds(Map<String, String> bounds, Outcome outcome) {
         if (configurations.size() == 1) {
             return outcome;
         }
@@ -52,7 +52,7 @@ public record Level(
     }
 
     /// Applies the level's limits to a plan.
-    Plan limited(Plan plan) {
+    Plan applyLimits(Plan plan) {
         return plan.withMaxTime(time).withMaxDepth(depth);
     }
 

@@ -47,15 +47,15 @@ public record Sandbox(List<String> commandPrefix) {
         return sandbox.works() ? sandbox : NONE;
     }
 
-    public boolean isThere() {
+    public boolean isAvailable() {
         return !commandPrefix.isEmpty();
     }
 
     /// Wraps a command so that it runs in the sandbox.
     ///
     /// @param folder the only writable folder
-    List<String> around(Path folder, List<String> command) {
-        if (!isThere()) {
+    List<String> wrap(Path folder, List<String> command) {
+        if (!isAvailable()) {
             return command;
         }
         var path = folder.toString();

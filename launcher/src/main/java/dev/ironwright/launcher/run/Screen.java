@@ -21,8 +21,8 @@ final class Screen {
     Screen(Console console) {
         this.console = console;
         this.inPlace =
-                console.around().watches(ProcessEnvironment.Stream.OUT)
-                        && !console.around().isDumb();
+                console.processEnvironment().hasTerminal(ProcessEnvironment.Stream.OUT)
+                        && !console.processEnvironment().isDumb();
     }
 
     /// Replaces the previously shown lines.

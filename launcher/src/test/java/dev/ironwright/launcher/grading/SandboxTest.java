@@ -20,18 +20,18 @@ class SandboxTest {
     @Test
     void missingSandboxProgramLeavesTheCommandUnchanged() {
         var sandbox = Sandbox.of("no-such-program");
-        assertFalse(sandbox.isThere());
-        assertEquals(List.of("java"), sandbox.around(folder, List.of("java")));
+        assertFalse(sandbox.isAvailable());
+        assertEquals(List.of("java"), sandbox.wrap(folder, List.of("java")));
     }
 
     @Test
     void sandboxedProcessCanWriteOnlyToItsOwnFolder() throws IOException, InterruptedException {
         var sandbox = Sandbox.find();
-        assumeTrue(sandbox.isThere(), "bubblewrap does not work here");
+        assumeTrue(sandbox.isAvailable(), "bubblewrap does not work here");
         var own = Files.createDirectory(folder.resolve("own"));
         var process =
                 new ProcessBuilder(
-                                sandbox.around(
+                                sandbox.wrap(
                                         own, List.of("sh", "-c", "echo 1 > in; echo 1 > ../out")))
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)

@@ -65,7 +65,7 @@ public final class EstimateCommand implements Command {
         var choice = ModelChoice.of(options);
         var requestedPlan = options.search().plan();
         var limit = new TimeLimit(requestedPlan.maxTime());
-        var ready = choice.load();
+        var loadedModel = choice.load();
         var plan =
                 requestedPlan.withMaxTime(
                         options.has("--max-time")
@@ -82,18 +82,18 @@ public final class EstimateCommand implements Command {
                             .toString();
             console.print(
                     new HeaderText(console.style())
-                            .header(ready.spec(), ready.instance(), rerunCommand));
+                            .header(loadedModel.spec(), loadedModel.instance(), rerunCommand));
             console.print("");
         }
         var control = new Control();
-        var request = new Estimation(ready.instance(), plan, options.has("--apply"));
+        var request = new Estimation(loadedModel.instance(), plan, options.has("--apply"));
         Estimation.Result result;
         try {
             result =
                     TerminalRunner.run(
                             console, control, line -> request.run(control, new ProgressText(line)));
         } catch (MistakeException e) {
-            throw Failure.mistaken(e, ready.loaded().sources());
+            throw Failure.mistaken(e, loadedModel.loaded().sources());
         }
         var applied = result.applied();
         var checkCommand =
@@ -109,7 +109,9 @@ public final class EstimateCommand implements Command {
                 }
             }
             default -> {
-                var json = EstimateJson.of(ready.spec(), ready.instance(), result, checkCommand);
+                var json =
+                        EstimateJson.of(
+                                loadedModel.spec(), loadedModel.instance(), result, checkCommand);
                 console.print(Json.write(json));
             }
         }

@@ -132,12 +132,12 @@ record InductArguments(
                 .toString();
     }
 
-    InferenceCheck inference(ModelChoice.Ready ready, Duration timeLeft) {
-        var model = ready.instance().model();
+    InferenceCheck inference(ModelChoice.LoadedModel loadedModel, Duration timeLeft) {
+        var model = loadedModel.instance().model();
         requireClaimsExist(model, properties);
         return new InferenceCheck(
-                ready.loaded(),
-                ready.instance(),
+                loadedModel.loaded(),
+                loadedModel.instance(),
                 properties.isEmpty() ? InductionCheck.candidates(model) : properties,
                 plan.withMaxTime(timeLeft));
     }
@@ -156,11 +156,11 @@ record InductArguments(
                 : "the time limit was reached before the model was loaded. Increase --max-time";
     }
 
-    void printHeader(ModelChoice.Ready ready, Console console) {
+    void printHeader(ModelChoice.LoadedModel loadedModel, Console console) {
         if (!json) {
             console.print(
                     new HeaderText(console.style())
-                            .header(ready.spec(), ready.instance(), rerunCommand));
+                            .header(loadedModel.spec(), loadedModel.instance(), rerunCommand));
             console.print("");
             console.out().flush();
         }
@@ -180,7 +180,7 @@ record InductArguments(
         if (expected.get().isMetBy(verdict, broken)) {
             return ExitCode.OK;
         }
-        console.note(
+        console.printErr(
                 LineWrapper.fold(
                         "Expected the verdict %s, but found %s.".formatted(expected.get(), verdict),
                         "  "));

@@ -71,8 +71,8 @@ public final class InductCommand implements Command {
         var request = InductArguments.of("induct", options, options.all("--invariant"));
         var limit = new TimeLimit(request.limits().time(), control);
         boolean json = options.format() == Format.JSON;
-        var ready = limit.wait("loading", () -> request.choice().load());
-        if (ready.isEmpty()) {
+        var loadedModel = limit.wait("loading", () -> request.choice().load());
+        if (loadedModel.isEmpty()) {
             var why = InductArguments.notLoaded(control.stopped());
             var spec = request.choice().spec();
             console.print(
@@ -83,10 +83,10 @@ public final class InductCommand implements Command {
                                     .lines(InductionDocument.undecided(why)));
             return request.exitCode("unknown", Set.of(), control.stopped(), console);
         }
-        var report = runCheck(request, ready.get(), limit, control, console);
+        var report = runCheck(request, loadedModel.get(), limit, control, console);
         console.print(
                 json
-                        ? List.of(Json.write(InductionJson.of(ready.get().spec(), report)))
+                        ? List.of(Json.write(InductionJson.of(loadedModel.get().spec(), report)))
                         : new DocumentText(console.style())
                                 .lines(new InductionDocument(report).full()));
         return request.exitCode(report.verdict(), report.broken(), report.cancelled(), console);
@@ -94,12 +94,12 @@ public final class InductCommand implements Command {
 
     private static InductionReport runCheck(
             InductArguments request,
-            ModelChoice.Ready ready,
+            ModelChoice.LoadedModel loadedModel,
             TimeLimit limit,
             Control control,
             Console console) {
-        var check = request.inductionCheck(ready.instance(), limit.left());
-        request.printHeader(ready, console);
+        var check = request.inductionCheck(loadedModel.instance(), limit.left());
+        request.printHeader(loadedModel, console);
         return TerminalRunner.run(
                 console, control, line -> check.run(control, text -> line.print(() -> text)));
     }

@@ -61,8 +61,8 @@ public final class InferCommand implements Command {
         Interruption.onFirst(control::stop);
         var request = InductArguments.of("infer", options, List.of());
         var limit = new TimeLimit(request.limits().time(), control);
-        var ready = limit.wait("loading", () -> request.choice().load());
-        if (ready.isEmpty()) {
+        var loadedModel = limit.wait("loading", () -> request.choice().load());
+        if (loadedModel.isEmpty()) {
             var why = InductArguments.notLoaded(control.stopped());
             console.print(
                     request.json()
@@ -74,8 +74,8 @@ public final class InferCommand implements Command {
                                     .lines(InductionDocument.undecided(why)));
             return request.exitCode("unknown", Set.of(), control.stopped(), console);
         }
-        var check = request.inference(ready.get(), limit.left());
-        request.printHeader(ready.get(), console);
+        var check = request.inference(loadedModel.get(), limit.left());
+        request.printHeader(loadedModel.get(), console);
         var result =
                 TerminalRunner.run(
                         console,
@@ -83,7 +83,7 @@ public final class InferCommand implements Command {
                         line -> check.run(control, text -> line.print(() -> text)));
         console.print(
                 request.json()
-                        ? List.of(Json.write(InferenceJson.of(ready.get().spec(), result)))
+                        ? List.of(Json.write(InferenceJson.of(loadedModel.get().spec(), result)))
                         : new DocumentText(console.style())
                                 .lines(new InferenceDocument(result).full()));
         return request.exitCode(

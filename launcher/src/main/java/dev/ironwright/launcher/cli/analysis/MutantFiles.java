@@ -3,7 +3,7 @@ package dev.ironwright.launcher.cli.analysis;
 import dev.ironwright.invariants.mutation.Trial;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.Options;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.protocols.loader.TextFile;
@@ -124,14 +124,15 @@ record MutantFiles(Optional<Path> folder, Set<String> fates, boolean jars, List<
     }
 
     /// Saves the mutants with a selected outcome, if `--save` was given.
-    Optional<SavedMutants> save(Ready ready, List<Trial> trials) throws IOException {
+    Optional<SavedMutants> save(LoadedModel loadedModel, List<Trial> trials) throws IOException {
         if (folder.isEmpty()) {
             return Optional.empty();
         }
         var selected =
                 trials.stream()
-                        .filter(each -> fates.contains(MutantWriter.fate(ready, each.fate())))
+                        .filter(each -> fates.contains(MutantWriter.fate(loadedModel, each.fate())))
                         .toList();
-        return Optional.of(new MutantWriter(folder.get(), ready).write(selected, jars, students));
+        return Optional.of(
+                new MutantWriter(folder.get(), loadedModel).write(selected, jars, students));
     }
 }

@@ -5,7 +5,7 @@ import com.google.common.hash.Hashing;
 import dev.ironwright.invariants.mutation.MutantOutcome;
 import dev.ironwright.invariants.mutation.Trial;
 import dev.ironwright.invariants.report.ClaimKind;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.grading.Csv;
 import dev.ironwright.protocols.loader.ModelJar;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Writes a model's sources to a folder, with a `.variant` patch and optional jar per mutant.
-record MutantWriter(Path folder, Ready ready) {
+record MutantWriter(Path folder, LoadedModel loadedModel) {
 
     /// Writes the model and the mutants, or nothing if there are no mutants.
     ///
@@ -37,7 +37,7 @@ record MutantWriter(Path folder, Ready ready) {
         if (mutants.isEmpty()) {
             return new SavedMutants(folder, mutants, assignments);
         }
-        var sources = ready.loaded().sources().files();
+        var sources = loadedModel.loaded().sources().files();
         var names = relativePaths(sources);
         for (int i = 0; i < sources.size(); i++) {
             write(names.get(i), sources.get(i).text());
@@ -64,10 +64,10 @@ record MutantWriter(Path folder, Ready ready) {
     }
 
     /// Returns the value of `--fate` that selects an outcome.
-    static String fate(Ready ready, MutantOutcome outcome) {
+    static String fate(LoadedModel loadedModel, MutantOutcome outcome) {
         return switch (outcome) {
             case MutantOutcome.ByClaim(var claim, var _) ->
-                    switch (ClaimKind.of(ready.instance().model(), claim)) {
+                    switch (ClaimKind.of(loadedModel.instance().model(), claim)) {
                         case TEMPORAL, CHAIN -> "liveness";
                         case INVARIANT, STEP_INVARIANT, REFINEMENT, GOAL, CONSTRAINT, FINAL ->
                                 MutantFiles.CLAIM;
@@ -96,8 +96,8 @@ record MutantWriter(Path folder, Ready ready) {
 
     /// Returns the bounds whose values differ from the model's defaults.
     private Map<String, String> settings() {
-        var type = ready.instance().model().bounds();
-        var values = type.values(ready.instance().bounds());
+        var type = loadedModel.instance().model().bounds();
+        var values = type.values(loadedModel.instance().bounds());
         var settings = new LinkedHashMap<String, String>();
         for (var bound : type.bounds()) {
             var value = values.get(bound.name());
@@ -112,7 +112,7 @@ record MutantWriter(Path folder, Ready ready) {
         return switch (outcome) {
             case MutantOutcome.ByClaim(var claim, var steps) ->
                     Optional.of(
-                            fate(ready, outcome).equals(MutantFiles.CLAIM)
+                            fate(loadedModel, outcome).equals(MutantFiles.CLAIM)
                                     ? "violated %s %d".formatted(claim, steps + 1)
                                     : "liveness " + claim);
             case MutantOutcome.ByGoal(var goals) -> Optional.of("unreached " + goals.getFirst());

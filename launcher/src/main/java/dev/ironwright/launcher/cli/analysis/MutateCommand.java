@@ -9,7 +9,7 @@ import dev.ironwright.invariants.report.text.DocumentText;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.Format;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.Options;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
@@ -70,20 +70,23 @@ public final class MutateCommand implements Command {
     public ExitCode run(ParsedOptions options, Console console) throws IOException {
         var files = MutantFiles.of(options);
         var request = MutateArguments.of(options);
-        var ready = request.choice().load();
+        var loadedModel = request.choice().load();
         boolean text = options.format() == Format.TEXT;
         if (text) {
             console.print(
                     new HeaderText(console.style())
-                            .header(ready.spec(), ready.instance(), request.rerunCommand()));
-            ready.loaded().warnings().forEach(each -> console.note(each.render()));
+                            .header(
+                                    loadedModel.spec(),
+                                    loadedModel.instance(),
+                                    request.rerunCommand()));
+            loadedModel.loaded().warnings().forEach(each -> console.printErr(each.render()));
             console.print("");
             console.out().flush();
         }
         var testing =
                 new MutationTesting(
-                        ready.loaded(),
-                        ready.instance(),
+                        loadedModel.loaded(),
+                        loadedModel.instance(),
                         request.plan(),
                         request.kinds(),
                         request.limit());
@@ -106,15 +109,15 @@ public final class MutateCommand implements Command {
         var saved =
                 control.stopped() || !result.originalPasses()
                         ? Optional.<SavedMutants>empty()
-                        : files.save(ready, result.trials());
+                        : files.save(loadedModel, result.trials());
         if (text) {
             console.print("");
             console.print(
-                    new MutationDocument(result, ready.loaded().sources())
+                    new MutationDocument(result, loadedModel.loaded().sources())
                             .full()
                             .withNote(saved.map(SavedMutants::summary)));
         } else {
-            console.print(Json.write(json(ready, result, saved)));
+            console.print(Json.write(json(loadedModel, result, saved)));
         }
         if (!result.originalPasses()) {
             return ExitCode.of(result.original().verdict());
@@ -127,12 +130,16 @@ public final class MutateCommand implements Command {
         console.out().flush();
     }
 
-    private static Record json(Ready ready, MutationReport result, Optional<SavedMutants> saved) {
+    private static Record json(
+            LoadedModel loadedModel, MutationReport result, Optional<SavedMutants> saved) {
         if (result.originalPasses()) {
-            return MutationJson.of(ready.spec(), result, saved.map(SavedMutants::json));
+            return MutationJson.of(loadedModel.spec(), result, saved.map(SavedMutants::json));
         }
         var original = result.original();
         return MutationJson.OriginalFails.of(
-                ready.spec(), original, ready.trace(original.verdict()), ready.loaded().sources());
+                loadedModel.spec(),
+                original,
+                loadedModel.trace(original.verdict()),
+                loadedModel.loaded().sources());
     }
 }

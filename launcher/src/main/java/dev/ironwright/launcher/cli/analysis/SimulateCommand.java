@@ -82,43 +82,46 @@ public final class SimulateCommand implements Command {
         var scenarioFile = ScenarioFile.of(options);
         file.rejectStdoutConflict(options.format());
         var limit = new TimeLimit(options.time("--max-time").orElse(Plan.DEFAULT.maxTime()));
-        var ready = limit.load(choice::load);
+        var loadedModel = limit.load(choice::load);
         var textConsole = file.isStandardOutput() ? console.redirectedToErr() : console;
         if (options.format() == Format.TEXT) {
             textConsole.print(
                     new HeaderText(textConsole.style())
                             .header(
-                                    ready.spec(),
-                                    ready.instance(),
+                                    loadedModel.spec(),
+                                    loadedModel.instance(),
                                     rerunCommand(choice, plan, options)));
             textConsole.print("");
         }
-        var from = StartState.of(options).map(it -> it.execution(ready.instance()));
-        var request = new SimulationRequest(ready.instance(), plan, limit.left(), from);
+        var from = StartState.of(options).map(it -> it.execution(loadedModel.instance()));
+        var request = new SimulationRequest(loadedModel.instance(), plan, limit.left(), from);
         var control = new Control();
         var report =
                 TerminalRunner.run(console, control, line -> request.run(control, line::print));
-        var trace = ready.trace(report.verdict());
+        var trace = loadedModel.trace(report.verdict());
         var written = file.write(trace, console);
         switch (options.format()) {
             case TEXT ->
                     textConsole.print(
                             new SimulationDocument(
-                                            ready.instance(), ready.loaded().sources(), report)
+                                            loadedModel.instance(),
+                                            loadedModel.loaded().sources(),
+                                            report)
                                     .full()
                                     .withNote(written.note()));
             default -> {
-                var sources = ready.loaded().sources();
+                var sources = loadedModel.loaded().sources();
                 var json =
-                        SimulationJson.of(ready.spec(), ready.instance(), sources, report, trace);
+                        SimulationJson.of(
+                                loadedModel.spec(), loadedModel.instance(), sources, report, trace);
                 console.print(Json.write(json));
-                written.note().ifPresent(console::note);
+                written.note().ifPresent(console::printErr);
             }
         }
         var foundBy = rerunCommand(choice, plan, options);
         var saved =
                 scenarioFile.write(
-                        () -> ScenarioFile.of(ready, report.verdict(), foundBy), console);
+                        () -> ScenarioFile.of(loadedModel, report.verdict(), foundBy), console);
         return Stream.of(written.exit(), saved)
                 .filter(code -> code != ExitCode.OK)
                 .findFirst()

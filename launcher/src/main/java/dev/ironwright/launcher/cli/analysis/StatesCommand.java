@@ -87,22 +87,23 @@ public final class StatesCommand implements Command {
                         .withDeadlock(false)
                         .withSymmetry(Plan.Symmetry.OFF)
                         .withAllCells();
-        var ready = ModelChoice.of(options).load();
+        var loadedModel = ModelChoice.of(options).load();
         var report =
                 TerminalRunner.of(
-                                new ModelCheck(ready.instance(), plan.withKeepGoing(true)), console)
+                                new ModelCheck(loadedModel.instance(), plan.withKeepGoing(true)),
+                                console)
                         .report();
         if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
-            var sources = Optional.of(ready.loaded().sources());
-            console.note(new MistakeText(sources, console.style()).lines(mistake));
+            var sources = Optional.of(loadedModel.loaded().sources());
+            console.printErr(new MistakeText(sources, console.style()).lines(mistake));
             return ExitCode.STEP_FAILED;
         }
         var machine = machine(Machines.of(report), options);
         if (target.isPresent()) {
-            console.note(save(machine, report, target.get()));
+            console.printErr(save(machine, report, target.get()));
         }
         if (options.format() == Format.JSON) {
-            console.print(Json.write(StatesJson.of(ready.spec(), machine, report)));
+            console.print(Json.write(StatesJson.of(loadedModel.spec(), machine, report)));
         } else {
             console.print(new StatesText(console.style()).lines(machine, report));
             target.ifPresent(file -> console.print("Saved to " + file.path() + "."));

@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.check.CheckDocument;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.trace.TraceFile;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.ViolationJson;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Exports the additional violations found by `check --keep-going`.
-record AdditionalViolations(Ready ready, Report report) {
+record AdditionalViolations(LoadedModel loadedModel, Report report) {
 
     /// Returns every violation, including the first. The list is empty without `--keep-going`.
     List<ViolationJson> json() {
@@ -25,7 +25,7 @@ record AdditionalViolations(Ready ready, Report report) {
         }
         return Stream.concat(Stream.of(report), CheckDocument.further(report).stream())
                 .filter(each -> each.verdict().counterexample().isPresent())
-                .map(each -> ViolationJson.of(each, ready.trace(each.verdict())))
+                .map(each -> ViolationJson.of(each, loadedModel.trace(each.verdict())))
                 .toList();
     }
 
@@ -36,9 +36,9 @@ record AdditionalViolations(Ready ready, Report report) {
     List<TraceFile.Written> write(TraceFile first, Console console) {
         var written = new ArrayList<TraceFile.Written>();
         for (var verdict : report.remarks().further()) {
-            Optional<JsonObject> trace = ready.trace(verdict);
+            Optional<JsonObject> trace = loadedModel.trace(verdict);
             if (trace.isPresent()) {
-                written.add(first.beside(name(verdict)).write(trace, console));
+                written.add(first.sibling(name(verdict)).write(trace, console));
             }
         }
         return written;

@@ -4,7 +4,7 @@ import dev.ironwright.invariants.liveness.ChainProgress;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.Format;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.trace.StartState;
 import dev.ironwright.launcher.cli.trace.TraceCommand;
@@ -16,33 +16,33 @@ import dev.ironwright.protocols.Chain;
 
 /// Implements `liveness --at`, which shows a saved trace's progress along liveness proof
 /// chains.
-record ChainPositionQuery(ParsedOptions given, Console console) {
+record ChainPositionQuery(ParsedOptions parsed, Console console) {
 
     ExitCode run() {
-        var startState = StartState.parse(given.text("--at").orElseThrow());
-        var spec = given.parameter(0).orElseThrow();
-        var choice = TraceCommand.choice(spec, startState.stored(), given);
-        var ready = choice.about(given.all("--property")).load();
-        requireChain(ready);
-        var states = startState.execution(ready.instance()).states();
+        var startState = StartState.parse(parsed.text("--at").orElseThrow());
+        var spec = parsed.parameter(0).orElseThrow();
+        var choice = TraceCommand.choice(spec, startState.readTraceFile(), parsed);
+        var loadedModel = choice.withProperties(parsed.all("--property")).load();
+        requireChain(loadedModel);
+        var states = startState.execution(loadedModel.instance()).states();
         int first = startState.number().orElse(1);
         var selectedStates = states.subList(first - 1, states.size());
-        var histories = new ChainProgress(ready.instance()).along(selectedStates);
-        if (given.format() == Format.JSON) {
-            var json = ChainPositionJson.of(spec, ready.instance(), histories, first);
+        var histories = new ChainProgress(loadedModel.instance()).along(selectedStates);
+        if (parsed.format() == Format.JSON) {
+            var json = ChainPositionJson.of(spec, loadedModel.instance(), histories, first);
             console.print(Json.write(json));
         } else {
             console.print(
-                    new ChainPositionText(ready.instance(), console.style())
+                    new ChainPositionText(loadedModel.instance(), console.style())
                             .lines(histories, first));
         }
         return ExitCode.OK;
     }
 
-    private static void requireChain(Ready ready) {
-        if (ready.instance().model().claims().stream().noneMatch(c -> c.is(Chain.class))) {
+    private static void requireChain(LoadedModel loadedModel) {
+        if (loadedModel.instance().model().claims().stream().noneMatch(c -> c.is(Chain.class))) {
             throw Failure.refused(
-                    "no liveness proof chain is enabled with these bounds in " + ready.spec(),
+                    "no liveness proof chain is enabled with these bounds in " + loadedModel.spec(),
                     "Add a Chain claim, or enable one with a bound such as" + " --set fair=true.");
         }
     }

@@ -68,8 +68,8 @@ public record CheckArguments(
     }
 
     /// Applies the search that the model's variant selects.
-    CheckArguments forVariant(ModelChoice.Ready ready, ParsedOptions options) {
-        var selected = options.search().forVariant(plan, ready.loaded().variant());
+    CheckArguments forVariant(ModelChoice.LoadedModel loadedModel, ParsedOptions options) {
+        var selected = options.search().forVariant(plan, loadedModel.loaded().variant());
         return new CheckArguments(choice, selected, expectation, trace, rerunCommand);
     }
 
@@ -115,7 +115,7 @@ public record CheckArguments(
                 .map(Checkpoints::folder)
                 .filter(folder -> !Files.exists(folder.resolve("manifest")))
                 .ifPresent(folder ->
-                        console.note(
+                        console.printErr(
                                 Files.exists(folder.resolve("lock"))
                                         ? "The search cannot be resumed, because it stopped before"
                                                 + " its first checkpoint."

@@ -14,7 +14,7 @@ import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.Format;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.Options;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
@@ -98,54 +98,63 @@ public final class CheckCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions given, Console console) {
-        if (ClusterProcess.isNeeded(given)) {
-            return new ClusterProcess(console).run("check", given);
+    public ExitCode run(ParsedOptions parsed, Console console) {
+        if (ClusterProcess.isNeeded(parsed)) {
+            return new ClusterProcess(console).run("check", parsed);
         }
-        return run(CheckArguments.of(given).withCheckpointOption(given), given, console);
+        return run(CheckArguments.of(parsed).withCheckpointOption(parsed), parsed, console);
     }
 
-    public static ExitCode run(CheckArguments request, ParsedOptions given, Console console) {
-        request.trace().rejectStdoutConflict(given.format());
+    public static ExitCode run(CheckArguments request, ParsedOptions parsed, Console console) {
+        request.trace().rejectStdoutConflict(parsed.format());
         var limit = new TimeLimit(request.plan().maxTime());
-        var ready = load(request, limit, given, console);
-        if (ready.isEmpty()) {
+        var loadedModel = load(request, limit, parsed, console);
+        if (loadedModel.isEmpty()) {
             return ExitCode.OK;
         }
-        request.rejectUndeclaredSymmetry(ready.get().instance());
-        if (given.text("--goal").isPresent()) {
-            return new GoalSearch(request.within(limit.left()), ready.get(), given).run(console);
+        request.rejectUndeclaredSymmetry(loadedModel.get().instance());
+        if (parsed.text("--goal").isPresent()) {
+            return new GoalSearch(request.within(limit.left()), loadedModel.get(), parsed)
+                    .run(console);
         }
         return check(
-                new Run(request.forVariant(ready.get(), given), ready.get(), limit, given),
+                new Run(
+                        request.forVariant(loadedModel.get(), parsed),
+                        loadedModel.get(),
+                        limit,
+                        parsed),
                 console);
     }
 
     /// The arguments, loaded model and time limit of one check.
-    record Run(CheckArguments request, Ready ready, TimeLimit timeLimit, ParsedOptions given) {}
+    record Run(
+            CheckArguments request,
+            LoadedModel loadedModel,
+            TimeLimit timeLimit,
+            ParsedOptions parsed) {}
 
     /// Runs the check, prints the result, and writes the requested files.
     static ExitCode check(Run run, Console console) {
         var request = run.request;
-        var ready = run.ready;
-        var scenarioFile = ScenarioFile.of(run.given);
-        request.expectation().ifPresent(e -> e.checkAgainst(ready.loaded().model()));
-        CheckpointArguments.announceRecheck(ready.instance(), request.plan(), console);
-        var output = output(run.given, console, request.trace());
-        output.begin(ready, request);
-        request.discardForced(run.given);
+        var loadedModel = run.loadedModel;
+        var scenarioFile = ScenarioFile.of(run.parsed);
+        request.expectation().ifPresent(e -> e.checkAgainst(loadedModel.loaded().model()));
+        CheckpointArguments.announceRecheck(loadedModel.instance(), request.plan(), console);
+        var output = output(run.parsed, console, request.trace());
+        output.begin(loadedModel, request);
+        request.discardForced(run.parsed);
         var found = search(run, console);
         var report = found.report();
-        var trace = ready.trace(report.verdict());
-        var closestTrace = found.obstacles().stream().findFirst().map(ready::way);
+        var trace = loadedModel.trace(report.verdict());
+        var closestTrace = found.obstacles().stream().findFirst().map(loadedModel::goalTrace);
         var written = request.trace().write(trace.or(() -> closestTrace), console);
-        var others = new AdditionalViolations(ready, report).write(request.trace(), console);
+        var others = new AdditionalViolations(loadedModel, report).write(request.trace(), console);
         var notes =
                 Stream.concat(Stream.of(written), others.stream())
                         .flatMap(it -> it.note().stream());
-        output.end(ready, found, trace, notes.reduce((one, next) -> one + "\n  " + next));
+        output.end(loadedModel, found, trace, notes.reduce((one, next) -> one + "\n  " + next));
         request.warnIfCheckpointLost(console);
-        var saved = scenarioFile.write(() -> counterexample(ready, request, report), console);
+        var saved = scenarioFile.write(() -> counterexample(loadedModel, request, report), console);
         return Stream.concat(
                         Stream.of(written.exit(), saved),
                         others.stream().map(TraceFile.Written::exit))
@@ -157,10 +166,10 @@ public final class CheckCommand implements Command {
     /// Runs the search for the time that remains after loading. The returned report shows the
     /// user's original time limit.
     private static LivenessReport search(Run run, Console console) {
-        var instance = run.ready.instance();
-        var from = StartState.of(run.given).map(it -> it.execution(instance));
+        var instance = run.loadedModel.instance();
+        var from = StartState.of(run.parsed).map(it -> it.execution(instance));
         var plan = run.request.within(run.timeLimit.left()).plan();
-        var master = run.given.search().cluster();
+        var master = run.parsed.search().cluster();
         var temporal = ModelWords.temporal(instance.model());
         if (!temporal.isEmpty() && (from.isPresent() || master.isPresent())) {
             var option = from.isPresent() ? "--from" : "--cluster";
@@ -181,13 +190,13 @@ public final class CheckCommand implements Command {
     }
 
     private static Optional<Scenario> counterexample(
-            Ready ready, CheckArguments request, Report report) {
-        return ScenarioFile.of(ready, report.verdict(), request.rerunCommand());
+            LoadedModel loadedModel, CheckArguments request, Report report) {
+        return ScenarioFile.of(loadedModel, report.verdict(), request.rerunCommand());
     }
 
     /// Loads the model. Returns empty if it is invalid and `--expect error` was given.
-    private static Optional<Ready> load(
-            CheckArguments request, TimeLimit limit, ParsedOptions given, Console console) {
+    private static Optional<LoadedModel> load(
+            CheckArguments request, TimeLimit limit, ParsedOptions parsed, Console console) {
         try {
             return Optional.of(limit.load(request.choice()::load));
         } catch (RuntimeException e) {
@@ -195,22 +204,22 @@ public final class CheckCommand implements Command {
             var expected = request.expectation().map(Expectation::label).orElse("");
             if (expected.equals("error") && failure.exit() == ExitCode.MODEL) {
                 new FailureReport(failure)
-                        .report(given.format(), given.parameter(0), given.words(), console);
+                        .report(parsed.format(), parsed.parameter(0), parsed.words(), console);
                 return Optional.empty();
             }
             throw e;
         }
     }
 
-    private static CheckOutput output(ParsedOptions given, Console console, TraceFile trace) {
-        if (given.format() == Format.JSON) {
-            return new CheckJsonOutput(console, given);
+    private static CheckOutput output(ParsedOptions parsed, Console console, TraceFile trace) {
+        if (parsed.format() == Format.JSON) {
+            return new CheckJsonOutput(console, parsed);
         }
-        if (given.format().isReport()) {
-            return new CheckReportOutput(console, given.format(), given.words());
+        if (parsed.format().isReport()) {
+            return new CheckReportOutput(console, parsed.format(), parsed.words());
         }
         return new CheckTextOutput(
-                trace.isStandardOutput() ? console.redirectedToErr() : console, given);
+                trace.isStandardOutput() ? console.redirectedToErr() : console, parsed);
     }
 
     private static ExitCode exitCode(CheckArguments request, Verdict verdict, Console console) {
@@ -222,7 +231,7 @@ public final class CheckCommand implements Command {
         if (expected.isMetBy(verdict)) {
             return ExitCode.OK;
         }
-        console.note(
+        console.printErr(
                 LineWrapper.fold(
                         "Expected the verdict %s, but found %s."
                                 .formatted(expected, Expectation.found(verdict)),

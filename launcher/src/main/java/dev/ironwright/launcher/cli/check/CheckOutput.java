@@ -3,7 +3,7 @@ package dev.ironwright.launcher.cli.check;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 
 import java.util.Optional;
 
@@ -11,11 +11,15 @@ import java.util.Optional;
 interface CheckOutput {
 
     /// Called before the search starts.
-    void begin(Ready ready, CheckArguments request);
+    void begin(LoadedModel loadedModel, CheckArguments request);
 
     /// Prints the result.
     ///
     /// @param trace the counterexample in the Informal Trace Format
     /// @param note a message about writing the trace file
-    void end(Ready ready, LivenessReport result, Optional<JsonObject> trace, Optional<String> note);
+    void end(
+            LoadedModel loadedModel,
+            LivenessReport result,
+            Optional<JsonObject> trace,
+            Optional<String> note);
 }

@@ -20,7 +20,7 @@ import dev.ironwright.launcher.ci.Finding.Outcome;
 import dev.ironwright.launcher.ci.JUnitXml;
 import dev.ironwright.launcher.ci.SarifJson;
 import dev.ironwright.launcher.cli.common.Format;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.Json;
 import dev.ironwright.protocols.Action;
@@ -45,23 +45,26 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
     private static final String SEARCH = "search";
 
     @Override
-    public void begin(Ready ready, CheckArguments request) {
-        ready.loaded().warnings().forEach(each -> console.note(each.render()));
+    public void begin(LoadedModel loadedModel, CheckArguments request) {
+        loadedModel.loaded().warnings().forEach(each -> console.printErr(each.render()));
     }
 
     @Override
     public void end(
-            Ready ready, LivenessReport result, Optional<JsonObject> trace, Optional<String> note) {
-        console.note(Findings.sentence(result.report()));
+            LoadedModel loadedModel,
+            LivenessReport result,
+            Optional<JsonObject> trace,
+            Optional<String> note) {
+        console.printErr(Findings.sentence(result.report()));
         if (result.report().verdict() instanceof Verdict.Failed(var mistake, var _)) {
-            var sources = Optional.of(ready.loaded().sources());
-            console.note(new MistakeText(sources, AnsiStyle.NONE).lines(mistake));
+            var sources = Optional.of(loadedModel.loaded().sources());
+            console.printErr(new MistakeText(sources, AnsiStyle.NONE).lines(mistake));
         }
-        note.ifPresent(console::note);
+        note.ifPresent(console::printErr);
         print(
                 format,
-                new CheckSubject(ready.spec(), arguments),
-                new Findings(ready, result).all(),
+                new CheckSubject(loadedModel.spec(), arguments),
+                new Findings(loadedModel, result).all(),
                 result.report().census().elapsed(),
                 console);
     }
@@ -84,7 +87,7 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
     }
 
     /// Builds the report entries: one for each claim, and one for the search itself.
-    private record Findings(Ready ready, LivenessReport result) {
+    private record Findings(LoadedModel loadedModel, LivenessReport result) {
 
         List<Finding> all() {
             var report = result.report();
@@ -127,7 +130,7 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
                     report.verdict() instanceof Verdict.Deadlock ? Outcome.FAILS : Outcome.ERROR;
             var mistake =
                     report.verdict() instanceof Verdict.Failed(var it, var _)
-                            ? ready.loaded().sources().locate(it.site())
+                            ? loadedModel.loaded().sources().locate(it.site())
                             : Optional.<Span>empty();
             return new Finding(
                     SEARCH,
@@ -136,13 +139,16 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
                     sentence(report),
                     detail(report.verdict()),
                     mistake.or(() ->
-                            ready.loaded().sources().locate(report.instance().model().type())),
+                            loadedModel
+                                    .loaded()
+                                    .sources()
+                                    .locate(report.instance().model().type())),
                     mistake.isPresent() ? List.of() : steps(report.verdict()));
         }
 
         private Finding finding(ClaimType claim, Map<String, Report> failures) {
             var name = claim.name();
-            var sources = ready.loaded().sources();
+            var sources = loadedModel.loaded().sources();
             var description = sources.doc(claim.record()).orElse("");
             var location = sources.locate(claim.record());
             var report = failures.get(name);
@@ -204,7 +210,8 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
         }
 
         private List<String> detail(Verdict verdict) {
-            return ready.story(verdict)
+            return loadedModel
+                    .counterexampleTree(verdict)
                     .map(trace -> new TraceText(AnsiStyle.NONE).lines(trace))
                     .orElse(List.of());
         }
@@ -223,7 +230,7 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
         private void addStepLocation(Step step, List<Finding.StepLocation> steps) {
             var hostPrefix = step instanceof Step.Taken taken ? taken.host() + "  " : "";
             action(step)
-                    .flatMap(action -> span(ready.loaded().sources(), action, hostPrefix))
+                    .flatMap(action -> span(loadedModel.loaded().sources(), action, hostPrefix))
                     .ifPresent(steps::add);
         }
 

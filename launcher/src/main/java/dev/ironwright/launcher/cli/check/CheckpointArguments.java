@@ -33,14 +33,14 @@ public final class CheckpointArguments {
     private CheckpointArguments() {}
 
     /// Returns the arguments with absolute paths, so that they work from any folder.
-    static List<String> words(ParsedOptions given) {
-        var model = given.parameter(0).orElseThrow();
+    static List<String> words(ParsedOptions parsed) {
+        var model = parsed.parameter(0).orElseThrow();
         var arguments = new ArrayList<String>();
         arguments.add(ModelPlace.in(Path.of(""), model).orElse(model));
-        given.options()
+        parsed.options()
                 .forEach((name, values) -> {
                     if (name.equals(ClassPathOption.NAME)) {
-                        add(arguments, name, List.of(ClassPathOption.absolute(given)));
+                        add(arguments, name, List.of(ClassPathOption.absolute(parsed)));
                     } else if (!UNSAVED_OPTIONS.contains(name)) {
                         var resolved =
                                 FILE_OPTIONS.contains(name)
@@ -62,10 +62,10 @@ public final class CheckpointArguments {
                         .filter(it -> it.origin() == Checkpoints.Origin.SAVED)
                         .map(it -> CheckpointFolder.read(it.folder()).subject());
         if (saved.isPresent() && Subject.needsRecheck(saved.get(), Subject.of(instance, plan))) {
-            console.note(
+            console.printErr(
                     "Rechecking the saved states, because the model or Ironwright may have"
                             + " changed.");
-            console.note(
+            console.printErr(
                     "This can take as long as the saved search did, and counts toward --max-time.");
         }
     }

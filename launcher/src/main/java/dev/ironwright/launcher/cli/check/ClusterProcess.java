@@ -56,22 +56,22 @@ public final class ClusterProcess {
     }
 
     /// Returns whether `--cluster` was given and this JVM lacks Spark.
-    public static boolean isNeeded(ParsedOptions given) {
-        return given.has(SearchOptions.CLUSTER) && ClusterProvider.find().isEmpty();
+    public static boolean isNeeded(ParsedOptions parsed) {
+        return parsed.has(SearchOptions.CLUSTER) && ClusterProvider.find().isEmpty();
     }
 
     /// Rejects a remote cluster without a shared checkpoint folder, and `--every` with any
     /// cluster.
-    static void validateCheckpointOptions(ParsedOptions given) {
-        var master = given.text(SearchOptions.CLUSTER);
-        if (master.isPresent() && given.has("--every")) {
+    static void validateCheckpointOptions(ParsedOptions parsed) {
+        var master = parsed.text(SearchOptions.CLUSTER);
+        if (master.isPresent() && parsed.has("--every")) {
             throw Failure.refused(
                     "--every cannot be combined with --cluster, which saves after every"
                             + " search level; omit --every");
         }
         if (master.isPresent()
                 && !master.get().startsWith("local")
-                && !given.has(SearchOptions.CHECKPOINT)) {
+                && !parsed.has(SearchOptions.CHECKPOINT)) {
             throw Failure.refused(
                     "a folder shared by all machines is required for --cluster " + master.get(),
                     "Specify one with --checkpoint DIR.");
@@ -79,16 +79,16 @@ public final class ClusterProcess {
     }
 
     /// Runs the command in the child JVM, and returns its exit code.
-    public ExitCode run(String command, ParsedOptions given) {
-        return run(command, given, given);
+    public ExitCode run(String command, ParsedOptions parsed) {
+        return run(command, parsed, parsed);
     }
 
     /// Runs a command that resumes a search in the child JVM.
     ///
     /// @param effective the given options and those that a checkpoint has saved
-    public ExitCode run(String command, ParsedOptions given, ParsedOptions effective) {
+    public ExitCode run(String command, ParsedOptions parsed, ParsedOptions effective) {
         try {
-            return start(sparkHome(), command, given, effective);
+            return start(sparkHome(), command, parsed, effective);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -126,7 +126,7 @@ public final class ClusterProcess {
                         >= 0) {
             return;
         }
-        console.note("Building Apache Spark support. The first build downloads 222 MB.");
+        console.printErr("Building Apache Spark support. The first build downloads 222 MB.");
         Files.createDirectories(target);
         var log = target.resolve("build.log");
         var maven =
@@ -153,8 +153,8 @@ public final class ClusterProcess {
 
     /// Returns the JVM option that limits the heap. Under Spark, all search data is on the
     /// heap.
-    private static String heapOption(ParsedOptions given) {
-        return given.text("--memory").map(size -> "-Xmx" + size).orElse("-XX:MaxRAMPercentage=75");
+    private static String heapOption(ParsedOptions parsed) {
+        return parsed.text("--memory").map(size -> "-Xmx" + size).orElse("-XX:MaxRAMPercentage=75");
     }
 
     /// Returns the driver's class path, with Hadoop's configuration as `spark-submit` adds it.
@@ -168,7 +168,8 @@ public final class ClusterProcess {
                 .toList();
     }
 
-    private ExitCode start(Path spark, String command, ParsedOptions given, ParsedOptions effective)
+    private ExitCode start(
+            Path spark, String command, ParsedOptions parsed, ParsedOptions effective)
             throws IOException, InterruptedException {
         var options = new ArrayList<>(List.of("-XX:+UseParallelGC", heapOption(effective)));
         OPENED_PACKAGES.forEach(
@@ -177,7 +178,7 @@ public final class ClusterProcess {
         options.add("-Dironwright.command=" + System.getProperty("ironwright.command", ""));
         options.add("-D" + Interruption.FROM_PARENT + "=true");
         var classPath = classPath(spark, System.getenv());
-        var args = Stream.concat(Stream.of(command), given.words().stream()).toList();
+        var args = Stream.concat(Stream.of(command), parsed.words().stream()).toList();
         var commandLine = JavaCommand.of(options, classPath, "dev.ironwright.launcher.Main", args);
         var process = new ProcessBuilder(commandLine).inheritIO();
         process.environment().putIfAbsent("SPARK_HOME", spark.toString());

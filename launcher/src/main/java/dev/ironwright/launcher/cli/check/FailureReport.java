@@ -39,17 +39,17 @@ public record FailureReport(Failure failure) {
         var summary = LineWrapper.fold(style.bad("ironwright: ") + Failure.message(failure), "  ");
         switch (failure.detail()) {
             case Failure.General(var _, var advice) -> {
-                console.note(summary);
-                advice.ifPresent(text -> console.note(LineWrapper.fold("  " + text, "  ")));
+                console.printErr(summary);
+                advice.ifPresent(text -> console.printErr(LineWrapper.fold("  " + text, "  ")));
             }
             case Failure.Uncompiled(var diagnostics) -> {
-                diagnostics.forEach(each -> console.note(each.render()));
-                console.note(summary);
+                diagnostics.forEach(each -> console.printErr(each.render()));
+                console.printErr(summary);
             }
             case Failure.Mistaken(var mistakes, var sources) -> {
                 var text = new MistakeText(sources, style);
-                mistakes.forEach(mistake -> console.note(text.lines(mistake)));
-                console.note(summary);
+                mistakes.forEach(mistake -> console.printErr(text.lines(mistake)));
+                console.printErr(summary);
             }
         }
     }

@@ -15,7 +15,7 @@ import dev.ironwright.invariants.scenario.PathFinder;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.Format;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.trace.ContinuationTarget;
 import dev.ironwright.launcher.cli.trace.StartState;
@@ -32,38 +32,49 @@ import java.util.List;
 import java.util.Optional;
 
 /// Implements `check --goal`, which finds a shortest trace to a goal and checks no other claim.
-record GoalSearch(CheckArguments request, Ready ready, ParsedOptions given) {
+record GoalSearch(CheckArguments request, LoadedModel loadedModel, ParsedOptions parsed) {
 
     ExitCode run(Console console) {
         rejectExpectOption();
-        if (given.format().isReport()) {
+        if (parsed.format().isReport()) {
             throw Failure.refused("--goal does not support CI reports; use --format text or json");
         }
-        var goal = given.text("--goal").orElseThrow();
+        var goal = parsed.text("--goal").orElseThrow();
         var textConsole = request.trace().isStandardOutput() ? console.redirectedToErr() : console;
-        boolean text = given.format() == Format.TEXT;
+        boolean text = parsed.format() == Format.TEXT;
         if (text) {
             textConsole.print(
                     new HeaderText(textConsole.style())
-                            .header(ready.spec(), ready.instance(), request.rerunCommand()));
+                            .header(
+                                    loadedModel.spec(),
+                                    loadedModel.instance(),
+                                    request.rerunCommand()));
             textConsole.print("");
         }
         var result = search(goal, console);
-        var trace = trace(result).map(it -> ready.way(it, goal));
+        var trace = trace(result).map(it -> loadedModel.goalTrace(it, goal));
         var obstacles = obstacles(goal, result);
-        var closestTrace = obstacles.stream().findFirst().map(ready::way);
+        var closestTrace = obstacles.stream().findFirst().map(loadedModel::goalTrace);
         var written = request.trace().write(trace.or(() -> closestTrace), console);
         if (text) {
             var out = new DocumentBuilder();
             obstacles.forEach(
-                    new Counterexamples(ready.instance(), ready.loaded().sources(), out)::obstacle);
+                    new Counterexamples(loadedModel.instance(), loadedModel.loaded().sources(), out)
+                            ::obstacle);
             textConsole.print(out.build());
             printResult(goal, result, textConsole);
             written.note().ifPresent(textConsole::print);
         } else {
-            var explanations = ObstacleJson.of(obstacles, ready.instance(), ready::way);
+            var explanations =
+                    ObstacleJson.of(obstacles, loadedModel.instance(), loadedModel::goalTrace);
             var json =
-                    GoalJson.of(ready.spec(), ready.instance(), goal, result, trace, explanations);
+                    GoalJson.of(
+                            loadedModel.spec(),
+                            loadedModel.instance(),
+                            goal,
+                            result,
+                            trace,
+                            explanations);
             console.print(Json.write(json));
         }
         return written.exit() == ExitCode.OK ? ContinuationTarget.exit(result) : written.exit();
@@ -75,12 +86,12 @@ record GoalSearch(CheckArguments request, Ready ready, ParsedOptions given) {
         }
         var control = new Control();
         Interruption.onFirst(control::stop);
-        var from = StartState.of(given).map(it -> it.execution(ready.instance()));
-        return GoalObstacles.of(ready.instance(), List.of(goal), from, control);
+        var from = StartState.of(parsed).map(it -> it.execution(loadedModel.instance()));
+        return GoalObstacles.of(loadedModel.instance(), List.of(goal), from, control);
     }
 
     private void rejectExpectOption() {
-        if (given.has("--expect")) {
+        if (parsed.has("--expect")) {
             throw Failure.refused(
                     "--goal cannot be combined with --expect",
                     "Use the exit code instead: 0 if reached, 18 if"
@@ -91,10 +102,10 @@ record GoalSearch(CheckArguments request, Ready ready, ParsedOptions given) {
     private PathFinder.Way search(String goal, Console console) {
         var control = new Control();
         var line = new ProgressLine(console, System::nanoTime);
-        var from = StartState.of(given).map(it -> it.execution(ready.instance()));
+        var from = StartState.of(parsed).map(it -> it.execution(loadedModel.instance()));
         Interruption.onFirst(control::stop);
         try {
-            return new PathFinder(ready.instance(), request.plan())
+            return new PathFinder(loadedModel.instance(), request.plan())
                     .toGoal(from, goal, control, new ProgressText(line));
         } catch (IllegalArgumentException e) {
             throw Failure.refused(String.valueOf(e.getMessage()));
@@ -114,7 +125,7 @@ record GoalSearch(CheckArguments request, Ready ready, ParsedOptions given) {
                 .ifPresent(trace -> {
                     console.print(
                             new TraceText(console.style())
-                                    .lines(TraceTree.of(trace, ready.instance())));
+                                    .lines(TraceTree.of(trace, loadedModel.instance())));
                     console.print("");
                 });
         console.print(LineWrapper.fold(sentence(goal, result, console), "  "));
@@ -136,11 +147,11 @@ record GoalSearch(CheckArguments request, Ready ready, ParsedOptions given) {
                             + goal
                             + " is true in none of the "
                             + Words.count(census.distinct(), "state")
-                            + (given.has("--from")
+                            + (parsed.has("--from")
                                     ? " reachable from the start state"
                                     : " within the bounds")
                             + ModelWords.constrained(
-                                    ModelWords.constraints(ready.instance().model()))
+                                    ModelWords.constraints(loadedModel.instance().model()))
                             + ".";
             case PathFinder.Way.Unknown(var _, var census) ->
                     style.careful("Unknown: ")

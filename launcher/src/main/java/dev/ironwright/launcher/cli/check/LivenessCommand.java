@@ -6,7 +6,7 @@ import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.ModelChoice;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.Options;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
@@ -58,27 +58,28 @@ public final class LivenessCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions given, Console console) {
-        if (given.has("--at")) {
-            return new ChainPositionQuery(given, console).run();
+    public ExitCode run(ParsedOptions parsed, Console console) {
+        if (parsed.has("--at")) {
+            return new ChainPositionQuery(parsed, console).run();
         }
-        var request = CheckArguments.ofLiveness(given);
-        request.trace().rejectStdoutConflict(given.format());
+        var request = CheckArguments.ofLiveness(parsed);
+        request.trace().rejectStdoutConflict(parsed.format());
         var limit = new TimeLimit(request.plan().maxTime());
-        var ready =
+        var loadedModel =
                 limit.load(() -> withLivenessClaimsOnly(request.choice().load(), request.choice()));
-        return CheckCommand.check(new CheckCommand.Run(request, ready, limit, given), console);
+        return CheckCommand.check(
+                new CheckCommand.Run(request, loadedModel, limit, parsed), console);
     }
 
     /// Restricts the model to its liveness claims.
-    private static Ready withLivenessClaimsOnly(Ready ready, ModelChoice choice) {
-        var temporal = ModelWords.temporal(ready.instance().model());
+    private static LoadedModel withLivenessClaimsOnly(LoadedModel loadedModel, ModelChoice choice) {
+        var temporal = ModelWords.temporal(loadedModel.instance().model());
         if (temporal.isEmpty()) {
             throw Failure.refused(
-                    "no liveness claim is enabled with these bounds in " + ready.spec(),
+                    "no liveness claim is enabled with these bounds in " + loadedModel.spec(),
                     "Add a LeadsTo, AlwaysEventually, EventuallyAlways or"
                             + " Chain claim, or enable one with --set.");
         }
-        return ready.claiming(temporal, choice.network());
+        return loadedModel.claiming(temporal, choice.network());
     }
 }

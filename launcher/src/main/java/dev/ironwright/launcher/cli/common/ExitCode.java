@@ -52,12 +52,12 @@ public enum ExitCode {
             case Verdict.NotLive _, Verdict.BrokenLink _ -> NOT_LIVE;
             case Verdict.Deadlock _ -> DEADLOCK;
             case Verdict.Unreached _ -> UNREACHED;
-            case Verdict.Failed(var mistake, var _) -> whenRun(mistake.kind());
+            case Verdict.Failed(var mistake, var _) -> ofSearchError(mistake.kind());
         };
     }
 
     /// Returns the exit code for a model error detected during the search.
-    public static ExitCode whenRun(Mistake.Kind kind) {
+    public static ExitCode ofSearchError(Mistake.Kind kind) {
         return switch (kind) {
             case MUTABLE_STATE, IDENTITY_EQUALS -> STEP_FAILED;
             case STEP_THREW, STEP_HANGS, UNSTABLE, NO_SUCH_HOST, CLAIM_THREW -> STEP_FAILED;

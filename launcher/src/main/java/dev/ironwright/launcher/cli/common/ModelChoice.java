@@ -38,10 +38,10 @@ public record ModelChoice(
         List<Path> classPath) {
 
     /// A loaded model, instantiated with its bounds.
-    public record Ready(String spec, Loaded loaded, Instance instance) {
+    public record LoadedModel(String spec, Loaded loaded, Instance instance) {
 
         /// Returns the verdict's counterexample in printable form.
-        public Optional<TraceTree> story(Verdict verdict) {
+        public Optional<TraceTree> counterexampleTree(Verdict verdict) {
             return verdict.counterexample().map(trace -> TraceTree.of(trace, instance));
         }
 
@@ -51,9 +51,9 @@ public record ModelChoice(
         }
 
         /// Returns this model restricted to the given claims.
-        public Ready claiming(List<String> claims, Optional<Network> networkOverride) {
+        public LoadedModel claiming(List<String> claims, Optional<Network> networkOverride) {
             var bounds = Maps.transformValues(ModelWords.bounds(instance), ModelWords::setting);
-            return new Ready(
+            return new LoadedModel(
                     spec, loaded, loaded.model().claiming(claims).within(bounds, networkOverride));
         }
 
@@ -62,14 +62,14 @@ public record ModelChoice(
         }
 
         /// Returns the trace to a goal in the Informal Trace Format.
-        public JsonObject way(Trace trace, String goal) {
+        public JsonObject goalTrace(Trace trace, String goal) {
             return ItfTrace.json(
                     origin("reached", Optional.of(goal)), TraceTree.of(trace, instance));
         }
 
         /// Returns the trace to the state closest to an unreachable goal, in the Informal
         /// Trace Format.
-        public JsonObject way(GoalObstacle obstacle) {
+        public JsonObject goalTrace(GoalObstacle obstacle) {
             return ItfTrace.json(
                     origin("unreached", Optional.of(obstacle.goal())),
                     TraceTree.of(obstacle.trace(), instance));
@@ -92,16 +92,16 @@ public record ModelChoice(
     }
 
     /// Returns a copy that selects the given claims, or all claims if the list is empty.
-    public ModelChoice about(List<String> claims) {
+    public ModelChoice withProperties(List<String> claims) {
         return new ModelChoice(spec, settings, suggested, claims, network, classPath);
     }
 
     /// Loads the model. A seeded bug supplies its own bounds, unless they are overridden.
-    public Ready load() {
+    public LoadedModel load() {
         return load(loaded());
     }
 
-    public Ready load(Loaded loaded) {
+    public LoadedModel load(Loaded loaded) {
         var all = new LinkedHashMap<String, String>();
         loaded.variant().ifPresent(variant -> all.putAll(variant.settings()));
         for (var bound : loaded.model().bounds().bounds()) {
@@ -112,7 +112,7 @@ public record ModelChoice(
         }
         all.putAll(settings);
         try {
-            return new Ready(spec, loaded, claiming(loaded.model()).within(all, network));
+            return new LoadedModel(spec, loaded, claiming(loaded.model()).within(all, network));
         } catch (IllegalArgumentException e) {
             throw Failure.refused(String.valueOf(e.getMessage()));
         } catch (MistakeException e) {

@@ -57,7 +57,7 @@ public record OutputFile(Path path, String option, boolean force) {
 
     /// Returns a sibling with a suffixed name, such as `bug-Claim.itf.json` for
     /// `bug.itf.json`.
-    public OutputFile beside(String name) {
+    public OutputFile sibling(String name) {
         var file = path.getFileName().toString();
         int dot = file.indexOf('.', 1);
         var stem = dot < 0 ? file : file.substring(0, dot);

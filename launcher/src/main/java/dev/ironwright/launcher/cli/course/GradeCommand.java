@@ -84,30 +84,32 @@ public final class GradeCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions given, Console console) throws IOException {
-        if (given.parameter(1).isPresent() == given.has(ALL)) {
+    public ExitCode run(ParsedOptions parsed, Console console) throws IOException {
+        if (parsed.parameter(1).isPresent() == parsed.has(ALL)) {
             throw Failure.refused(
                     "grade requires either one submission or --all, but not both",
                     "Use ./ironwright grade LAB SUBMISSION, or grade LAB" + " --all FOLDER.");
         }
         try {
-            var lab = Lab.read(ShippedCourse.lab(given.parameter(0).orElseThrow()));
-            return given.has(ALL) ? gradeAll(lab, given, console) : gradeOne(lab, given, console);
+            var lab = Lab.read(ShippedCourse.lab(parsed.parameter(0).orElseThrow()));
+            return parsed.has(ALL)
+                    ? gradeAll(lab, parsed, console)
+                    : gradeOne(lab, parsed, console);
         } catch (LabException e) {
             throw Failure.refused(String.valueOf(e.getMessage()));
         }
     }
 
-    private static ExitCode gradeOne(Lab lab, ParsedOptions given, Console console)
+    private static ExitCode gradeOne(Lab lab, ParsedOptions parsed, Console console)
             throws IOException {
-        var path = requireExisting(given.parameter(1).orElseThrow());
-        var files = GradeFiles.of(given, List.of());
-        var grader = grader(lab, given, Runtime.getRuntime().availableProcessors(), console);
+        var path = requireExisting(parsed.parameter(1).orElseThrow());
+        var files = GradeFiles.of(parsed, List.of());
+        var grader = grader(lab, parsed, Runtime.getRuntime().availableProcessors(), console);
         var grade = grader.grade(Submission.read(path, lab));
         if (grader.isStopped()) {
             throw Failure.interrupted();
         }
-        if (given.format() == Format.JSON) {
+        if (parsed.format() == Format.JSON) {
             console.print(Json.write(GradeJson.of(grade)));
         } else {
             console.print(new GradeText(grade, console.style()).lines());
@@ -116,21 +118,21 @@ public final class GradeCommand implements Command {
         return ExitCode.OK;
     }
 
-    private static ExitCode gradeAll(Lab lab, ParsedOptions given, Console console)
+    private static ExitCode gradeAll(Lab lab, ParsedOptions parsed, Console console)
             throws IOException {
-        var folder = requireExisting(given.text(ALL).orElseThrow());
+        var folder = requireExisting(parsed.text(ALL).orElseThrow());
         var export = read(folder, lab);
         var submissions = export.submissions();
         if (submissions.isEmpty()) {
-            console.note(export.unassignedLines());
+            console.printErr(export.unassignedLines());
             throw Failure.refused(
                     "no submissions found; add a folder or file for each student to " + folder);
         }
-        var files = GradeFiles.of(given, submissions);
+        var files = GradeFiles.of(parsed, submissions);
         int processors = Runtime.getRuntime().availableProcessors();
         int parallelism = Math.min(processors, submissions.size());
-        var grader = grader(lab, given, processors / parallelism, console);
-        var isText = given.format() == Format.TEXT;
+        var grader = grader(lab, parsed, processors / parallelism, console);
+        var isText = parsed.format() == Format.TEXT;
         var grades =
                 new Batch(grader, parallelism)
                         .grade(
@@ -181,16 +183,16 @@ public final class GradeCommand implements Command {
     /// available.
     ///
     /// @param workers the number of search threads for each submission
-    private static Grader grader(Lab lab, ParsedOptions given, int workers, Console console) {
+    private static Grader grader(Lab lab, ParsedOptions parsed, int workers, Console console) {
         var memory =
-                given.text("--memory")
+                parsed.text("--memory")
                         .map(text -> OptionValues.memory("--memory", text))
                         .orElse(1L << 30);
-        var time = given.time("--max-time").orElse(DEFAULT_TIME_LIMIT);
+        var time = parsed.time("--max-time").orElse(DEFAULT_TIME_LIMIT);
         var sandbox = Sandbox.find();
         // Students who grade their own work need no protection from it.
-        if (!sandbox.isThere() && (given.has(ALL) || !PublicLab.isPublic(lab))) {
-            console.note(LineWrapper.fold(NO_SANDBOX_WARNING, "  "));
+        if (!sandbox.isAvailable() && (parsed.has(ALL) || !PublicLab.isPublic(lab))) {
+            console.printErr(LineWrapper.fold(NO_SANDBOX_WARNING, "  "));
         }
         var grader = new Grader(lab, new Grader.Limits(time, memory, workers), sandbox);
         Interruption.onFirst(grader::stop);

@@ -53,22 +53,22 @@ record GradeFiles(
     /// Validates the output files before grading starts.
     ///
     /// @param submissions the submissions of --all; none when there is only one
-    static GradeFiles of(ParsedOptions given, List<Submission> submissions) {
+    static GradeFiles of(ParsedOptions parsed, List<Submission> submissions) {
         var gradescope = new ArrayList<OutputFile>();
-        given.text(GRADESCOPE)
+        parsed.text(GRADESCOPE)
                 .ifPresent(name -> {
                     if (submissions.isEmpty()) {
-                        gradescope.add(OutputFile.of(GRADESCOPE, name, given));
+                        gradescope.add(OutputFile.of(GRADESCOPE, name, parsed));
                     }
                     var file =
-                            new OutputFile(Path.of(name), GRADESCOPE, OutputFile.isForced(given));
+                            new OutputFile(Path.of(name), GRADESCOPE, OutputFile.isForced(parsed));
                     var used = new HashSet<String>();
                     for (var submission : submissions) {
-                        var path = file.beside(uniqueFileName(submission.name(), used)).path();
-                        gradescope.add(OutputFile.of(GRADESCOPE, path.toString(), given));
+                        var path = file.sibling(uniqueFileName(submission.name(), used)).path();
+                        gradescope.add(OutputFile.of(GRADESCOPE, path.toString(), parsed));
                     }
                 });
-        return new GradeFiles(file(CSV, given), file(JUNIT, given), gradescope);
+        return new GradeFiles(file(CSV, parsed), file(JUNIT, parsed), gradescope);
     }
 
     /// Converts a submission's name to a file name that is valid on this file system and
@@ -87,8 +87,8 @@ record GradeFiles(
         return unique;
     }
 
-    private static Optional<OutputFile> file(String option, ParsedOptions given) {
-        return given.text(option).map(name -> OutputFile.of(option, name, given));
+    private static Optional<OutputFile> file(String option, ParsedOptions parsed) {
+        return parsed.text(option).map(name -> OutputFile.of(option, name, parsed));
     }
 
     void write(GradeTable table) throws IOException {

@@ -21,8 +21,8 @@ record ShippedCourse(Path home) {
 
     /// Resolves the lab named on the command line.
     static Path lab(String name) {
-        var given = Path.of(name);
-        return find().map(course -> course.resolve(given)).orElse(given);
+        var parsed = Path.of(name);
+        return find().map(course -> course.resolve(parsed)).orElse(parsed);
     }
 
     /// Returns the shipped lab for a path such as `course/lock`, unless the working directory has a

@@ -61,14 +61,14 @@ public final class ClusterCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions given, Console console) throws IOException {
+    public ExitCode run(ParsedOptions parsed, Console console) throws IOException {
         var words = new ArrayList<String>();
         for (var option : ClusterCommands.OPTIONS) {
-            given.text(option.name()).ifPresent(value -> words.add(option.name() + "=" + value));
+            parsed.text(option.name()).ifPresent(value -> words.add(option.name() + "=" + value));
         }
-        words.addAll(List.of("--", given.parameter(1).orElseThrow()));
-        words.addAll(given.parameters(2));
-        var code = RunCommand.servers(RunCommand.model(given), given, console).code();
+        words.addAll(List.of("--", parsed.parameter(1).orElseThrow()));
+        words.addAll(parsed.parameters(2));
+        var code = RunCommand.servers(RunCommand.model(parsed), parsed, console).code();
         try {
             return ClusterCommands.run(code, words, console.out()) ? ExitCode.OK : ExitCode.SYSTEM;
         } catch (BadConfigurationException | IllegalArgumentException e) {

@@ -17,7 +17,7 @@ import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.Format;
 import dev.ironwright.launcher.cli.common.ModelChoice;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.Options;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
@@ -105,25 +105,29 @@ public final class ConformCommand implements Command {
         var result = logs.follow(checkedModel.instance());
         var recentSteps = recentSteps(result);
         var instance = recentSteps.map(RecentSteps::instance).orElse(checkedModel.instance());
-        var ready = new Ready(checkedModel.spec(), checkedModel.loaded(), instance);
+        var loadedModel = new LoadedModel(checkedModel.spec(), checkedModel.loaded(), instance);
         var trace =
                 recentSteps
                         .map(RecentSteps::trace)
-                        .map(it -> ready.trace(it, label(result), property(result)));
+                        .map(it -> loadedModel.trace(it, label(result), property(result)));
         if (options.format() == Format.JSON) {
             var json =
                     ConformanceJson.of(
-                            ready.spec(), ready.instance(), label(result), result, trace);
+                            loadedModel.spec(),
+                            loadedModel.instance(),
+                            label(result),
+                            result,
+                            trace);
             console.print(Json.write(json));
         } else {
-            console.print(lines(result, ready, claims.size(), folder, console));
+            console.print(lines(result, loadedModel, claims.size(), folder, console));
         }
         var written = file.write(trace, console);
-        written.note().ifPresent(console::note);
+        written.note().ifPresent(console::printErr);
         return written.exit() == ExitCode.OK ? exit(result) : written.exit();
     }
 
-    private static Ready load(Logs logs, ParsedOptions options, Console console)
+    private static LoadedModel load(Logs logs, ParsedOptions options, Console console)
             throws IOException {
         var choice =
                 new ModelChoice(
@@ -135,16 +139,16 @@ public final class ConformCommand implements Command {
                         ClassPathOption.of(options));
         var loaded = choice.loaded();
         if (options.has("--app")) {
-            var cache = GeneratedServers.cache(console.around().environment());
+            var cache = GeneratedServers.cache(console.processEnvironment().environment());
             var source = Path.of(options.text("--app").orElseThrow());
             loaded = GeneratedServers.cached(loaded, cache).extend(loaded, source, cache);
         }
-        var ready = choice.load(loaded);
+        var loadedModel = choice.load(loaded);
         var settings = new LinkedHashMap<>(choice.suggested());
         settings.putAll(choice.settings());
-        var counts = logs.counts(ready.loaded().model(), settings);
+        var counts = logs.counts(loadedModel.loaded().model(), settings);
         if (counts.isEmpty()) {
-            return ready;
+            return loadedModel;
         }
         settings.putAll(counts);
         return new ModelChoice(
@@ -188,13 +192,17 @@ public final class ConformCommand implements Command {
     }
 
     private static List<String> lines(
-            ConformanceResult result, Ready ready, int claims, Path folder, Console console) {
+            ConformanceResult result,
+            LoadedModel loadedModel,
+            int claims,
+            Path folder,
+            Console console) {
         var lines = new ArrayList<String>();
         var style = console.style();
         recentSteps(result)
                 .map(RecentSteps::trace)
                 .ifPresent(trace -> {
-                    lines.addAll(lastSteps(trace, ready, new TraceText(style)));
+                    lines.addAll(lastSteps(trace, loadedModel, new TraceText(style)));
                     lines.add("");
                 });
         var extent = result.extent();
@@ -218,35 +226,37 @@ public final class ConformCommand implements Command {
         var verdictLine =
                 switch (result) {
                     case ConformanceResult.Agrees _ ->
-                            style.good("Agrees: ") + ready.spec() + " allows every logged step.";
+                            style.good("Agrees: ")
+                                    + loadedModel.spec()
+                                    + " allows every logged step.";
                     case ConformanceResult.Differs(var _, var location, var mismatch, var _) ->
                             style.bad("Differs: ") + location + ": " + mismatch;
                     case ConformanceResult.Violated(var _, var location, var violation, var _) ->
                             style.bad("Violated: ")
                                     + location
                                     + ": "
-                                    + ModelWords.tuple(violation.tuple(), ready.instance())
+                                    + ModelWords.tuple(violation.tuple(), loadedModel.instance())
                                     + " is false after this step.";
                 };
         lines.addAll(LineWrapper.fold(verdictLine, "  "));
         if (!(result instanceof ConformanceResult.Agrees)) {
             lines.add(
                     "See it in the window: ./ironwright window %s %s"
-                            .formatted(ready.spec(), folder));
+                            .formatted(loadedModel.spec(), folder));
         }
         return lines;
     }
 
     /// Formats the last steps of a trace. The state before them is printed only if it is the
     /// initial state, because a later one lists every packet sent so far.
-    private static List<String> lastSteps(Trace trace, Ready ready, TraceText text) {
+    private static List<String> lastSteps(Trace trace, LoadedModel loadedModel, TraceText text) {
         var steps = trace.transitions();
         int first = Math.max(0, steps.size() - PRINTED_STEPS);
         if (first == 0) {
-            return text.lines(TraceTree.of(trace, ready.instance()));
+            return text.lines(TraceTree.of(trace, loadedModel.instance()));
         }
         var last = new Trace(steps.get(first - 1).after(), steps.subList(first, steps.size()));
-        var tree = TraceTree.of(last, ready.instance());
+        var tree = TraceTree.of(last, loadedModel.instance());
         var lines = new ArrayList<String>();
         for (int i = 0; i < tree.later().size(); i++) {
             var step = tree.later().get(i);

@@ -70,20 +70,20 @@ public final class GenerateCommand implements Command {
         var choice = ModelChoice.of(options);
         var plan = options.search().plan();
         var rerunCommand = rerunCommand(choice, options);
-        var ready = choice.load();
+        var loadedModel = choice.load();
         var text = new HeaderText(console.style());
-        console.print(text.header(ready.spec(), ready.instance(), rerunCommand));
+        console.print(text.header(loadedModel.spec(), loadedModel.instance(), rerunCommand));
         console.print("");
         var output =
                 new Generation.Output(
                         folder, options.has("--keep"), OutputFile.isForced(options), rerunCommand);
         var generation =
                 new Generation(
-                        ready.spec(),
-                        ready.loaded(),
+                        loadedModel.spec(),
+                        loadedModel.loaded(),
                         new ModelCheck(
-                                ready.instance(),
-                                options.search().forVariant(plan, ready.loaded().variant())),
+                                loadedModel.instance(),
+                                options.search().forVariant(plan, loadedModel.loaded().variant())),
                         choice.settings().keySet(),
                         options.number("--walks"),
                         output);

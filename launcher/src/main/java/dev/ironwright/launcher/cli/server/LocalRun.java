@@ -7,7 +7,7 @@ import dev.ironwright.invariants.report.Words;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.Format;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.Interruption;
@@ -36,7 +36,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Implements the local mode of `run`, which starts every server as a process on this machine.
-record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Console console) {
+record LocalRun(
+        ParsedOptions parsed,
+        LoadedModel loadedModel,
+        GeneratedServers generated,
+        Console console) {
 
     private static final int MAX_SERVERS = 32;
     static final String APPLICATION = "application";
@@ -48,29 +52,30 @@ record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Co
 
     ExitCode run() throws BadConfigurationException, IOException {
         var code = generated.code();
-        if (given.has("--bench") && !ready.instance().setup().serves()) {
+        if (parsed.has("--bench") && !loadedModel.instance().setup().serves()) {
             throw Failure.refused(
-                    "--bench requires a protocol that serves clients, unlike " + ready.spec());
+                    "--bench requires a protocol that serves clients, unlike "
+                            + loadedModel.spec());
         }
-        var settings = new LinkedHashMap<>(given.settings("--set"));
-        given.text("--app").ifPresent(name -> settings.put(APPLICATION, application(name)));
-        var counts = serverCounts(ready.loaded(), code, settings);
-        given.number("--local", MAX_SERVERS)
+        var settings = new LinkedHashMap<>(parsed.settings("--set"));
+        parsed.text("--app").ifPresent(name -> settings.put(APPLICATION, application(name)));
+        var counts = serverCounts(loadedModel.loaded(), code, settings);
+        parsed.number("--local", MAX_SERVERS)
                 .ifPresent(count -> counts.put(code.serverRoles().getFirst(), count));
         settings.keySet().retainAll(code.parameters().keySet());
         checkParameters(code, counts, settings);
         var folder = Files.createTempDirectory("ironwright-run-");
-        if (given.format() == Format.TEXT) {
+        if (parsed.format() == Format.TEXT) {
             console.print(header(counts, folder));
             console.print("");
         }
-        var log = given.text("--log").map(Path::of);
-        boolean udp = given.choice("--transport", List.of("tcp", "udp")).equals("udp");
+        var log = parsed.text("--log").map(Path::of);
+        boolean udp = parsed.choice("--transport", List.of("tcp", "udp")).equals("udp");
         var setting =
-                new ServerProcesses.Setting(counts, settings, !given.has("--in-memory"), log, udp);
+                new ServerProcesses.Setting(counts, settings, !parsed.has("--in-memory"), log, udp);
         try (var servers = ServerProcesses.start(code, generated.command(), folder, setting)) {
-            return given.has("--bench")
-                    ? Measurement.of(given).run(code, servers, console)
+            return parsed.has("--bench")
+                    ? Measurement.of(parsed).run(code, servers, console)
                     : watch(new LocalCluster(servers, console));
         } finally {
             MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
@@ -85,10 +90,10 @@ record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Co
         });
         Thread.ofPlatform().daemon().name("commands").start(() -> readCommands(cluster));
         try {
-            if (ready.instance().setup().serves()) {
-                cluster.serve(generated.code(), request(given), given.time("--for"));
+            if (loadedModel.instance().setup().serves()) {
+                cluster.serve(generated.code(), request(parsed), parsed.time("--for"));
             } else {
-                cluster.watch(given.time("--for"));
+                cluster.watch(parsed.time("--for"));
             }
         } catch (InterruptedException _) {
             return ExitCode.INTERRUPTED;
@@ -150,10 +155,10 @@ record LocalRun(ParsedOptions given, Ready ready, GeneratedServers generated, Co
                         .map(each -> Words.count(each.getValue(), each.getKey()))
                         .collect(Collectors.joining(", "));
         return List.of(
-                "%s  %s on this machine, in %s".formatted(ready.spec(), servers, folder),
+                "%s  %s on this machine, in %s".formatted(loadedModel.spec(), servers, folder),
                 "  generated from the model; ./ironwright generate %s explores it and compares the two"
-                        .formatted(ready.spec()),
-                ready.instance().setup().serves()
+                        .formatted(loadedModel.spec()),
+                loadedModel.instance().setup().serves()
                         ? "  type stop 1, start 1, ask REQUEST, or quit"
                         : "  type stop 1, start 1 or quit");
     }

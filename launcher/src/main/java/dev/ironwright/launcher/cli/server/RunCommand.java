@@ -6,7 +6,7 @@ import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.ModelChoice;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.Options;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
@@ -100,34 +100,34 @@ public final class RunCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions given, Console console) throws IOException {
-        if (!given.has("--bench")) {
-            rejectOptions(given, BENCH_ONLY_OPTIONS, "needs --bench, as in --bench 10s");
+    public ExitCode run(ParsedOptions parsed, Console console) throws IOException {
+        if (!parsed.has("--bench")) {
+            rejectOptions(parsed, BENCH_ONLY_OPTIONS, "needs --bench, as in --bench 10s");
         }
-        var ready = model(given);
-        var generated = servers(ready, given, console);
+        var loadedModel = model(parsed);
+        var generated = servers(loadedModel, parsed, console);
         try {
-            return given.has("--replica") || given.has("--config")
-                    ? runReplica(given, generated.code())
-                    : new LocalRun(given, ready, generated, console).run();
+            return parsed.has("--replica") || parsed.has("--config")
+                    ? runReplica(parsed, generated.code())
+                    : new LocalRun(parsed, loadedModel, generated, console).run();
         } catch (BadConfigurationException e) {
             throw Failure.refused(String.valueOf(e.getMessage()));
         }
     }
 
     /// Runs the server selected by `--replica` in this process, until the process exits.
-    private static ExitCode runReplica(ParsedOptions given, HostCode code)
+    private static ExitCode runReplica(ParsedOptions parsed, HostCode code)
             throws BadConfigurationException {
         rejectOptions(
-                given,
+                parsed,
                 LOCAL_ONLY_OPTIONS,
                 "applies only to run --local; omit it, and configure the server in"
                         + " the --config file");
-        var file = given.text("--config").orElseThrow(() -> missing("--config", "cluster.conf"));
-        var replica = given.text("--replica").orElseThrow(() -> missing("--replica", "0"));
+        var file = parsed.text("--config").orElseThrow(() -> missing("--config", "cluster.conf"));
+        var replica = parsed.text("--replica").orElseThrow(() -> missing("--replica", "0"));
         var configuration = ClusterConfiguration.read(Path.of(file), code);
         var configured = configuration.parameters().getOrDefault(LocalRun.APPLICATION, "");
-        given.text("--app")
+        parsed.text("--app")
                 .map(LocalRun::application)
                 .filter(application -> !application.equalsIgnoreCase(configured))
                 .ifPresent(application -> {
@@ -151,9 +151,9 @@ public final class RunCommand implements Command {
         return ExitCode.OK;
     }
 
-    private static void rejectOptions(ParsedOptions given, List<String> options, String why) {
+    private static void rejectOptions(ParsedOptions parsed, List<String> options, String why) {
         options.stream()
-                .filter(given::has)
+                .filter(parsed::has)
                 .findFirst()
                 .ifPresent(option -> {
                     throw Failure.refused(option + " " + why);
@@ -172,23 +172,23 @@ public final class RunCommand implements Command {
                 "Add %s %s".formatted(option, example));
     }
 
-    static Ready model(ParsedOptions given) {
+    static LoadedModel model(ParsedOptions parsed) {
         return new ModelChoice(
-                        given.parameter(0).orElseThrow(),
+                        parsed.parameter(0).orElseThrow(),
                         Map.of(),
                         Map.of(),
                         List.of(),
                         Optional.empty(),
-                        ClassPathOption.of(given))
+                        ClassPathOption.of(parsed))
                 .load();
     }
 
     /// Compiles the servers, with the state machine that `--app` names.
-    static GeneratedServers servers(Ready ready, ParsedOptions given, Console console)
+    static GeneratedServers servers(LoadedModel loadedModel, ParsedOptions parsed, Console console)
             throws IOException {
-        var cache = GeneratedServers.cache(console.around().environment());
-        var generated = GeneratedServers.cached(ready.loaded(), cache);
-        var application = given.text("--app").filter(name -> name.endsWith(".java"));
+        var cache = GeneratedServers.cache(console.processEnvironment().environment());
+        var generated = GeneratedServers.cached(loadedModel.loaded(), cache);
+        var application = parsed.text("--app").filter(name -> name.endsWith(".java"));
         return application.isPresent()
                 ? generated.with(Path.of(application.get()), cache)
                 : generated;

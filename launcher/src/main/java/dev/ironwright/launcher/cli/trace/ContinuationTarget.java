@@ -10,7 +10,7 @@ import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.PathFinder;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.Interruption;
@@ -66,11 +66,12 @@ public sealed interface ContinuationTarget {
     }
 
     /// Searches for a shortest path to the target. Ctrl-C cancels the search.
-    default PathFinder.Way from(GlobalState state, Ready ready, Plan plan, Console console) {
+    default PathFinder.Way from(
+            GlobalState state, LoadedModel loadedModel, Plan plan, Console console) {
         var control = new Control();
         var line = new ProgressLine(console, System::nanoTime);
         var progress = new ProgressText(line);
-        var finder = new PathFinder(ready.instance(), plan);
+        var finder = new PathFinder(loadedModel.instance(), plan);
         Interruption.onFirst(control::stop);
         try {
             return switch (this) {
@@ -92,7 +93,8 @@ public sealed interface ContinuationTarget {
             case PathFinder.Way.None _ -> ExitCode.UNREACHED;
             case PathFinder.Way.Unknown(var limit, var _) ->
                     limit == Verdict.Limit.CANCELLED ? ExitCode.INTERRUPTED : ExitCode.LIMIT;
-            case PathFinder.Way.Failed(var mistake, var _) -> ExitCode.whenRun(mistake.kind());
+            case PathFinder.Way.Failed(var mistake, var _) ->
+                    ExitCode.ofSearchError(mistake.kind());
         };
     }
 }

@@ -19,7 +19,7 @@ import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.Format;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.Options;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
@@ -115,9 +115,9 @@ public final class ReduceCommand implements Command {
                                 Failure.refused(
                                         "the trace names no model",
                                         "Specify the model after the file name."));
-        var ready = TraceCommand.choice(spec, file, options).load();
-        var trace = replay(ready, file);
-        var network = ready.instance().setup().network();
+        var loadedModel = TraceCommand.choice(spec, file, options).load();
+        var trace = replay(loadedModel, file);
+        var network = loadedModel.instance().setup().network();
         var refusal = Interleaving.refusal(trace, network);
         if (refusal.isPresent()) {
             throw Failure.refused(
@@ -131,7 +131,7 @@ public final class ReduceCommand implements Command {
             OutputFile.of("--events", options.text("--events").get(), lines, options)
                     .write(FileChecksum.inJson("{", lines));
         }
-        if (new ReductionReplay(ready.instance())
+        if (new ReductionReplay(loadedModel.instance())
                 .of(trace, LiptonReduction.of(log).steps())
                 .isEmpty()) {
             throw new IllegalStateException("the model rejects the reduced steps for seed " + seed);
@@ -139,12 +139,12 @@ public final class ReduceCommand implements Command {
         return reduce(log, options, console);
     }
 
-    private static Trace replay(Ready ready, ItfFile file) {
-        return switch (new ItfReplay(ready.instance()).follow(file.story())) {
+    private static Trace replay(LoadedModel loadedModel, ItfFile file) {
+        return switch (new ItfReplay(loadedModel.instance()).follow(file.story())) {
             case ItfReplay.Answer.Accepted(var trace) -> trace;
             case ItfReplay.Answer.NoSuchStart _, ItfReplay.Answer.Refused _ ->
                     throw Failure.refused(
-                            "the trace does not match the model " + ready.spec(),
+                            "the trace does not match the model " + loadedModel.spec(),
                             "Run ./ironwright trace FILE to see which step differs.");
         };
     }
@@ -197,7 +197,7 @@ public final class ReduceCommand implements Command {
         if (verdict.equals(expected.get()) || verdict.startsWith(expected.get() + ":")) {
             return ExitCode.OK;
         }
-        console.note(
+        console.printErr(
                 LineWrapper.fold(
                         "Expected the verdict %s, but found %s.".formatted(expected.get(), verdict),
                         "  "));

@@ -114,7 +114,7 @@ record SaveAs(OutputFile file, SaveAs.Part part, Optional<Integer> picture) {
                 };
         file.writeAll(export.files(file.path()));
         console.print("Saved to " + export.destination(file.path()) + ".");
-        console.note(export.warnings());
+        console.printErr(export.warnings());
     }
 
     private Export history(Trace trace, Instance instance) {

@@ -123,7 +123,7 @@ public record ScenarioChoice(Scenario scenario, String model) {
     }
 
     /// Loads the model with the scenario's bounds and network, unless options override them.
-    ModelChoice.Ready load(ParsedOptions options) {
+    ModelChoice.LoadedModel load(ParsedOptions options) {
         var settings = new LinkedHashMap<>(scenario.settings());
         settings.putAll(options.settings("--set"));
         var network = options.network("--network").or(scenario::network);

@@ -11,7 +11,7 @@ import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.Failure;
 import dev.ironwright.launcher.cli.common.Format;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.Options;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
@@ -102,7 +102,7 @@ public final class ScenarioCommand implements Command {
                         file.isStandardOutput() ? console.redirectedToErr() : console);
         var trace =
                 result.trace()
-                        .map(all -> result.ready().trace(all, "replayed", Optional.empty()))
+                        .map(all -> result.loadedModel().trace(all, "replayed", Optional.empty()))
                         .map(json -> TraceNote.addTo(json, TraceNote.of(result.replayed())));
         var written = file.write(trace, console);
         boolean boundsUnchanged = options.all("--set").isEmpty() && !options.has("--network");
@@ -119,10 +119,10 @@ public final class ScenarioCommand implements Command {
                             ScenarioJson.of(
                                     result.replayed(),
                                     result.search(),
-                                    result.ready().instance(),
+                                    result.loadedModel().instance(),
                                     trace)));
         }
-        written.note().ifPresent(console::note);
+        written.note().ifPresent(console::printErr);
         return Stream.of(result.exit(), written.exit(), saved)
                 .filter(code -> code != ExitCode.OK)
                 .findFirst()
@@ -139,7 +139,8 @@ public final class ScenarioCommand implements Command {
     }
 
     /// The result of replaying a scenario and of the optional search for a continuation.
-    private record Result(Ready ready, ReplayResult replayed, Optional<PathFinder.Way> search) {
+    private record Result(
+            LoadedModel loadedModel, ReplayResult replayed, Optional<PathFinder.Way> search) {
 
         ExitCode exit() {
             if (!replayed.passed()) {
@@ -170,30 +171,30 @@ public final class ScenarioCommand implements Command {
             return Optional.of(
                     continuation()
                             .map(continuation ->
-                                    replayed.scenario().then(ready.instance(), continuation))
+                                    replayed.scenario().then(loadedModel.instance(), continuation))
                             .orElse(replayed.scenario()));
         }
 
         /// Returns the complete scenario with the bounds that were actually used.
         Optional<Scenario> withCurrentBounds() {
-            return completeScenario().map(all -> all.within(ready.instance()));
+            return completeScenario().map(all -> all.within(loadedModel.instance()));
         }
     }
 
     private static Result replayAndContinue(
             ScenarioChoice choice, ParsedOptions options, Console console) {
         var target = ContinuationTarget.of(options);
-        var ready = choice.load(options);
-        var text = new ScenarioText(ready.instance(), console.style());
+        var loadedModel = choice.load(options);
+        var text = new ScenarioText(loadedModel.instance(), console.style());
         boolean printsText = options.format() == Format.TEXT;
         try {
-            var replayed = new ScenarioReplayer(ready.instance()).follow(choice.scenario());
+            var replayed = new ScenarioReplayer(loadedModel.instance()).follow(choice.scenario());
             if (printsText) {
                 console.print(text.lines(replayed, choice.model()));
                 console.out().flush();
             }
             if (target.isEmpty() || replayed.stop().isPresent()) {
-                return new Result(ready, replayed, Optional.empty());
+                return new Result(loadedModel, replayed, Optional.empty());
             }
             if (replayed.next().isPresent()) {
                 throw Failure.refused(
@@ -202,15 +203,15 @@ public final class ScenarioCommand implements Command {
             }
             var from = replayed.trace().orElseThrow().last();
             var plan = options.search().plan();
-            var search = target.get().from(from, ready, plan, console);
+            var search = target.get().from(from, loadedModel, plan, console);
             if (printsText) {
                 console.print("");
                 console.print(LineWrapper.fold(text.search(search, target.get().words()), "  "));
                 console.print(text.steps(search));
             }
-            return new Result(ready, replayed, Optional.of(search));
+            return new Result(loadedModel, replayed, Optional.of(search));
         } catch (MistakeException e) {
-            throw Failure.mistaken(e, ready.loaded().sources());
+            throw Failure.mistaken(e, loadedModel.loaded().sources());
         }
     }
 }

@@ -8,7 +8,7 @@ import dev.ironwright.invariants.scenario.Line;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.Failure;
-import dev.ironwright.launcher.cli.common.ModelChoice.Ready;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
@@ -34,18 +34,18 @@ public record ScenarioFile(Optional<OutputFile> output) {
         var file = output.get().path();
         var text = scenario.get().map(Scenario::text);
         if (text.isEmpty()) {
-            console.note("There is no scenario to write, so %s is unchanged.".formatted(file));
+            console.printErr("There is no scenario to write, so %s is unchanged.".formatted(file));
             return ExitCode.OK;
         }
         try {
             output.get().write(FileChecksum.inRemark(text.get()));
         } catch (IOException e) {
-            console.note(
+            console.printErr(
                     "The scenario could not be written to %s: %s"
                             .formatted(file, Failure.message(e)));
             return ExitCode.SYSTEM;
         }
-        console.note(
+        console.printErr(
                 "The scenario is in %s; ./ironwright scenario %s replays it."
                         .formatted(file, file));
         return ExitCode.OK;
@@ -54,12 +54,13 @@ public record ScenarioFile(Optional<OutputFile> output) {
     /// Converts a verdict's counterexample to a scenario that ends by asserting the violation.
     ///
     /// @param rerunCommand a command line that reproduces the counterexample
-    public static Optional<Scenario> of(Ready ready, Verdict verdict, String rerunCommand) {
+    public static Optional<Scenario> of(
+            LoadedModel loadedModel, Verdict verdict, String rerunCommand) {
         return switch (verdict) {
             case Verdict.Violated violated ->
                     Optional.of(
                             scenario(
-                                    ready,
+                                    loadedModel,
                                     violated.trace(),
                                     "Counterexample to %s".formatted(violated.property()),
                                     rerunCommand,
@@ -67,7 +68,7 @@ public record ScenarioFile(Optional<OutputFile> output) {
             case Verdict.Deadlock(var trace) ->
                     Optional.of(
                             scenario(
-                                    ready,
+                                    loadedModel,
                                     trace,
                                     "An execution that ends in deadlock",
                                     rerunCommand,
@@ -83,9 +84,13 @@ public record ScenarioFile(Optional<OutputFile> output) {
     }
 
     private static Scenario scenario(
-            Ready ready, Trace trace, String title, String rerunCommand, Assertion finalAssertion) {
+            LoadedModel loadedModel,
+            Trace trace,
+            String title,
+            String rerunCommand,
+            Assertion finalAssertion) {
         var description = "Found by " + rerunCommand;
-        return Scenario.of(title, description, ready.spec(), ready.instance(), trace)
+        return Scenario.of(title, description, loadedModel.spec(), loadedModel.instance(), trace)
                 .and(new Line.Check(0, finalAssertion));
     }
 }

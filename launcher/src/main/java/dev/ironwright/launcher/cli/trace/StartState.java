@@ -39,7 +39,7 @@ public record StartState(String file, OptionalInt number) {
 
     /// Replays the stored trace against the model, and returns its prefix up to this state.
     public Trace execution(Instance instance) {
-        var result = new ItfReplay(instance).follow(stored().story());
+        var result = new ItfReplay(instance).follow(readTraceFile().story());
         return switch (result) {
             case ItfReplay.Answer.Accepted(var trace) -> upTo(trace);
             case ItfReplay.Answer.NoSuchStart _ -> throw cannotStart("the initial state differs");
@@ -49,7 +49,7 @@ public record StartState(String file, OptionalInt number) {
         };
     }
 
-    public ItfFile stored() {
+    public ItfFile readTraceFile() {
         return ItfFile.read(TraceCommand.read(file));
     }
 

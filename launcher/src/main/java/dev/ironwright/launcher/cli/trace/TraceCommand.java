@@ -137,13 +137,14 @@ public final class TraceCommand implements Command {
     private static ExitCode replay(
             ModelChoice choice, ItfFile file, Optional<SaveAs> target, Console console)
             throws IOException {
-        var ready = choice.load();
-        var result = new ItfReplay(ready.instance()).follow(file.story());
+        var loadedModel = choice.load();
+        var result = new ItfReplay(loadedModel.instance()).follow(file.story());
         console.print(
-                new ReplayText(choice.spec(), ready.instance(), console.style()).lines(result));
+                new ReplayText(choice.spec(), loadedModel.instance(), console.style())
+                        .lines(result));
         if (result instanceof ItfReplay.Answer.Accepted(var trace)) {
             if (target.isPresent()) {
-                target.get().write(file, trace, ready.instance(), console);
+                target.get().write(file, trace, loadedModel.instance(), console);
             }
             return ExitCode.OK;
         }

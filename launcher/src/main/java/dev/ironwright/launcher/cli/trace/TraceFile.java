@@ -39,9 +39,9 @@ public sealed interface TraceFile {
     /// trace.
     ///
     /// @param name the suffix of the file name, such as the violated claim
-    default TraceFile beside(String name) {
+    default TraceFile sibling(String name) {
         return this instanceof At(var file) && !file.isDevice()
-                ? new At(file.beside(name))
+                ? new At(file.sibling(name))
                 : new None();
     }
 
