@@ -24,9 +24,9 @@ public final class TimeBudget {
         this.end = end;
     }
 
-    /// A part of the time that begins now.
-    public TimeBudget part(Duration most) {
-        var until = elapsed().plus(most);
+    /// Returns a shorter budget that starts now and ends no later than this one.
+    public TimeBudget part(Duration maxDuration) {
+        var until = elapsed().plus(maxDuration);
         return new TimeBudget(control, start, until.compareTo(end) < 0 ? until : end);
     }
 
@@ -53,7 +53,7 @@ public final class TimeBudget {
         return left.compareTo(MIN_REMAINING) < 0 ? MIN_REMAINING : left;
     }
 
-    /// Why something was not decided.
+    /// Returns the reason to report for an undecided obligation.
     public String why() {
         if (control.stopped()) {
             return "the check was interrupted";
