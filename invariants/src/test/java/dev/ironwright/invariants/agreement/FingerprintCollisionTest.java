@@ -17,6 +17,7 @@ import dev.ironwright.invariants.fixtures.TraceValidator;
 import dev.ironwright.protocols.Network;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -36,6 +37,11 @@ class FingerprintCollisionTest {
     @EnumSource
     void exactSearchSeparatesCollidingStatesOnSelectedSeeds(Network network) {
         Sweeps.forEach(QuickSeeds.randomProtocols(network), seed -> assertAgreement(seed, network));
+    }
+
+    @Test
+    void simplifiedTraceIsValidWhenStatesOfOneLevelCollide() {
+        assertAgreement(35, Network.ORDERED_LOSSY);
     }
 
     private static void assertAgreement(long seed, Network network) {

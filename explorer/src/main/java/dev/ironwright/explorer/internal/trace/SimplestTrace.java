@@ -11,6 +11,7 @@ import dev.ironwright.explorer.tables.Tables;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -84,7 +85,7 @@ public final class SimplestTrace {
         return link.from == null ? -1 : link.from.last;
     }
 
-    /// Returns the simplest path, or empty if the state limit is exceeded.
+    /// Returns the simplest path, or empty if the state limit or a fingerprint collision hides it.
     public Optional<Path> from(List<int[]> initial) {
         for (var state : initial) {
             var node = newNode(tables.fingerprint(state), state);
@@ -163,18 +164,21 @@ public final class SimplestTrace {
     private void extend(Node node, Row row, int transition, Map<Long, Node> after) {
         long fingerprint = node.fingerprint + tables.change(node.state, row, transition);
         var successor = after.get(fingerprint);
+        if (successor == null && !seen.add(fingerprint)) {
+            return;
+        }
+        tables.apply(node.state, row, transition, next);
         if (successor == null) {
-            if (!seen.add(fingerprint)) {
-                return;
-            }
-            tables.apply(node.state, row, transition, next);
             if (!monitor.admits(next)) {
                 return;
             }
             successor = newNode(fingerprint, next.state());
             after.put(fingerprint, successor);
         }
-        link(node, successor, row.event(transition));
+        // A fingerprint collision may hide a simpler path, but must not create an impossible step.
+        if (Arrays.equals(successor.state, next.state())) {
+            link(node, successor, row.event(transition));
+        }
     }
 
     private void link(Node from, Node to, Event event) {
