@@ -20,7 +20,7 @@ class CensusTest {
                       6074001000, 1.0
                     100000000000, 1.0
                     """)
-    void collisionsAreEstimatedByTheBirthdayBound(long distinct, double probability) {
+    void fingerprintCollisionProbabilityFollowsBirthdayBound(long distinct, double probability) {
         var census = new Census(distinct, distinct, 1, 0, 0, Duration.ZERO);
         assertEquals(probability, census.collisionProbability(), probability * 1e-4);
     }

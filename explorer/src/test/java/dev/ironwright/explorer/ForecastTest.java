@@ -38,7 +38,7 @@ class ForecastTest {
     }
 
     @Test
-    void forecastIsRaisedToNumberOfStatesAlreadyFound() {
+    void forecastIsAtLeastTheNumberOfStatesAlreadyFound() {
         var levels = new long[] {1, 3, 9, 25, 60, 110, 150};
         var forecast = Forecast.of(levels).orElseThrow();
         assertEquals(forecast.states(), forecast.atLeast(358).states());
@@ -49,7 +49,7 @@ class ForecastTest {
     }
 
     @Test
-    void fiveLevelsAreTooFewForAForecast() {
+    void noForecastIsMadeFromOnlyFiveSearchLevels() {
         assertEquals(Optional.empty(), Forecast.of(new long[] {1, 2, 4, 8, 16}));
     }
 

@@ -36,7 +36,7 @@ class PlanTest {
     }
 
     @Test
-    void eachWithMethodChangesOnlyItsOwnSetting() {
+    void changingOneSettingLeavesOtherSettingsUnchanged() {
         var storage = Storage.DEFAULT.withRoom(8);
         var plan =
                 Plan.DEFAULT

@@ -129,8 +129,8 @@ class CoverageTest {
         return new Counts(counts.enabled, counts.skipped, seen.size());
     }
 
-    /// Returns whether the action was evaluated, which requires a packet for a receive action
-    /// and a second host for a pair action.
+    /// Returns whether the code of a disabled action was run. A receive action runs only if
+    /// there is a packet, and a two-host action only if there is a second host.
     private static boolean wasEvaluated(Disabled it) {
         return switch (it.action()) {
             case Receive<?, ?> _ -> it.packet().isPresent();

@@ -108,8 +108,8 @@ class DisabledReasonTest {
                                                 Optional.of(host), action, Optional.empty())));
     }
 
-    /// Returns one candidate for each packet that the host could receive now, or a single
-    /// candidate without a packet if there is none.
+    /// Pairs the receive action with each packet that the host could receive in this state. If
+    /// there is no such packet, returns the action once, without a packet.
     private static Stream<Candidate> receiveCandidates(
             Instance instance, BoundAction bound, GlobalState state, HostId host) {
         var seenSources = new HashSet<HostId>();
@@ -170,7 +170,7 @@ class DisabledReasonTest {
     }
 
     @Test
-    void disabledReceivesHaveReadableReasons() {
+    void disabledReceiveActionsReportWhyTheyAreDisabled() {
         var instance = Model.of(Door.class).within(Map.of(), Optional.empty());
         var stepper = new Stepper(instance);
         var reasons =

@@ -91,7 +91,7 @@ class EstimateTest {
     }
 
     @Test
-    void estimateReportsStateCountFactorOfEachField() {
+    void estimateReportsHowMuchEachFieldMultipliesStateCount() {
         var factors = factors(cups());
         // 3 cups with 5 fill levels and 3 shake counts; packets reveal whether a count is 0.
         assertEquals(3375, cups().census().distinct());
@@ -108,7 +108,7 @@ class EstimateTest {
     }
 
     @Test
-    void growthPerBoundIsExtrapolatedFromCompleteSearches() {
+    void stateCountForLargerBoundsIsExtrapolatedFromCompleteSearches() {
         var instance = Model.of(Cups.class).within(Map.of("cups", "5"), Optional.empty());
         var estimate = estimate(instance);
         assertTrue(!estimate.complete());
@@ -130,14 +130,14 @@ class EstimateTest {
     @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void packetFactorsMatchExactCount(Network network) {
+    void estimatedEffectOfPacketsOnStateCountMatchesExactCount(Network network) {
         long compared = countCompared(Sweeps.anchoredRange(0, 20), network);
         assertTrue(compared > 3, () -> "too few were explored whole: " + compared);
     }
 
     @ParameterizedTest
     @EnumSource
-    void packetFactorsMatchExactCountOnSelectedSeeds(Network network) {
+    void estimatedEffectOfPacketsOnStateCountIsExactOnSelectedSeeds(Network network) {
         assertEquals(2, countCompared(QuickSeeds.finiteProtocols(network), network));
     }
 

@@ -270,7 +270,7 @@ class FaultsAndCapacityTest {
     }
 
     @Test
-    void impossibleCapacitiesAreRejected() {
+    void channelCapacityIsRejectedWhenZeroOrOnDuplicatingNetwork() {
         assertThrows(IllegalArgumentException.class, () -> new Setup().capacity(0));
         var model = Model.of(Flood.class);
         var thrown =

@@ -57,13 +57,14 @@ class HistoriesTest {
     @Tag("integration")
     @ParameterizedTest
     @CsvSource({"register, 1", "counter, 1", "map, 1", "register, 2", "counter, 2", "map, 2"})
-    void checkerMatchesDefinitionOnRandomHistories(String service, int executions) {
+    void linearizabilityCheckMatchesBruteForceOnRandomHistories(String service, int executions) {
         assertAgreement(service, executions, 150);
     }
 
     @ParameterizedTest
     @CsvSource({"register, 1", "counter, 1", "map, 1", "register, 2", "counter, 2", "map, 2"})
-    void checkerMatchesDefinitionOnShortRandomHistories(String service, int executions) {
+    void linearizabilityCheckMatchesBruteForceOnShortRandomHistories(
+            String service, int executions) {
         var checker = new Linearizability();
 
         Sweeps.forEach(
@@ -79,7 +80,8 @@ class HistoriesTest {
     @Tag("long")
     @ParameterizedTest
     @CsvSource({"register, 1", "counter, 1", "map, 1", "register, 2", "counter, 2", "map, 2"})
-    void checkerMatchesDefinitionOnManyRandomHistories(String service, int executions) {
+    void linearizabilityCheckMatchesBruteForceOnManyRandomHistories(
+            String service, int executions) {
         assertAgreement(service, executions, 20_000);
     }
 
@@ -117,7 +119,8 @@ class HistoriesTest {
                 "linearizable=" + linearizable);
     }
 
-    /// Compares the checker with the definition, and returns whether the events are linearizable.
+    /// Asserts that the linearizability checker agrees with a brute-force check. Returns
+    /// whether the events are linearizable.
     private static boolean assertSameVerdict(
             Linearizability checker,
             List<Event> events,
@@ -139,8 +142,9 @@ class HistoriesTest {
         return expected;
     }
 
-    /// Asserts that the prefix reported as explained is linearizable, that it is not with one
-    /// more event, and that each suggested result would make it linearizable again.
+    /// Checks the explanation of a non-linearizable history. The reported prefix must be
+    /// linearizable, and adding the next event must make it non-linearizable. Each result
+    /// suggested in place of that event must be linearizable.
     private static void assertExplanationIsCorrect(HistoryClaim claim, int executions) {
         var why = (Why.NoOrder) Explanation.of(claim, List.of());
         var definition = new Definition(claim.specification, executions);
@@ -290,8 +294,9 @@ class HistoriesTest {
                     .reduce(Match.FOUND, (one, two) -> one.compareTo(two) > 0 ? one : two);
         }
 
-        /// Returns whether the sequence executes the given operation with its recorded
-        /// result, and does so before every operation that began after it returned.
+        /// Checks one operation against a candidate sequential order. The operation must
+        /// appear with its recorded result, and before every operation that was invoked after
+        /// it returned.
         private static Match match(
                 int operationIndex,
                 List<Interval> operations,
@@ -331,7 +336,7 @@ class HistoriesTest {
     }
 
     @Test
-    void repeatedExecutionIsLinearizableOnlyIfAllowed() {
+    void operationExecutedTwiceIsLinearizableOnlyIfRepeatsAreAllowed() {
         var history =
                 History.of(2)
                         .invoked(0, new Counter.Increment())

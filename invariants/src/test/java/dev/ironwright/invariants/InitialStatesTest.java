@@ -60,7 +60,7 @@ class InitialStatesTest {
     /// With the finish at 2 both begin at 1; with the finish at 3 each begins at 1 or 2.
     @ParameterizedTest
     @CsvSource({"2, 1, 5", "1, 3, 1", "2, 2, 1"})
-    void startConditionFiltersHostStatesBySharedVariables(
+    void initialConditionCanRestrictHostStatesUsingSharedVariables(
             String runners, String first, long states) {
         var instance =
                 Model.of(Race.class)
@@ -71,7 +71,7 @@ class InitialStatesTest {
     }
 
     @Test
-    void unsatisfiableStartConditionIsReportedWithSourceLine() {
+    void unsatisfiableInitialConditionIsReportedWithSourceLine() {
         var instance =
                 Model.of(Race.class).within(Map.of("first", "3", "last", "4"), Optional.empty());
         var mistake = Failures.of(() -> instance, Plan.DEFAULT).mistake();

@@ -129,8 +129,9 @@ class LimitsTest {
         assertCounts(report, incomplete.depth());
     }
 
-    /// Asserts that the number of states is consistent with the depth. Three counters have
-    /// d(d+1)/2 states in level d, and so d(d+1)(d+2)/6 states up to that level.
+    /// Asserts that the number of states is consistent with the search depth. The model has
+    /// three counters, so it has d(d+1)/2 states at depth d, and d(d+1)(d+2)/6 states up to
+    /// that depth.
     private static void assertCounts(Report report, int depth) {
         long distinct = report.census().distinct();
         assertTrue(distinct >= tetrahedralNumber(depth), () -> distinct + " at depth " + depth);
@@ -293,7 +294,7 @@ class LimitsTest {
     }
 
     @Test
-    void cancellationAfterLastStateStillGivesHolds() {
+    void verdictIsHoldsWhenSearchIsCancelledAfterLastState() {
         var instance = Model.of(StopsAtTheEnd.class).within(Map.of("most", "9"), Optional.empty());
         var report =
                 Checker.check(

@@ -87,7 +87,7 @@ class PairActionTest {
     }
 
     @Test
-    void pairActionUpdatesBothHosts() {
+    void twoHostActionUpdatesBothHosts() {
         var found = Agreement.on(counters(Map.of("replicas", "2", "most", "1")), Plan.DEFAULT);
         assertEquals(4, found.distinct());
         // 0 0: two may count. 0 1 and 1 0: one may count, and each may begin to merge. 1 1: none.
@@ -114,7 +114,7 @@ class PairActionTest {
     }
 
     @Test
-    void disabledPairActionNamesTheOtherHost() {
+    void reasonForDisabledTwoHostActionNamesTheSecondHost() {
         var stepper = new Stepper(counters(Map.of("replicas", "2")));
         var reasons =
                 stepper.disabled(stepper.initial().getFirst()).stream()
@@ -134,7 +134,7 @@ class PairActionTest {
     }
 
     @Test
-    void pairActionDisablesPartialOrderReductionWithReason() {
+    void twoHostActionDisablesPartialOrderReductionAndReportSaysWhy() {
         assertEquals(
                 Optional.of("two hosts act together: Merge"),
                 PartialOrderSupport.obstacle(counters(Map.of())));

@@ -148,7 +148,7 @@ class PrunedStateTest {
     }
 
     @Test
-    void invariantIsCheckedInDuplicatePrunedInitialState() {
+    void invariantIsCheckedInPrunedInitialStateThatIsGeneratedTwice() {
         var report = check(instance(RepeatedStart.class, Map.of()), Plan.DEFAULT);
         assertEquals(
                 1, assertInstanceOf(Verdict.Violated.class, report.verdict()).trace().length());
@@ -217,7 +217,7 @@ class PrunedStateTest {
     /// is within twice the clock bound; the next beat is later than that.
     @ParameterizedTest
     @CsvSource({"99, 0, holds, 3", "1, 0, deadlock, 0", "99, 2, holds, 3", "99, 9, deadlock, 0"})
-    void waitingOnlyForTheClockBoundIsNotADeadlock(
+    void stateBlockedOnlyByClockBoundIsNotADeadlock(
             int most, int pause, String verdict, long stopped) {
         var settings = Map.of("most", "" + most, "pause", "" + pause);
         var report = Agreement.check(instance(Beating.class, settings), Plan.DEFAULT);
@@ -226,7 +226,7 @@ class PrunedStateTest {
     }
 
     @Test
-    void keepGoingReportsEveryViolatedClaim() {
+    void keepGoingOptionReportsEveryViolatedClaim() {
         for (int workers = 1; workers <= 2; workers++) {
             var plan = Plan.DEFAULT.withKeepGoing(true).withWorkers(workers);
             var report = Agreement.check(counting(0, 9, 9), plan);

@@ -137,7 +137,7 @@ class ReadHostsTest {
     }
 
     @Test
-    void disabledActionHasReasonButNoHost() {
+    void disabledGlobalActionIsReportedWithReasonAndWithoutHost() {
         var stepper = new Stepper(workshop(Map.of()));
         var disabled = stepper.disabled(stepper.initial().getFirst());
         assertEquals("nothing is new", disabled.getFirst().reason());

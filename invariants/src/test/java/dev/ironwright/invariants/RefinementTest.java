@@ -200,7 +200,7 @@ class RefinementTest {
 
     @ParameterizedTest
     @CsvSource({"false, 0", "true, 1"})
-    void conditionalGoalIsIncludedOnlyIfItsBoundIsSet(String leaps, int goals) {
+    void optionalGoalIsIncludedOnlyWhenModelParameterEnablesIt(String leaps, int goals) {
         var model = counters("leaps=" + leaps).model();
         assertEquals(goals, model.claims().stream().filter(c -> c.is(Reachable.class)).count());
     }

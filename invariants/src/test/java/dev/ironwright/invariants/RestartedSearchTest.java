@@ -53,8 +53,8 @@ class RestartedSearchTest {
         }
     }
 
-    /// Runs a search that tries a reduction after 200 states, and cancels it when it
-    /// enumerates the initial states for the `startNumber`-th time.
+    /// Runs a search that restarts with a state-space reduction after 200 states. Cancels the
+    /// search at start number `startNumber`, where 1 is the original start.
     private static Report cancelledAtStart(int startNumber, boolean alike) {
         var control = new Control();
         var starts = new int[1];
@@ -81,7 +81,7 @@ class RestartedSearchTest {
     }
 
     @Test
-    void cancelledRestartWithSymmetryReportsUnreducedSearch() {
+    void cancellingRestartWithSymmetryKeepsResultsOfUnreducedSearch() {
         var report = cancelledAtStart(2, true);
         assertTrue(completedLevels(report) > 3, () -> report.verdict().toString());
         assertTrue(report.census().distinct() >= 200);
@@ -89,7 +89,7 @@ class RestartedSearchTest {
     }
 
     @Test
-    void cancelledRestartWithPartialOrderReductionReportsUnreducedSearch() {
+    void cancellingRestartWithPartialOrderKeepsResultsOfUnreducedSearch() {
         // The second start is the trial run that measures the gain of the reduction.
         var report = cancelledAtStart(3, false);
         assertTrue(completedLevels(report) > 3, () -> report.verdict().toString());

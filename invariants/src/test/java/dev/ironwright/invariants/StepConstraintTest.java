@@ -117,7 +117,7 @@ class StepConstraintTest {
     }
 
     @Test
-    void stepConstraintWithStateComponentIsRejected() {
+    void stepConstraintThatQuantifiesOverHostStateIsRejected() {
         var thrown =
                 assertThrows(MistakeException.class, () -> Model.of(ConstraintReadsState.class));
         assertTrue(thrown.mistake().what().contains("component: counter"));

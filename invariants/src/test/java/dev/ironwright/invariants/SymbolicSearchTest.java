@@ -40,7 +40,8 @@ import java.util.Optional;
 class SymbolicSearchTest {
     private static final Plan PLAN = Plan.DEFAULT.withOrder(Order.SYMBOLIC).withDeadlock(false);
 
-    /// Returns a model of independent counters with the given additional members.
+    /// Compiles a model in which each host has an independent counter. The Java source in
+    /// `members` is added to the model's class.
     private static Instance counters(int hosts, int last, String members) {
         var source =
                 """
@@ -98,7 +99,7 @@ class SymbolicSearchTest {
 
     /// The abstraction function does not read the flags, but they become part of its result.
     @Test
-    void refinementDependsOnRecordsCopiedIntoAbstractState() {
+    void refinementCheckSeesChangesInRecordsCopiedIntoAbstractState() {
         var refinement =
                 """
                 record Flags(List<Flag> all) {}
@@ -136,7 +137,7 @@ class SymbolicSearchTest {
 
     /// The first round already has 2^40 combinations of the fields that the claim reads.
     @Test
-    void shallowViolationIsFoundBeforeHugeSaturationRoundEnds() {
+    void shallowViolationIsFoundWithoutWaitingForSaturationToFinish() {
         var claim =
                 """
                 record BelowTwo(Hosts<Counter> all) implements Invariant {
@@ -175,7 +176,7 @@ class SymbolicSearchTest {
     }
 
     @Test
-    void aClaimThatThrowsOnlyForAnUnreachableCombinationHolds() {
+    void claimHoldsWhenItWouldThrowOnlyInUnreachableStates() {
         var members =
                 """
                 record Sum(At<Counter> a, At<Counter> b) implements Constraint {
@@ -219,7 +220,7 @@ class SymbolicSearchTest {
     }
 
     @Test
-    void limitsGiveInconclusiveVerdicts() {
+    void searchStoppedByLimitGivesInconclusiveVerdict() {
         var endless = counters(3, -1, "");
 
         assertEquals(

@@ -143,7 +143,7 @@ class ViolationDiagnosisTest {
     }
 
     @Test
-    void violatedStepConjunctionReportsResultOfEachConjunct() {
+    void violatedConjunctionInStepClaimReportsResultOfEachConjunct() {
         var why = assertInstanceOf(Why.ByParts.class, broken("Steps").tuples().getFirst().why());
         assertEquals(
                 "[TRUE, FALSE]",
@@ -151,7 +151,7 @@ class ViolationDiagnosisTest {
     }
 
     @Test
-    void wrongWitnessIsReportedTogetherWithAValidOne() {
+    void diagnosisSuggestsValidWitnessWhenClaimGivesWrongWitness() {
         var tuples = broken("FirstIsSecond").tuples();
         var none = tuples.stream().filter(it -> it.why() instanceof Why.NoWitness).findFirst();
         assertEquals(new Why.NoWitness(Optional.empty(), 0), none.orElseThrow().why());
@@ -192,7 +192,7 @@ class ViolationDiagnosisTest {
 
     @ParameterizedTest
     @EnumSource
-    void failingTupleCountMatchesReference(Network network) {
+    void numberOfViolatingAssignmentsMatchesReference(Network network) {
         assertTrue(
                 Sweeps.count(
                                 Sweeps.anchoredRange(0, 60),
@@ -203,12 +203,12 @@ class ViolationDiagnosisTest {
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void failingTupleCountMatchesReferenceOnManySeeds(Network network) {
+    void numberOfViolatingAssignmentsMatchesReferenceOnManySeeds(Network network) {
         Sweeps.forEach(Sweeps.range(60, 4_000), seed -> compareFailingTuples(seed, network));
     }
 
-    /// Compares the number of failing tuples of each violated claim with the reference, and
-    /// returns the number of claims compared.
+    /// For each violated claim, asserts that the checker and the reference count the same
+    /// number of violating variable assignments. Returns the number of claims compared.
     private static long compareFailingTuples(long seed, Network network) {
         var instance = RandomProtocols.instance(seed, network);
         var report = Agreement.check(instance, RandomProtocols.plan(seed).withWorkers(1));

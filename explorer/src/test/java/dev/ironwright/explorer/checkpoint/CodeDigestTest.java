@@ -101,20 +101,20 @@ class CodeDigestTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"shop/Unrelated", "dev/ironwright/protocols/Setup"})
-    void changeInUnreferencedClassOrApiKeepsDigest(String name) {
+    void digestIgnoresChangesToUnreferencedClassesAndApiClasses(String name) {
         var before = digest();
         define(name, "java/util/Set");
         assertEquals(before, digest());
     }
 
     @Test
-    void helperThatUsesFileApiPreventsDigest() {
+    void noDigestIsComputedWhenHelperClassUsesFileApi() {
         define("util/Sums", "java/nio/file/Files");
         assertEquals(Optional.empty(), digest());
     }
 
     @Test
-    void missingRootPreventsDigest() {
+    void noDigestIsComputedWhenRootClassFileIsMissing() {
         files.remove("shop/Orders$Add.class");
         assertEquals(Optional.empty(), digest());
     }

@@ -59,7 +59,7 @@ class ValueCodingTest {
     }
 
     @Test
-    void readsClaimCoverageOfEarlierReleases() throws Exception {
+    void claimCoverageSerializedByEarlierReleasesIsReadable() throws Exception {
         var written = Class.forName(ValueCoding.class.getName() + "$Written");
         var old =
                 Records.construct(

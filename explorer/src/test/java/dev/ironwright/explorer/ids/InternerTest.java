@@ -47,7 +47,7 @@ class InternerTest {
     }
 
     @Test
-    void distinctValuesGetDistinctHashWords() {
+    void distinctValuesGetDistinctHashes() {
         var words = new HashSet<Long>();
         for (int i = 0; i < 10_000; i++) {
             assertEquals(i, interner.id((long) (i % 2 == 0 ? i : ~(i - 1))));
@@ -80,13 +80,13 @@ class InternerTest {
     }
 
     @Test
-    void sameValueHashesDifferentlyInEachSlot() {
+    void sameValueHashesDifferentlyAtEachStateVectorPosition() {
         var other = new Interner("host1");
         assertNotEquals(interner.word(interner.id("x")), other.word(other.id("x")));
     }
 
     @Test
-    void mutableValueIsRejectedWithoutUsingAnId() {
+    void mutableValueIsRejectedAndGetsNoId() {
         assertThrows(MistakeException.class, () -> interner.id(new int[0]));
         assertEquals(0, interner.size());
         assertEquals(0, interner.id("x"));

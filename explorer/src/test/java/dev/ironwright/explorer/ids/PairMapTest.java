@@ -22,7 +22,7 @@ class PairMapTest {
     private record Pair(int a, int b) {}
 
     @Test
-    void emptyMapReturnsAbsent() {
+    void lookupInEmptyMapReturnsAbsentMarker() {
         assertEquals(PairMap.ABSENT, map.get(0, 0));
         assertEquals(0, map.size());
     }

@@ -117,7 +117,7 @@ class PlainHashTest {
 
     @ParameterizedTest
     @MethodSource("ambiguous")
-    void valueThatItsHashDoesNotIdentifyIsNotPlain(Object value) {
+    void isPlainReturnsFalseWhenHashCannotIdentifyTheValue(Object value) {
         assertFalse(hash.isPlain(value));
         assertFalse(hash.isPlain(new Node(List.of(value), null)));
     }

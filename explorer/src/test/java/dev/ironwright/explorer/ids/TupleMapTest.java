@@ -20,7 +20,7 @@ class TupleMapTest {
     }
 
     @Test
-    void agreesWithAHashMapWhileKeysGrow() {
+    void getAndPutMatchHashMapForKeysOfIncreasingLength() {
         var random = Seeds.random(1);
         var map = new TupleMap(1 << 20);
         var expected = new HashMap<List<Integer>, Integer>();

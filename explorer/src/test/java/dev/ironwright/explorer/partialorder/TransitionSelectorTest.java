@@ -52,7 +52,8 @@ class TransitionSelectorTest {
         assertTrue(reduced >= 3, () -> "reduced=" + reduced);
     }
 
-    /// Returns whether the model has terminal states and the reduced search visited fewer states.
+    /// Asserts that the reduced and the full search reach the same terminal states. Returns
+    /// true if there are terminal states and the reduced search visited fewer states.
     private static boolean assertSameTerminalStates(long seed, Network network) {
         var model =
                 new Model(FULL_MODEL.type(), FULL_MODEL.bounds(), FULL_MODEL.actions(), List.of());

@@ -146,8 +146,8 @@ public final class Claims {
                         .orElse(List.of()));
     }
 
-    /// Returns whether the claim holds: for some tuple if it is a goal, and otherwise for
-    /// all.
+    /// Returns whether the claim holds. A reachability goal must be true for some assignment
+    /// of its quantified variables, and any other claim for all assignments.
     private boolean holds(ClaimType type, State before, State after) {
         return results.computeIfAbsent(
                 query(type, before, after),
@@ -236,7 +236,7 @@ public final class Claims {
                 Network.UNORDERED_DUPLICATING);
     }
 
-    /// Returns the values over which the component is quantified.
+    /// Returns the values that one quantified variable of a claim ranges over.
     @SuppressWarnings({"unchecked", "rawtypes"})
     private List<?> values(ClaimType type, Component component, State before, State after) {
         return switch (component) {

@@ -97,7 +97,8 @@ record FaultSteps(Instance instance) {
         }
     }
 
-    /// Adds the losses of packets that cross a partition, which do not use the drop budget.
+    /// Adds a step that drops each packet crossing a network partition. These drops do not
+    /// count towards the limit on lost packets.
     private void addPartitionLosses(State state, List<Next> all) {
         if (!instance.setup().network().loses()) {
             state.wire().losses().stream()

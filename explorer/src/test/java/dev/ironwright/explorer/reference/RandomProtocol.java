@@ -121,8 +121,8 @@ public final class RandomProtocol implements Protocol<RandomProtocol.Bounds> {
         return sent;
     }
 
-    /// Returns a random outcome: disabled, stuttering, one move or a choice of moves. Moves
-    /// may send packets.
+    /// Returns a random outcome for the action: disabled, stuttering, one next state or a
+    /// choice of next states. A transition may also send packets.
     private static <S> Outcome<S> randomOutcome(
             SplittableRandom random, Action<S> action, IntFunction<S> state, Optional<Local> at) {
         int kind = random.nextInt(10);

@@ -158,8 +158,8 @@ public final class ReferenceExplorer {
         }
     }
 
-    /// Counts a generated state and, if it is new, checks its invariants. Adds it to the
-    /// level unless a constraint prunes it.
+    /// Counts a generated state. If the state is new, checks its invariants and adds it to
+    /// `level`, unless a state constraint prunes it.
     private void visit(State state, List<State> level) {
         generated++;
         if (!seen.add(state)) {

@@ -28,7 +28,7 @@ class ReferenceExplorerTest {
                     ordered,                6,  7, 5
                     ordered-lossy,         11, 16, 5
                     """)
-    void stateCountsOfTwoMessageProtocolMatchOnEveryNetwork(
+    void twoMessageProtocolHasExpectedStateCountsOnEveryNetwork(
             String kind, long distinct, long generated, int depth) {
         var network = Network.valueOf(kind.toUpperCase(Locale.ROOT).replace('-', '_'));
         var instance = Model.of(Letters.class).within(Map.of(), Optional.of(network));

@@ -337,7 +337,7 @@ public final class Steps {
                 .orElse(next);
     }
 
-    /// Returns the outcomes of an action that no step constraint prunes.
+    /// Runs the action and returns its outcomes, except those that violate a step constraint.
     private List<Alternative> alternatives(Invocation invocation) {
         var all = new ArrayList<Alternative>();
         var id = instance.hosts().get(invocation.host);
@@ -384,7 +384,8 @@ public final class Steps {
                 .toList();
     }
 
-    /// Returns the moves of an outcome: none for a skip, and a move to `self` for a stay.
+    /// Returns the transitions of an outcome. A disabled action has none, and a stuttering
+    /// action has one that keeps the state `self`.
     private static List<? extends Outcome.Move<?>> moves(Outcome<?> outcome, Object self) {
         return switch (outcome) {
             case Outcome.Skip<?> _ -> List.of();

@@ -33,7 +33,7 @@ class ChannelTest {
 
     @ParameterizedTest
     @EnumSource
-    void sendingAndReceivingMatchQueueMultisetOrSet(Network network) {
+    void channelBehavesLikeQueueMultisetOrSetDependingOnNetwork(Network network) {
         var tables = tables(network);
         var inFlight = new ArrayList<Message>();
         var contentIds = new HashMap<Object, Integer>();
@@ -103,7 +103,8 @@ class ChannelTest {
                 .toList();
     }
 
-    /// Returns the messages as the kind of collection that the network keeps.
+    /// Returns the messages as a list for an ordered network, a set for an unordered
+    /// duplicating network, and a multiset otherwise.
     private static Object contents(List<Message> messages, Network network) {
         if (network.ordered()) {
             return List.copyOf(messages);

@@ -20,7 +20,7 @@ class RowMapTest {
     /// Sparse keys do not fit into the matrix, so `get` may miss a row that has an id.
     @ParameterizedTest
     @ValueSource(ints = {32, 200, 1_000_000})
-    void idsMatchHashMapAndGetNeverReturnsAnotherRow(int keyBound) {
+    void lookupsMatchHashMapAndNeverReturnEntryOfAnotherKey(int keyBound) {
         var random = Seeds.random(keyBound);
         var expected = new HashMap<List<Integer>, Row>();
 
@@ -47,7 +47,7 @@ class RowMapTest {
     }
 
     @Test
-    void evictedRowKeepsItsIdAndCanBeStoredAgain() {
+    void evictedEntryKeepsItsIdAndCanBeStoredAgain() {
         map.put(1, 2, emptyRow(7));
 
         map.forget(1, 2);

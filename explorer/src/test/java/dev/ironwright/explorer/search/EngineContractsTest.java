@@ -48,7 +48,7 @@ class EngineContractsTest {
     private final Tables tables = new Tables(Model.of(Toggle.class).within(new Bounds()));
 
     @Test
-    void rowsOfOneStateDoNotMatchAnotherState() {
+    void cachedTransitionsMatchTheirSourceStateButNotItsSuccessor() {
         var state = tables.initial().getFirst();
         var rows = new Row[tables.rowsAtMost()];
         assertEquals(1, tables.rowsOf(state, rows));
@@ -64,7 +64,7 @@ class EngineContractsTest {
     record Note() implements Message {}
 
     @Test
-    void releasedMethodsWorkWithoutHoldingTheLockOnTheTables() {
+    void publicApiMethodsDoNotRequireCallerToHoldTablesLock() {
         tables.journal().begin();
         var channel = tables.channel(0, 0);
         int content = channel.contentOf(List.of(new Note()));
@@ -105,7 +105,7 @@ class EngineContractsTest {
     }
 
     @Test
-    void renamedMonitorMethodsCallOverridesOfTheDeprecatedNames() {
+    void newMonitorMethodsDelegateToOverriddenDeprecatedMethods() {
         var monitor = new Legacy(new ArrayList<>());
 
         assertTrue(monitor.allowsStuttering(0, new int[0]));

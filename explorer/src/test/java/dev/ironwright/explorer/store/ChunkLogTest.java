@@ -167,7 +167,7 @@ class ChunkLogTest {
     }
 
     @Test
-    void predecessorLinkDistinguishesInitialStates() {
+    void predecessorEncodingDistinguishesInitialFromNonInitialStates() {
         assertTrue(Predecessor.isInitial(Predecessor.initial(5)));
         assertEquals(5, Predecessor.ordinal(Predecessor.initial(5)));
         long far = Predecessor.of((1L << 39) + 3, (1 << 24) - 1);

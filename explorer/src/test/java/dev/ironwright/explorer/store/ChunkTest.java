@@ -38,7 +38,7 @@ class ChunkTest {
     }
 
     @Test
-    void stateTooWideForLayoutLeavesChunkUnchanged() {
+    void addingStateTooWideForBitLayoutLeavesChunkUnchanged() {
         var chunk = new Chunk(0, new PackedLayout(new int[] {2, 2}, 4));
         assertTrue(chunk.add(1, 0, new int[] {3, 3}, 2));
         assertFalse(chunk.add(2, 0, new int[] {4, 0}, 2));

@@ -54,7 +54,7 @@ class FingerprintSetTest {
     /// Every thread adds the same fingerprints, while segments grow.
     @ParameterizedTest
     @ValueSource(ints = {2, 8, 64})
-    void eachFingerprintIsNewToExactlyOneThread(int threads) throws Exception {
+    void concurrentAddsOfSameFingerprintSucceedInExactlyOneThread(int threads) throws Exception {
         int fingerprints = 1_280_000 / threads;
         var start = new CyclicBarrier(threads);
         long added = 0;

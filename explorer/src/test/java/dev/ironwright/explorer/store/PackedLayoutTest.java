@@ -83,7 +83,7 @@ class PackedLayoutTest {
     }
 
     @Test
-    void valueOneBitWiderThanSlotDoesNotFit() {
+    void valueOneBitWiderThanItsBitFieldDoesNotFit() {
         for (int bits = 0; bits < 31; bits++) {
             var layout = new PackedLayout(new int[] {3, bits, 31});
             assertTrue(fits(layout, new int[] {7, (1 << bits) - 1, 1}, 3));
@@ -92,7 +92,7 @@ class PackedLayoutTest {
     }
 
     @Test
-    void slotBeyondLayoutFitsOnlyIfZero() {
+    void stateLongerThanLayoutFitsOnlyIfExtraEntriesAreZero() {
         var layout = new PackedLayout(new int[] {4});
         assertTrue(fits(layout, new int[] {15, 0, 0}, 3));
         assertFalse(fits(layout, new int[] {15, 0, 1}, 3));
@@ -100,7 +100,7 @@ class PackedLayoutTest {
     }
 
     @Test
-    void unionOfLayoutsUsesWiderWidthOfEachSlot() {
+    void unionOfLayoutsUsesLargerWidthForEachField() {
         var both = new PackedLayout(new int[] {5, 0, 2}).or(new PackedLayout(new int[] {1, 9}));
         assertTrue(fits(both, new int[] {31, 511, 3}, 3));
         assertFalse(fits(both, new int[] {32, 511, 3}, 3));

@@ -83,7 +83,7 @@ class DiagramsTest {
     }
 
     @Test
-    void productOfHundredBitsIsCountedExactlyWithOneNodePerLevel() {
+    void setOfAllHundredBitVectorsHasExactCountAndOneNodePerLevel() {
         int product = NodeTable.END;
         for (int level = 0; level < 100; level++) {
             var builder = diagrams.builder();
@@ -96,7 +96,8 @@ class DiagramsTest {
         assertEquals(101, diagrams.nodesOf(product));
     }
 
-    /// Returns up to 60 tuples from a small domain, so that two sets usually overlap.
+    /// Returns a set of up to 60 random integer vectors. The integers are small, so that two
+    /// such sets usually overlap.
     private Set<List<Integer>> randomSet() {
         return Stream.generate(() -> random.ints(LEVELS, 0, 3).boxed().toList())
                 .limit(random.nextInt(60))
@@ -113,7 +114,8 @@ class DiagramsTest {
                 .reduce(NodeTable.EMPTY, diagrams::union);
     }
 
-    /// Asserts that the diagram has exactly these tuples, and is the only root for that set.
+    /// Asserts that the decision diagram contains exactly the expected vectors, and that
+    /// building the same set again gives the same root node.
     private void assertRepresents(Set<List<Integer>> expected, int diagram) {
         var tuples = new ArrayList<List<Integer>>();
         diagrams.forEach(diagram, tuple -> tuples.add(Ints.asList(tuple)));

@@ -82,7 +82,8 @@ class CanonicalStatesTest {
         }
     }
 
-    /// Checks the orbits of the first reachable states, and returns the number of representatives.
+    /// Asserts that symmetric states have the same representative, for up to `maxStates`
+    /// reachable states. Returns the number of representatives.
     private static int assertOneRepresentativePerOrbit(Tables tables, int maxStates) {
         var states =
                 StateVectors.reachable(

@@ -24,7 +24,7 @@ class JournalTest {
     @Timeout(60)
     @ParameterizedTest
     @EnumSource
-    void journalReplaysAfterTwoWorkersRequestSameRowConcurrently(Network network)
+    void journalIsReplayableAfterTwoWorkersRaceToFillSameCacheEntry(Network network)
             throws InterruptedException {
         for (long seed = Seeds.of(0); seed < Seeds.of(SEEDS); seed++) {
             var instance = RandomProtocols.instance(seed, network);

@@ -32,7 +32,7 @@ class RowListTest {
 
     @ParameterizedTest
     @EnumSource
-    void evictedRowsAreRecomputedIdentically(Network network) {
+    void evictedStepResultsAreRecomputedIdentically(Network network) {
         // The first seeds are always included, because they are known to cause evictions.
         var seeds =
                 LongStream.range(0, SEEDS).flatMap(n -> LongStream.of(n, Seeds.of(n))).distinct();
@@ -47,8 +47,8 @@ class RowListTest {
         assertTrue(evicting > 0, "no row was evicted");
     }
 
-    /// Asserts that tables with and without eviction give the same transitions, and returns
-    /// whether any row was evicted.
+    /// Asserts that cache eviction does not change the transitions of the model. Returns
+    /// whether any cache entry was evicted.
     private static boolean compareWithAndWithoutEviction(Instance instance) {
         var retaining = new Tables(instance, Optimizations.OFF);
         var evicting = new Tables(instance, Optimizations.EAGER);

@@ -38,7 +38,7 @@ class CheckProtocolTest {
     static final class OnAClass {
 
         @Test
-        void isSkippedWhenClassLevelCheckFails() {}
+        void methodIsSkippedWhenClassLevelCheckFails() {}
     }
 
     @Test

@@ -86,7 +86,7 @@ class ProtocolCheckTest {
     }
 
     @Test
-    void livenessThatDependsOnABoundPassesOnlyIfItIsAssumed() {
+    void livenessThatReliesOnConstraintPassesOnlyIfConstraintIsAssumed() {
         var message = messageOf(ProtocolCheck.of(new Bounded()));
         assertTrue(
                 message.contains("inconclusive") && message.contains("step constraint Few"),
@@ -128,7 +128,7 @@ class ProtocolCheckTest {
     }
 
     @Test
-    void variantDefaultsToTheVerdictItsFileExpects() throws IOException {
+    void expectedVerdictDefaultsToTheOneDeclaredInVariantFile() throws IOException {
         ProtocolCheck.of(new Ticket()).variant("keeps-it").run();
         var message = messageOf(ProtocolCheck.of(new Ticket()).variant("keeps-it").expect("holds"));
         assertTrue(message.startsWith("Violated: OneTicket"), message);
@@ -145,7 +145,7 @@ class ProtocolCheckTest {
     }
 
     @Test
-    void traceCommandForNestedProtocolDisablesReplay() {
+    void suggestedTraceCommandHasNoReplayFlagWhenProtocolIsNestedClass() {
         var message = messageOf(ProtocolCheck.of(new Counter()));
         assertTrue(message.endsWith(" --no-replay"), message);
     }

@@ -91,7 +91,7 @@ class ClaimCacheSoundnessTest {
                 "!Set.of(Vote.GIVEN).contains(n.vote)",
                 "Objects.equals(n.shared.get().vote, Vote.NONE)"
             })
-    void everyModeFindsViolationsThatOccurAfterCachesFill(String condition) {
+    void everyCachingModeFindsViolationsThatOccurAfterCachesFill(String condition) {
         assertBothViolationsFound(condition, 20);
     }
 
@@ -99,7 +99,7 @@ class ClaimCacheSoundnessTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"n.vote == Vote.NONE", "n.balance >= 0", "(int) field(n, \"balance\") >= 0"})
-    void everyModeFindsLateViolationsInSmallModel(String condition) {
+    void everyCachingModeFindsDeepViolationsInSmallModel(String condition) {
         assertBothViolationsFound(condition, 6);
     }
 

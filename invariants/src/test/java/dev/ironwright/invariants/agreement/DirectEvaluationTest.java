@@ -44,9 +44,10 @@ class DirectEvaluationTest {
     private static final Plan PLAN = Plan.DEFAULT.withDeadlock(false);
     private static final int SIDE = 90;
 
-    /// Returns a specification without hosts that counts in two dimensions.
+    /// Returns a model with two shared counters and no hosts.
     ///
-    /// @param lateStatement a statement that runs in one step, long after the switch to direct evaluation
+    /// @param lateStatement Java source that runs in one deep step, long after the search has
+    /// stopped caching step results
     private static Instance grid(String lateStatement, String members) {
         var source =
                 """
@@ -83,7 +84,7 @@ class DirectEvaluationTest {
     }
 
     @Test
-    void switchToDirectEvaluationPreservesResults() {
+    void bypassingStepCacheDuringSearchPreservesResults() {
         var instance =
                 grid(
                         "",
@@ -101,7 +102,7 @@ class DirectEvaluationTest {
     }
 
     @Test
-    void totalityReportIncludesDirectlyEvaluatedSteps() {
+    void actionTotalityReportIsTheSameWithAndWithoutStepCache() {
         var instance = grid("", "");
         assertEquals(
                 Totality.of(Agreement.check(instance, PLAN.withAllCells())),
@@ -118,7 +119,7 @@ class DirectEvaluationTest {
                 "record Divides(Point p) implements Invariant { public boolean holds() { return p.y"
                         + " < 80 || 1 / (p.x - 80) < 2; } }"
             })
-    void violationUnderDirectEvaluationHasSameTraceAsCachedSearch(String claim) {
+    void violationHasSameTraceWithAndWithoutStepCache(String claim) {
         var instance = grid("", claim);
         var report = Agreement.check(instance, PLAN.withWorkers(1));
         assertTrue(isDirect(report));
@@ -137,7 +138,7 @@ class DirectEvaluationTest {
                 "return to(p).send(new HostId(\"none\", 0), null);",
                 "return to(new Point(0, 999, new HashSet<>()));"
             })
-    void invalidStepUnderDirectEvaluationGivesSameErrorAsCachedSearch(String statement) {
+    void invalidStepGivesSameErrorWithAndWithoutStepCache(String statement) {
         var instance = grid(statement, "");
         var report = Agreement.check(instance, PLAN.withWorkers(1));
         assertTrue(isDirect(report));
@@ -148,7 +149,7 @@ class DirectEvaluationTest {
     }
 
     @Test
-    void equalValuesThatTheModelDistinguishesRestartTheSearch() {
+    void searchRestartsWhenModelDistinguishesValuesThatAreEqual() {
         var instance =
                 grid(
                         """
@@ -270,7 +271,7 @@ class DirectEvaluationTest {
     }
 
     @Test
-    void cachingResumesWhenSharedValuesStartToRepeat() {
+    void stepCachingResumesWhenSharedVariableValuesStartToRepeat() {
         var report = Failures.report(RepeatsLate.class, PLAN);
         assertEquals(1_500 + 531_441, report.census().distinct());
         assertTrue(isDirect(report));

@@ -40,7 +40,7 @@ class FingerprintCollisionTest {
     }
 
     @Test
-    void simplifiedTraceIsValidWhenStatesOfOneLevelCollide() {
+    void simplifiedTraceIsValidWhenFingerprintsCollideAtSameDepth() {
         assertAgreement(35, Network.ORDERED_LOSSY);
     }
 

@@ -74,8 +74,9 @@ class OrderAgreementTest {
         new TraceValidator(instance).assertValidTraces(report);
     }
 
-    /// Asserts that depth-first search finds a counterexample if the reference does, though
-    /// possibly a longer or different one, and otherwise reports the same findings.
+    /// Compares depth-first search with the reference explorer. If the reference finds a
+    /// counterexample, depth-first search must find one too, though not necessarily the same.
+    /// Otherwise their results must be equal.
     private static void assertDepthFirst(Findings expected, Instance instance, Plan plan) {
         var report = Agreement.check(instance, plan.withOrder(Order.DEPTH_FIRST));
         if (COUNTEREXAMPLE_VERDICTS.contains(expected.verdict())) {

@@ -298,7 +298,7 @@ class PacketCornersTest {
 
     @ParameterizedTest
     @EnumSource
-    void messageSentTwiceInOneStepIsKeptTwiceUnlessNetworkDuplicates(Network network) {
+    void sendingMessageTwiceLeavesTwoCopiesOnlyOnNonDuplicatingNetwork(Network network) {
         var found = assertAgreement(Echo.class, network);
         assertEquals(network.consumes() ? "violated" : "holds", found.verdict());
     }

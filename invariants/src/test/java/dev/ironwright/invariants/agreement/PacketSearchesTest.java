@@ -40,7 +40,7 @@ class PacketSearchesTest {
                 "Throws",
                 "Refines"
             })
-    void everyModeMatchesUncachedSearch(String claim) {
+    void everyCachingModeMatchesUncachedSearch(String claim) {
         long lateViolations =
                 Sweeps.count(
                         Sweeps.anchoredRange(0, SEEDS).parallel(),
@@ -63,12 +63,12 @@ class PacketSearchesTest {
         "Throws, 7",
         "Refines, 0"
     })
-    void everyModeFindsALateViolationOnSelectedSeeds(String claim, long seed) {
+    void everyCachingModeFindsDeepViolationOnSelectedSeeds(String claim, long seed) {
         assertTrue(assertAgreement(seed, claim), "no violation after the caches fill");
     }
 
-    /// Compares every mode with the uncached search, and returns whether the counterexample is long
-    /// enough for the caches to be in use.
+    /// Asserts that every caching mode gives the same result as the uncached search. Returns
+    /// whether a violation was found deep enough in the search to exercise the caches.
     private static boolean assertAgreement(long seed, String claim) {
         var plan = RandomGossip.PLAN.withMaxDepth(6).withWorkers(1);
         var instance = RandomGossip.withSetClaim(seed, claim);
@@ -90,8 +90,7 @@ class PacketSearchesTest {
 
     @ParameterizedTest
     @CsvSource({"Contains, true", "Matches, true", "Iterates, false", "Collects, false"})
-    void claimThatOnlyQueriesPacketsIsEvaluatedFarLessThanOncePerState(
-            String claim, boolean cacheable) {
+    void cachingSkipsMostEvaluationsOfClaimThatOnlyQueriesPackets(String claim, boolean cacheable) {
         var instance =
                 Model.of(RandomGossip.class)
                         .within(new RandomGossip.Bounds(2, 5, Integer.MAX_VALUE))

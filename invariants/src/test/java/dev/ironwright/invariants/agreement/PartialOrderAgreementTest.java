@@ -72,8 +72,8 @@ class PartialOrderAgreementTest {
         return Sweeps.count(seeds, seed -> assertSameVerdict(seed, network));
     }
 
-    /// Compares the reduced search with the full one, and returns whether it visited fewer
-    /// states.
+    /// Asserts that partial-order reduction preserves the verdict. Returns whether the reduced
+    /// search visited fewer states than the full search.
     private static boolean assertSameVerdict(long seed, Network network) {
         var random = new SplittableRandom(~seed);
         var instance = instance(seed, network);

@@ -105,7 +105,8 @@ class ResumeAfterEditTest {
         "specification, 95, 1",
         "goal, == 1, == 50"
     })
-    void resumeAfterEditFailsOrMatchesNewSearch(String part, String before, String after) {
+    void resumeAfterModelEditEitherFailsOrMatchesFreshSearch(
+            String part, String before, String after) {
         var edited = compile(MODEL.replace(before, after));
         var expected = newSearch(edited);
         assertNotEquals(newSearch(ORIGINAL), expected, part);
@@ -125,7 +126,7 @@ class ResumeAfterEditTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void editThatAffectsOnlyUnsavedStatesIsRecheckedOnce(boolean cluster) {
+    void checkpointIsRecheckedOnceAfterEditThatAffectsNoSavedState(boolean cluster) {
         var edited = compile(MODEL.replace("91", "8"));
         var checkpointFolder = save(cluster);
         assertTrue(needsRecheck(edited, checkpointFolder));
@@ -140,7 +141,7 @@ class ResumeAfterEditTest {
     }
 
     @Test
-    void aModelThatReadsExternalInputIsAlwaysRechecked() {
+    void checkpointIsAlwaysRecheckedWhenModelReadsExternalInput() {
         var external =
                 compile(
                         MODEL.replace(

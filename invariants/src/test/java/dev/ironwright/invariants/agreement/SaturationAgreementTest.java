@@ -81,7 +81,8 @@ class SaturationAgreementTest {
                 "too few searches were completed by saturation");
     }
 
-    /// Removes the constraints that prevent saturation.
+    /// Returns the model without its global constraints, which the saturation algorithm does
+    /// not support.
     private static Instance withoutGlobalConstraints(Instance instance) {
         var model = instance.model();
         var claims =

@@ -160,14 +160,14 @@ class SuccessorPathsTest {
     @Tag("integration")
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED_DUPLICATING", "UNORDERED", "ORDERED"})
-    void directEvaluationMatchesUnoptimizedSearch(Network network) {
+    void searchThatBypassesStepCacheMatchesUnoptimizedSearch(Network network) {
         var runs = compare(Sweeps.smallProtocols(SEEDS, network), network, Optimizations.DIRECT);
         assertAtLeast(SEEDS / 2, runs, run -> run.paths.contains(Path.DIRECT));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED_DUPLICATING", "UNORDERED", "ORDERED"})
-    void directEvaluationMatchesUnoptimizedSearchOnSelectedSeeds(Network network) {
+    void searchThatBypassesStepCacheMatchesUnoptimizedSearchOnSelectedSeeds(Network network) {
         var runs = compare(QuickSeeds.randomProtocols(network), network, Optimizations.DIRECT);
 
         assertAtLeast(2, runs, run -> run.paths.contains(Path.DIRECT));
@@ -176,7 +176,7 @@ class SuccessorPathsTest {
     @Tag("integration")
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED_DUPLICATING", "ORDERED"})
-    void switchingBetweenCachedAndDirectEvaluationPreservesResults(Network network) {
+    void switchingStepCacheOnAndOffPreservesResults(Network network) {
         var runs = compare(Sweeps.smallProtocols(SEEDS, network), network, Optimizations.SWITCHING);
         assertAtLeast(
                 SEEDS / 8,
@@ -188,7 +188,7 @@ class SuccessorPathsTest {
 
     @ParameterizedTest
     @EnumSource
-    void switchingBetweenCachedAndDirectEvaluationPreservesResultsOnSelectedSeeds(Network network) {
+    void switchingStepCacheOnAndOffPreservesResultsOnSelectedSeeds(Network network) {
         var runs = compare(QuickSeeds.randomProtocols(network), network, Optimizations.SWITCHING);
 
         assertAtLeast(
@@ -201,17 +201,21 @@ class SuccessorPathsTest {
 
     @Tag("integration")
     @Test
-    void packetBitsetsMatchUnoptimizedSearch() {
+    void searchWithPacketBitsetsMatchesUnoptimizedSearch() {
         assertPacketBitsAgree(Sweeps.anchoredRange(0, SEEDS), SEEDS / 2, 3);
     }
 
     @Test
-    void packetBitsetsMatchUnoptimizedSearchOnSelectedSeeds() {
+    void searchWithPacketBitsetsMatchesUnoptimizedSearchOnSelectedSeeds() {
         assertPacketBitsAgree(Sweeps.fixed("0 2 8"), 3, 1);
     }
 
-    /// Compares the searches, of which `minUses` must switch to packet bits. At least `minExits` must
-    /// then switch to each other path, and as many must find a violation.
+    /// Asserts that searches which store packets as bitsets agree with the unoptimized search.
+    ///
+    /// @param minUses the minimum number of searches that must switch to bitsets
+    ///
+    /// @param minExits the minimum number of searches that must switch from bitsets to each
+    /// other successor generator, and also the minimum number that must find a violation
     private static void assertPacketBitsAgree(LongStream seeds, int minUses, int minExits) {
         var runs = new ArrayList<Run>();
         Sweeps.forEach(
@@ -236,7 +240,7 @@ class SuccessorPathsTest {
 
     @Tag("integration")
     @Test
-    void packetBitsetsMatchExactSearchAtDefaultThresholds() {
+    void searchWithPacketBitsetsMatchesExactSearchAtDefaultSettings() {
         var plan = RandomGossip.PLAN.withMaxDepth(11).withWorkers(2);
         var exact =
                 run(

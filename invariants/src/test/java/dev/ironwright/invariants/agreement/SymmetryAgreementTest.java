@@ -223,8 +223,8 @@ class SymmetryAgreementTest {
         PARTIAL_ORDER
     }
 
-    /// Compares a search that tries the reductions after 20 states with the reference
-    /// explorer, and returns the reduction that it chose.
+    /// Runs a search that chooses a reduction automatically after 20 states, and asserts that
+    /// it agrees with the reference explorer. Returns the chosen reduction.
     private static ChosenReduction compareAutomaticSearch(long seed, Network network, Plan plan) {
         var instance = teamWithStateClaims(seed, network);
         var expected = ReferenceExplorer.explore(instance, plan);
@@ -273,8 +273,9 @@ class SymmetryAgreementTest {
         }
     }
 
-    /// Runs the reduced search with one worker and fingerprints, and with two workers and
-    /// exact states. Every third seed also gets the slow run with interruptions.
+    /// Returns the reports of two symmetry-reduced searches: one with one worker and
+    /// fingerprints, and one with two workers and exact states. For every third seed, adds a
+    /// slower search that is interrupted and resumed.
     private static List<Report> reports(
             Instance instance, long seed, Findings expected, Path checkpointFolder) {
         var exact = Storage.DEFAULT.withIdentity(Storage.Identity.EXACT);
@@ -293,8 +294,8 @@ class SymmetryAgreementTest {
         return reports;
     }
 
-    /// Checks an asymmetric model, and returns whether it was rejected. If it was not,
-    /// asserts that the reduction is exact, so the asymmetry affects no reachable state.
+    /// Returns whether symmetry reduction rejects a randomly generated asymmetric model. If
+    /// the model is accepted, asserts that the reduced search is still correct.
     private boolean isRejected(long seed, Network network) {
         var instance = team(seed, network, ASYMMETRY_RARITY);
         var plan = Plan.DEFAULT.withSymmetry(Plan.Symmetry.ON).withWorkers(1);

@@ -104,7 +104,7 @@ class WorkersTest {
     @Tag("integration")
     @ParameterizedTest
     @EnumSource
-    void resultsAreIndependentOfWorkerCountWhileTablesGrow(Network network) {
+    void resultsAreIndependentOfWorkerCountWhileSharedCachesGrow(Network network) {
         assertSameForAnyWorkerCount(crowd("12", network), 3);
         assertSameForAnyWorkerCount(crowd("6", network), 4);
     }

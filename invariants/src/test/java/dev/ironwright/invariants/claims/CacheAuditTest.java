@@ -81,13 +81,13 @@ class CacheAuditTest {
 
     @ParameterizedTest
     @EnumSource
-    void plantedWrongEntriesTripTheAssertion(ClaimCache cache) {
+    void auditDetectsDeliberatelyCorruptedCacheEntries(ClaimCache cache) {
         var settings = CacheSettings.of(Optimizations.EAGER).auditingEveryResult();
         assertTrue(IntStream.range(0, SEEDS).anyMatch(seed -> auditFails(cache, seed, settings)));
     }
 
     @Test
-    void defaultSampleDetectsPlantedWrongEntries() {
+    void auditDetectsCorruptedCacheEntriesAtDefaultSamplingRate() {
         var settings = CacheSettings.of(Optimizations.EAGER);
         assertTrue(
                 IntStream.range(0, SEEDS)

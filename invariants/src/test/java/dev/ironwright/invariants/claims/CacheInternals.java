@@ -160,8 +160,8 @@ final class CacheInternals {
                         .forEach(second -> results.put(first, second, HOLDS)));
     }
 
-    /// Stores few results, because a search cache is cleared at 32 when thresholds are
-    /// minimal.
+    /// Corrupts the cache with entries which say that the claim holds whatever packets are in
+    /// flight. Adds only 12, because the cache may be cleared when it reaches 32 entries.
     private static void putPassesWithoutSearches(Object cache) {
         try {
             var put =

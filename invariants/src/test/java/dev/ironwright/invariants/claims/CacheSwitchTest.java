@@ -69,7 +69,7 @@ class CacheSwitchTest {
 
     @ParameterizedTest
     @EnumSource
-    void auditingEveryResultKeepsTheResultAndTheEvaluationCounts(ClaimCache cache) {
+    void auditingEveryCacheHitChangesNeitherResultNorEvaluationCounts(ClaimCache cache) {
         for (int i = 0; i < SEEDS / 2; i++) {
             var instance = RandomClaims.using(cache, Seeds.ofInt(i));
             var sampled = Search.of(instance, ALL_CACHES);

@@ -69,8 +69,8 @@ class ReadPartsTest {
     @SuppressWarnings("ArrayRecordComponent")
     private record EvaluationCounts(long[] tracked, long[] untracked) {}
 
-    /// Explores the states that violate no claim, and asserts that monitors with and without
-    /// read tracking give the same results for every step from them.
+    /// Asserts that tracking which fields a claim reads does not change the claim's result.
+    /// Compares every step from each reachable state that violates no claim.
     private static EvaluationCounts assertAgreement(Instance instance) {
         var tables = new Tables(instance);
         var settings = CacheSettings.of(tables.optimizations());
@@ -112,8 +112,8 @@ class ReadPartsTest {
         return new EvaluationCounts(tracked.tuples(), untracked.tuples());
     }
 
-    /// Checks a step through the step cache, as a search does, and asserts the expected
-    /// result.
+    /// Checks the step claims on one transition, using the cache of passing steps as a search
+    /// does. Asserts that the result is `violatedClaim`.
     private static void assertSameStep(
             int violatedClaim, Claims claims, int[] before, int event, Arrival step) {
         int context = claims.stepContext(before);

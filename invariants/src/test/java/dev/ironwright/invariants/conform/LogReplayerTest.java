@@ -146,7 +146,7 @@ class LogReplayerTest {
     }
 
     @Test
-    void rejectsLogsWithoutStepsOrWithUnreadableCompleteLines() throws IOException {
+    void replayerRejectsLogThatHasNoStepsOrAMalformedLine() throws IOException {
         var step = serve("player0", "player1", 1);
         for (var text : List.of("", "oops\n", step + "oops\n", step + "{\"a\n", step + "{oops}")) {
             assertThrows(UnreadableLogException.class, () -> conform(rally(), text), text);
@@ -194,7 +194,7 @@ class LogReplayerTest {
     }
 
     @Test
-    void clientRequestsObeyTheNetworkGuarantees() throws IOException {
+    void duplicatedOrReorderedClientRequestsConformOnlyIfNetworkAllowsThem() throws IOException {
         assertFalse(permits(Network.UNORDERED, 1, 1));
         assertTrue(permits(Network.UNORDERED_DUPLICATING, 1, 1));
         assertTrue(permits(Network.UNORDERED, 2, 1));

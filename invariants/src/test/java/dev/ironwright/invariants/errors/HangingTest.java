@@ -121,7 +121,7 @@ class HangingTest {
     }
 
     @Test
-    void hangingStepIsReportedUnderDirectEvaluation() {
+    void hangingStepIsReportedWhenStepCacheIsBypassed() {
         var mistake =
                 assertHangReported(
                         Failures.report(
@@ -232,7 +232,7 @@ class HangingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Ponders", "Sleeper", "Look", "Counter"})
-    void hangingClaimGhostFilterOrInitializerIsReported(String name) {
+    void hangInClaimOrGhostUpdateOrFilterOrInitializerIsReported(String name) {
         var protocol = PROTOCOLS_BY_HANGING_TYPE.get(name);
         var mistake =
                 assertHangReported(Failures.report(protocol, SHORT_STEP_TIMEOUT.withWorkers(2)));

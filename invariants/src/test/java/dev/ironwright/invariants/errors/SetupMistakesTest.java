@@ -252,7 +252,7 @@ class SetupMistakesTest {
     }
 
     @Test
-    void aClaimOverUnusedSharedVariablesSuggestsAnAction() {
+    void errorForClaimOverUnusedSharedVariablesSuggestsAddingAnAction() {
         var mistake = assertRejected(UnusedShared.class);
         assertEquals(
                 "Unchanged reads the shared variables Other, which no action uses", mistake.what());

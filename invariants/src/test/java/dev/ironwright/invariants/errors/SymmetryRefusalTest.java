@@ -197,7 +197,7 @@ class SymmetryRefusalTest {
                 "favourite=IN_STEP",
                 "favourite=IN_CLAIM"
             })
-    void asymmetricProtocolIsRejectedWithTheSwapThatDiffers(String setting) {
+    void asymmetryErrorShowsOriginalAndPermutedResults(String setting) {
         var report = check(Plan.Symmetry.ON, 1, setting);
         var failed = (Verdict.Failed) report.verdict();
         var what = failed.mistake().what();

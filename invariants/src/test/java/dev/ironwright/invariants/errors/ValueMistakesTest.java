@@ -329,7 +329,7 @@ class ValueMistakesTest {
     }
 
     @Test
-    void impureStepDetectedLateIsReportedWithItsOwnState() {
+    void impureStepDetectedLateIsReportedWithItsInputState() {
         var failed = Failures.of(ChangesLate.class);
         assertEquals(Mistake.Kind.UNSTABLE, failed.mistake().kind());
         assertEquals(Optional.of("counter0 = Counter[n=1]"), failed.mistake().site().state());

@@ -21,8 +21,9 @@ record BruteForce(RandomGraphWalk.Bounds bounds) {
         return !hasFairBehaviour(_ -> true, _ -> true, node -> !bounds.from(node));
     }
 
-    /// Returns whether a fair behaviour reaches a node that satisfies `startCondition`, then
-    /// stays `within`, and satisfies `recurringCondition` infinitely often.
+    /// Returns whether some fair behaviour reaches a node that satisfies `startCondition`,
+    /// from then on visits only nodes that satisfy `within`, and satisfies
+    /// `recurringCondition` infinitely often.
     private boolean hasFairBehaviour(
             IntPredicate startCondition, IntPredicate within, IntPredicate recurringCondition) {
         var reached = reached(nodes(0), _ -> true);
@@ -47,8 +48,8 @@ record BruteForce(RandomGraphWalk.Bounds bounds) {
                 && IntStream.range(0, RandomGraphWalk.ACTIONS).allMatch(a -> isFair(a, set));
     }
 
-    /// Returns whether a behaviour that repeats every step within the set of nodes satisfies
-    /// the fairness of the action. No other behaviour on that set is fairer.
+    /// Returns whether a cycle through every edge among the given nodes is fair to the action.
+    /// If this cycle is unfair, so is every other cycle that visits exactly these nodes.
     private boolean isFair(int action, BitSet set) {
         boolean taken = set.stream().anyMatch(node -> steps(action, node).anyMatch(set::get));
         boolean enabledSomewhere = set.stream().anyMatch(node -> enabled(action, node));

@@ -140,7 +140,8 @@ class GoalObstaclesTest {
         return disabled.action().getClass().getSimpleName() + ": " + disabled.reason();
     }
 
-    /// Returns the names of the actions that lead towards the goal.
+    /// Returns the action names of the steps that the report lists as progress towards the
+    /// unreached goal.
     private static List<String> steps(GoalObstacle obstacle) {
         return obstacle.steps().stream()
                 .map(index -> obstacle.trace().transitions().get(index).step())
@@ -150,7 +151,7 @@ class GoalObstaclesTest {
     }
 
     @Test
-    void neverEnabledActionIsReportedWithItsDependentActions() {
+    void reportListsNeverEnabledActionAndTheActionsItBlocks() {
         var obstacle = obstacle(Fault.NOBODY_SIGNS);
         assertEquals(List.of("CallOut"), steps(obstacle));
         assertEquals(

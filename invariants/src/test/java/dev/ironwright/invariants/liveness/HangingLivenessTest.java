@@ -71,7 +71,7 @@ class HangingLivenessTest {
     }
 
     @Test
-    void actionThatHangsOnlyAfterTheLastTickIsReported() {
+    void actionThatHangsOnlyBeyondTheClockBoundIsReported() {
         var plan = Plan.DEFAULT.withWorkers(1).withStepTime(Duration.ofSeconds(1));
 
         var result =

@@ -60,8 +60,8 @@ class RandomProtocolLivenessTest {
         Sweeps.forEach(Sweeps.range(17, 3000).parallel(), RandomProtocolLivenessTest::run);
     }
 
-    /// Compares the checker with the reference on one protocol, and returns the verdicts and
-    /// kinds of proof flaw that occurred.
+    /// Compares the liveness checker with the reference on one random protocol. Returns the
+    /// names of the verdicts and proof errors that occurred.
     private static Set<String> run(long seed) {
         var comparison = new Comparison(seed);
         comparison.compare();
@@ -200,8 +200,9 @@ class RandomProtocolLivenessTest {
             return helps && rank == link ? EnumSet.of(Kind.NO_HELP) : EnumSet.noneOf(Kind.class);
         }
 
-        /// Returns the flaws in the fairness and enabledness of a link's helpful action in
-        /// one state.
+        /// Checks the action that should advance one stage (`link`) of a liveness proof.
+        /// Returns the errors found in the given state: the action has no fairness condition,
+        /// is disabled, or can stay disabled forever.
         private Set<Kind> enablingFlaws(Helper helper, int state, int link, int host) {
             IntPredicate waits = s -> rank(s, host) == link && !enabled(helper, s);
             if (isStronglyFair(helper).isEmpty()) return EnumSet.of(Kind.UNFAIR);

@@ -112,7 +112,8 @@ final class ReferenceLivenessGraph {
     }
 
     /// Returns whether the strongly connected component contains a fair cycle. If a strongly
-    /// fair action is enabled in it but never taken, searches the states that disable it.
+    /// fair action is enabled in the component but never taken, the search is repeated on the
+    /// states in which that action is disabled.
     private boolean isFair(BitSet component, IntPredicate recurring) {
         var taken = new HashSet<FairnessCondition>();
         var alwaysEnabled = new HashSet<>(enabled(component.nextSetBit(0)));

@@ -87,7 +87,7 @@ class TimedLinksTest {
     private record Stay(GlobalState state, int entryTick) {}
 
     @Test
-    void maximumTicksInProofLinkMatchExhaustiveTraversal() {
+    void maximumDurationOfLivenessProofStageMatchesBruteForce() {
         var seen = new TreeSet<Kind>();
         Sweeps.forEach(
                 Sweeps.anchoredRange(0, 60),
@@ -121,8 +121,9 @@ class TimedLinksTest {
         assertEquals(ticks.orElse(0) > bounds.maxTicks(), late, bounds::toString);
     }
 
-    /// Returns the most clock ticks that can pass while the link's condition holds. Traverses
-    /// all pairs of a state and the tick at which the condition became true.
+    /// Returns the maximum number of clock ticks that the host can spend in one stage of a
+    /// liveness proof. Computes it by brute force, tracking for each state the tick at which
+    /// the stage was entered.
     private static Optional<Integer> maxTicksInLink(
             Instance instance, Changing.Bounds bounds, int host) {
         var stepper = new Stepper(instance);

@@ -38,7 +38,7 @@ class ReductionTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyInterleavingIsEquivalentToAtomicSteps(Network network) {
+    void everyInterleavingReducesToSequenceOfAtomicSteps(Network network) {
         assertTrue(
                 Sweeps.count(Sweeps.anchoredRange(0, 120), seed -> checkReduction(seed, network))
                         > 10);
@@ -47,12 +47,13 @@ class ReductionTest {
     @Tag("long")
     @ParameterizedTest
     @EnumSource
-    void everyInterleavingIsEquivalentToAtomicStepsOnManySeeds(Network network) {
+    void everyInterleavingReducesToSequenceOfAtomicStepsOnManySeeds(Network network) {
         Sweeps.forEach(Sweeps.range(120, 5_000), seed -> checkReduction(seed, network));
     }
 
-    /// Reduces a random interleaving of a random trace and checks the result. Returns false
-    /// if the trace cannot be split into single receives and sends.
+    /// Applies Lipton reduction to a random interleaving of send and receive events, and
+    /// checks the result. Returns false if the generated trace cannot be split into such
+    /// events.
     private static boolean checkReduction(long seed, Network network) {
         var instance = RandomProtocols.instance(seed, network);
         var random = new Random(seed);
@@ -69,8 +70,8 @@ class ReductionTest {
         return true;
     }
 
-    /// Returns a random trace of up to 12 steps, each of which can be split into single
-    /// receives and sends.
+    /// Returns a random trace of up to 12 steps. Uses only steps that can be split into
+    /// separate send and receive events.
     private static Trace walk(Instance instance, Random random) {
         var stepper = new Stepper(instance);
         var trace = new Trace(stepper.initial().getFirst(), List.of());
@@ -117,7 +118,7 @@ class ReductionTest {
     }
 
     @Test
-    void reductionMovesReceivesRightAndSendsLeftToTheClockRead() {
+    void reductionMovesReceivesAndSendsNextToTheClockReadOfTheirStep() {
         var in = new Received("b", 1, TO_B);
         var clock = new ReadClock("b", 1);
         var out = new Sent("b", 1, TO_A);
@@ -182,7 +183,7 @@ class ReductionTest {
 
     @ParameterizedTest
     @EnumSource
-    void movingReceiveAfterLaterEventOfItsStepIsAlwaysDetected(Network network) {
+    void logIsRejectedWhenReceiveIsSwappedWithLaterEventOfSameStep(Network network) {
         long logs =
                 Sweeps.count(
                         Sweeps.anchoredRange(0, 60),

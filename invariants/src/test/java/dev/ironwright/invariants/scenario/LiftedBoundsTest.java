@@ -69,20 +69,20 @@ class LiftedBoundsTest {
     }
 
     @Test
-    void liftingRaisesAnnotatedBoundsAndDropsOtherConstraints() {
+    void liftingBoundsRaisesAnnotatedLimitsAndDropsOtherConstraints() {
         var lifted = LiftedBounds.of(counter(Map.of()));
         assertEquals(new Counter.Bounds(3, false, new Counter.Parameters(4)), lifted.bounds());
         assertEquals(List.of("Few"), constraints(lifted));
     }
 
     @Test
-    void liftingKeepsHigherBoundsExplicitParametersAndAssumptions() {
+    void liftingBoundsLeavesHigherLimitsAndExplicitSettingsUnchanged() {
         var checked = counter(Map.of("steps", "7", "stride", "2", "assumes", "true"));
         assertSame(checked, LiftedBounds.of(checked));
     }
 
     @Test
-    void liftBoundsLineAppliesOnlyToLaterSteps() {
+    void liftBoundsDirectiveInScenarioAppliesOnlyToLaterSteps() {
         var count = "node0: Count\n";
         assertEquals(1, replay(count.repeat(2) + "lift bounds\n").stop().orElseThrow().position());
         assertTrue(replay(count + "lift bounds\n" + count.repeat(2)).passed());

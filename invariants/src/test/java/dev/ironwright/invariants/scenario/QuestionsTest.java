@@ -52,7 +52,7 @@ class QuestionsTest {
                     porter0.taken[1]                                    | NO_SUCH_PLACE
                     sender0.size == 1                                   | NO_SUCH_PLACE
                     """)
-    void answerIsRightOnlyIfItIsTheCompleteLiteralValue(String question, AnswerGrade answer) {
+    void answerIsGradedCorrectOnlyIfItSpellsOutTheWholeValue(String question, AnswerGrade answer) {
         assertEquals(List.of(answer), answers(replayDeliveryThen("ask: " + question)));
     }
 
@@ -71,7 +71,7 @@ class QuestionsTest {
     }
 
     @Test
-    void errorsDoNotRevealAnswerToOpenQuestion() {
+    void errorsDoNotRevealSolutionOfUnansweredQuestion() {
         var replayed =
                 replayDeliveryThen(
                         "check: porter0.weight == 1",
@@ -86,14 +86,14 @@ class QuestionsTest {
     }
 
     @Test
-    void questionAfterFailedStepStaysOpen() {
+    void questionAfterFailedStepIsNotGraded() {
         var replayed = replayDeliveryThen("porter0: Take <- sender1", "ask: porter0.weight == 2");
         assertEquals(List.of(AnswerGrade.OPEN), answers(replayed));
         assertEquals(0, revealedSteps(replayed));
     }
 
     @Test
-    void openQuestionPassesButWrongAnswerFails() {
+    void scenarioPassesWithUnansweredQuestionButFailsWithWrongAnswer() {
         assertTrue(replayDeliveryThen("ask: porter0.weight").passed());
         assertEquals(
                 List.of("parcels.scenario:8: ask: porter0.weight == 3 is wrong"),

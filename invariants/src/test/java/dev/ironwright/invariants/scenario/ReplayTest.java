@@ -72,7 +72,7 @@ class ReplayTest {
     }
 
     @Test
-    void aDisabledStepGivesTheModelsReason() {
+    void replayOfDisabledStepReportsWhyModelDisablesIt() {
         var stop =
                 Parcels.replay(
                                 "sender0: Hand(weight=1)",
@@ -164,13 +164,13 @@ class ReplayTest {
     }
 
     @Test
-    void loseLineRemovesPacketFromNetwork() {
+    void loseDirectiveInScenarioRemovesPacketFromNetwork() {
         var replayed = Parcels.replay("sender0: Hand(weight=1)", "lose: sender0 -> porter0 Parcel");
         assertEquals(List.of(), replayed.trace().orElseThrow().last().network());
     }
 
     @Test
-    void startLineSelectsOneOfSeveralInitialStates() {
+    void startDirectiveInScenarioSelectsOneOfSeveralInitialStates() {
         var text =
                 """
                 Parcels

@@ -140,7 +140,7 @@ class ScenarioPropertiesTest {
     }
 
     @Test
-    void aDamagedScenarioIsParsedOrRejectedAtOneOfItsLines() {
+    void corruptedScenarioEitherParsesOrFailsWithValidLineNumber() {
         long rejected =
                 Sweeps.count(
                         Sweeps.range(0, 5 * SEEDS),
@@ -190,7 +190,7 @@ class ScenarioPropertiesTest {
     }
 
     @Test
-    void anIndentedTitleKeepsTheWholeDescription() {
+    void descriptionIsParsedCompletelyWhenTitleIsIndented() {
         assertEquals("Story", Scenario.parse("file", "   Title\nStory\nmodel: lock").story());
     }
 

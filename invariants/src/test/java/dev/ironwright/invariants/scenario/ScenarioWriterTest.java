@@ -81,7 +81,7 @@ class ScenarioWriterTest {
     }
 
     @Test
-    void defaultBoundsAreOmittedUnlessModelIsAVariant() {
+    void writtenScenarioListsDefaultBoundsOnlyForModelVariants() {
         var instance = Parcels.within("senders=1", "weights=3,4");
         var trace = new Trace(new Stepper(instance).initial().getFirst(), List.of());
         var written = Scenario.of("T", "S", "parcels", instance, trace);

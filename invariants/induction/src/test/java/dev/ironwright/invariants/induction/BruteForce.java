@@ -49,7 +49,8 @@ final class BruteForce {
                 instance.setup().faults().happen() ? environments() : List.of(Optional.empty());
     }
 
-    /// Finds the environments by taking faults from a state that always has a packet in flight.
+    /// Returns all fault states that the model can reach. The search keeps one packet in
+    /// flight, so that faults which need a packet are enabled.
     private List<Optional<Environment>> environments() {
         var first = stepper.initial().getFirst();
         var hosts = instance.hosts();
@@ -192,8 +193,8 @@ final class BruteForce {
         }
     }
 
-    /// Returns the packets that any step sends when the network is empty or holds one of the
-    /// given packets.
+    /// Returns every packet that some step can send. Tries each state with an empty network,
+    /// and with each one of the given packets in flight.
     private Set<Packet<?>> sentWith(List<Packet<?>> packets) {
         var networks = new ArrayList<List<Packet<?>>>(List.of(List.of()));
         packets.forEach(packet -> networks.add(List.of(packet)));

@@ -91,7 +91,7 @@ class InductionAnswersTest {
     }
 
     @Test
-    void counterexamplePatternContainsOnlyTheActingHost() {
+    void generalizedCounterexampleContainsOnlyTheActingHost() {
         var found =
                 onlyCounterexample(decide(Switches.class, InductionLimits.DEFAULT, PLAN, "Off"));
         assertEquals(1, found.pattern().size(), found::toString);
@@ -103,7 +103,7 @@ class InductionAnswersTest {
 
     /// Of the 12^3 tuples, only 684 give each host a single state.
     @Test
-    void claimSizeLimitCountsOnlyFeasibleTuples() {
+    void claimSizeLimitCountsOnlyFeasibleVariableAssignments() {
         var instance = Model.of(Switches.class).within(Map.of(), Optional.empty());
         var space = new StateSpace(instance, new ObservedValues(() -> new Sample(instance)), 100);
         var claim = instance.model().claim("AnyThree").orElseThrow();
@@ -171,14 +171,14 @@ class InductionAnswersTest {
     }
 
     @Test
-    void invariantExcludingOutOfRangeStepIsInductive() {
+    void invariantIsInductiveWhenItRulesOutStepThatLeavesDeclaredRange() {
         assertEquals(
                 "inductive",
                 decide(Leaving.class, InductionLimits.DEFAULT, PLAN, "Even").verdict());
     }
 
     @Test
-    void anUnboundedDerivedDomainIsNeverInductive() {
+    void invariantIsNotReportedInductiveWhenInferredDomainIsUnbounded() {
         var report = decide(Unlimited.class, InductionLimits.DEFAULT, PLAN, "Positive");
         assertEquals("unknown", report.verdict());
         assertTrue(report.undecided().toString().contains("the derived domains are not closed"));
@@ -186,7 +186,7 @@ class InductionAnswersTest {
     }
 
     @Test
-    void derivedDomainsAreWidenedUntilTheyAreClosed() {
+    void inferredDomainsAreWidenedUntilClosedUnderSteps() {
         var report = decide(Derived.class, InductionLimits.DEFAULT, PLAN, "AtMostThree");
         assertEquals("inductive", report.verdict());
         assertEquals(
@@ -233,7 +233,7 @@ class InductionAnswersTest {
     }
 
     @Test
-    void counterexamplePatternIncludesMissingPacket() {
+    void generalizedCounterexampleStatesWhichPacketMustBeAbsent() {
         var found =
                 onlyCounterexample(
                         decide(Unrequested.class, InductionLimits.DEFAULT, PLAN, "Requested"));
@@ -241,7 +241,7 @@ class InductionAnswersTest {
     }
 
     @Test
-    void domainRestrictedByValueLimitIsReported() {
+    void reportMarksFieldDomainThatWasTruncatedByValueLimit() {
         var report =
                 Induction.decide(
                         Model.of(Derived.class).within(Map.of("counters", "2"), Optional.empty()),
@@ -290,7 +290,7 @@ class InductionAnswersTest {
     }
 
     @Test
-    void singleCopyIsProvedForPacketSentOnce() {
+    void packetSentOnceIsProvedToHaveAtMostOneCopyInFlight() {
         var report =
                 decide(
                         Permit.class,
@@ -309,7 +309,7 @@ class InductionAnswersTest {
 
     /// No invariant forbids a second grant, but no reachable state contains one.
     @Test
-    void singleCopyIsAssumedWhenNoReachableStateHasDuplicates() {
+    void inductionAssumesNoDuplicatePacketsWhenNoReachableStateHasAny() {
         var report = decide(Allowance.class, InductionLimits.DEFAULT, PLAN, "GrantIsNew");
         assertEquals(1, report.assumptions().size());
         assertEquals(List.of("Send"), actionsThatBreak(report));

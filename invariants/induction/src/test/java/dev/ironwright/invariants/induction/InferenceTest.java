@@ -40,7 +40,7 @@ class InferenceTest {
     }
 
     @Test
-    void infersLemmasWithACounterexampleJustifyingEach() {
+    void eachInferredLemmaComesWithCounterexampleThatJustifiesIt() {
         var found =
                 assertInstanceOf(
                         InferenceOutcome.Inductive.class,

@@ -86,7 +86,7 @@ class InstanceTest {
     }
 
     @Test
-    void overflowInExternalHelperIsNotAnError() {
+    void integerOverflowInClassOutsideTheModelIsNotAnError() {
         assertHolds(new Limit(2));
     }
 }

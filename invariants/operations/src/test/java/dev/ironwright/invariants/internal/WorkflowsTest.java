@@ -48,7 +48,7 @@ class WorkflowsTest {
             Plan.DEFAULT.withWorkers(1).withDeadlock(false).withMaxTime(Duration.ofMinutes(2));
 
     @Test
-    void completeCheckOfSafeModelConcludesThatItHolds() {
+    void completeCheckOfSafeModelReportsThatClaimsHold() {
         var result = check(SAFE, PLAN);
 
         assertEquals(4, result.report().census().distinct());
@@ -64,7 +64,7 @@ class WorkflowsTest {
     }
 
     @Test
-    void checkStoppedBeforeTheViolationDoesNotConcludeThatItHolds() {
+    void checkStoppedBeforeViolationDoesNotReportThatClaimsHold() {
         var document = report(check(UNSAFE, PLAN.withMaxDepth(2)));
 
         assertConcludes("No violation ", document);

@@ -66,7 +66,7 @@ class ItfValuesTest {
     }
 
     @Test
-    void equalRecordsShapedLikeVariantsDecodeEqually() {
+    void equalRecordsThatResembleItfVariantsDecodeToEqualValues() {
         var json = ItfValues.json(Trees.of(new Parcel("x", 1)));
         var other = ItfValues.json(Trees.of(new Parcel("x", 1)));
         assertEquals(ItfValues.tree(json), ItfValues.tree(other));

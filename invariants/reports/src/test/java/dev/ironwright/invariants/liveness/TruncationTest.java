@@ -240,14 +240,14 @@ class TruncationTest {
         "RENEWED, false, false, liveness",
         "RENEWED, true, true, liveness"
     })
-    void clockBoundMakesVerdictInconclusiveOnlyIfLaterTicksDiffer(
+    void clockBoundMakesVerdictInconclusiveOnlyIfLaterTimeAffectsBehaviour(
             Timer timer, boolean fair, boolean assumed, String verdict) {
         assertResult(verdict, "the last tick", check(Lease.class, new Time(timer, fair, assumed)));
     }
 
     @ParameterizedTest
     @CsvSource({"true, false, holds, liveness", "false, true, liveness, holds"})
-    void recoveryIsFairOnlyIfDeclared(
+    void crashRecoveryIsAssumedFairOnlyIfModelDeclaresIt(
             boolean restart, boolean healing, String up, String connected) {
         var claims = check(Weather.class, new Recovery(restart, healing)).claims();
         assertEquals(

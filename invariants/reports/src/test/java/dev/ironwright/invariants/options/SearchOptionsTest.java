@@ -63,7 +63,7 @@ class SearchOptionsTest {
     /// Earlier versions of the window saved a time without its unit, and options in another
     /// order.
     @Test
-    void savedArgumentsGainTimeUnitAndMatchInAnyOrder() {
+    void savedArgumentsAreNormalizedAndComparedIgnoringOptionOrder() {
         var old = new SavedCheckArguments(List.of("lock", "--max-time", "60", "--exact"));
         assertEquals(List.of("lock", "--max-time", "60s", "--exact"), old.words());
         assertTrue(

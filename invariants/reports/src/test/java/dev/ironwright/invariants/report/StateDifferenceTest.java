@@ -44,7 +44,7 @@ class StateDifferenceTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void listsOnlyTheChangedParts(Row row) {
+    void differenceListsOnlyTheChangedPartsOfTheState(Row row) {
         assertEquals(row.changes(), changes(row.before(), row.after()));
     }
 

@@ -75,7 +75,7 @@ class TreesTest {
     }
 
     @Test
-    void formatsMessageAsCallAndHostWithItsState() {
+    void messageIsFormattedLikeMethodCallAndHostIsShownWithItsState() {
         assertEquals("Ack(number=7)", ValueText.call(new Ack(7)));
         assertEquals("b2.1", ValueText.call(new Ballot(2, 1)));
         assertEquals("b1 (x=1, y=2)", ValueText.of(new At<>(B, new Point(1, 2))));
@@ -93,7 +93,7 @@ class TreesTest {
     }
 
     @Test
-    void recordsOfASealedInterfaceDifferByTheirTag() {
+    void recordsOfSealedInterfaceAreTaggedWithTheirClassName() {
         assertNotEquals(Trees.of(new Circle(1)), Trees.of(new Point(1, 1)));
         assertEquals(
                 "Circle",

@@ -33,7 +33,7 @@ class PassingPairsTest {
     }
 
     @Test
-    void containsExactlyThePairsThatWereAdded() {
+    void cacheContainsExactlyThePairsThatWereAdded() {
         add(3, 70);
         add(3, 6);
         add(900, 0);
@@ -63,7 +63,7 @@ class PassingPairsTest {
     }
 
     @Test
-    void noCacheIsCreatedForASingleObservedPart() {
+    void noPairCacheIsCreatedWhenClaimReadsOnlyOneHost() {
         assertTrue(PassingPairs.of(List.of(new ObservedPart.Host(tables, 0))).isEmpty());
     }
 }

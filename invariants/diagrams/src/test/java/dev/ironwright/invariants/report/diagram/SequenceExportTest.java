@@ -69,7 +69,7 @@ class SequenceExportTest {
     }
 
     @Test
-    void pngPagesAreNumberedFiles() {
+    void multiPagePngExportWritesOneNumberedFilePerPage() {
         var export = PngFile.of(pages(pingPong(12, "Ball"), 400));
         var file = Path.of("v1.2.png");
         assertEquals(
@@ -79,7 +79,7 @@ class SequenceExportTest {
     }
 
     @Test
-    void textFormatsAreSplitAtTheirRenderersLimits() {
+    void textDiagramIsSplitWhenItExceedsRendererSizeLimit() {
         var content = VisibleSequence.of(pingPong(3000, "Ball"));
         var files = DiagramText.mermaid(content);
         assertEquals(upTo(3000), hits(String.join("", files)));
@@ -106,7 +106,7 @@ class SequenceExportTest {
     }
 
     @Test
-    void bothEndsOfALongArrowNameTheOtherStep() {
+    void longMessageArrowIsLabelledWithItsSendAndReceiveSteps() {
         var late = new Arrow("Late", 1, 1, 0, 40, Fate.RECEIVED);
         var sequence = new Sequence(LANES, pingPong(40, "Ball").rows(), List.of(late));
         var svg = SvgPen.svg(pages(sequence, 1e6).getFirst());
@@ -115,7 +115,7 @@ class SequenceExportTest {
     }
 
     @Test
-    void outerHostNamesAreNotAbbreviatedWhenTheyFit() {
+    void leftmostAndRightmostHostNamesAreNotAbbreviatedWhenTheyFit() {
         var lanes =
                 Stream.of("resourceManager0", "a", "b", "c", "specification")
                         .map(name -> new Lane(name, 0))
@@ -137,7 +137,7 @@ class SequenceExportTest {
     }
 
     @Test
-    void wrappingKeepsArgumentsAndCharactersWhole() {
+    void labelWrappingDoesNotSplitArgumentsOrSurrogatePairs() {
         assertEquals(
                 List.of("Promise(", "ballot=2,", "vote=None)"),
                 WrappedText.of("Promise(ballot=2, vote=None)", 11, 72, 8).lines());

@@ -48,7 +48,8 @@ class StateDiagramTest {
         }
     }
 
-    /// Returns the bounds without their one-pixel border, on which edges end.
+    /// Returns the rectangle shrunk by one pixel on each side, so that an edge which ends on
+    /// its border does not count as overlapping it.
     private static Rectangle2D interior(Pen.Bounds at) {
         return new Rectangle2D.Double(at.x() + 1, at.y() + 1, at.width() - 2, at.height() - 2);
     }

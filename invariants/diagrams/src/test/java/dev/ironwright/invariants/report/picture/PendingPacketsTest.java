@@ -81,7 +81,7 @@ class PendingPacketsTest {
     }
 
     @Test
-    void packetThatWouldChangeNothingIsNotPending() {
+    void packetIsNotPendingWhenItsDeliveryWouldChangeNothing() {
         var old = packet(1, new Board.News(3));
         var fresh = packet(1, new Board.News(5));
         assertEquals(Set.of(fresh), pending(new Board.Host(4, false), false, old, fresh));

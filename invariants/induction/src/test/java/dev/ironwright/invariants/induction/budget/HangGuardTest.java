@@ -95,7 +95,7 @@ class HangGuardTest {
     }
 
     @Test
-    void expiredSubBudgetAbortsOnlyItsOwnTask() {
+    void expiredNestedTimeBudgetAbortsOnlyTheNestedTask() {
         var completed = new ArrayList<Boolean>();
         runGuarded(
                 Duration.ofMinutes(5),

@@ -45,7 +45,7 @@ class ClausesTest {
     }
 
     @Test
-    void resultsAfterAbandonedCallsMatchAFreshSolver() {
+    void solverReusedAfterAbortedCallsAgreesWithFreshSolver() {
         var answers = HashMultiset.<Optional<Boolean>>create();
         for (int seed = 0; seed < 100; seed++) {
             var random = new SplittableRandom(Seeds.of(seed));

@@ -20,7 +20,7 @@ class ControlCharactersTest {
     }
 
     @Test
-    void loneSurrogateIsEscapedButPairIsKept() {
+    void loneSurrogateIsEscapedButSurrogatePairIsKept() {
         assertEquals("\\ud83d", ControlCharacters.text("\ud83d", AnsiStyle.NONE));
         assertEquals(
                 "\\ude00 \ud83d\ude00",

@@ -17,7 +17,7 @@ class LineWrapperTest {
     }
 
     @Test
-    void breaksBetweenPartsAndAlignsWithFirstPart() {
+    void longLineBreaksBetweenItemsAndIsIndentedToFirstItem() {
         var part = "x".repeat(40);
         assertEquals(
                 List.of("head: " + part + ", " + part + ",", "      " + part),
@@ -25,7 +25,7 @@ class LineWrapperTest {
     }
 
     @Test
-    void breaksAPartThatIsTooLongBetweenItsWords() {
+    void itemLongerThanOneLineIsWrappedBetweenWords() {
         var words = String.join(" ", Collections.nCopies(60, "word"));
         var lines = LineWrapper.fold("  - ", "", List.of(words));
         assertTrue(lines.size() > 2);
