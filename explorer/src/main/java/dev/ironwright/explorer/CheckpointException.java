@@ -7,24 +7,24 @@ public final class CheckpointException extends RuntimeException {
 
     private final boolean changed;
 
-    public CheckpointException(String why) {
-        super(why);
+    public CheckpointException(String message) {
+        super(message);
         changed = false;
     }
 
-    public CheckpointException(String why, Throwable cause) {
-        super(why, cause);
+    public CheckpointException(String message, Throwable cause) {
+        super(message, cause);
         changed = false;
     }
 
-    private CheckpointException(boolean changed, String why) {
-        super(why);
+    private CheckpointException(boolean changed, String message) {
+        super(message);
         this.changed = changed;
     }
 
     /// Returns an exception for a checkpoint of a different or modified model.
-    public static CheckpointException ofChange(String why) {
-        return new CheckpointException(true, why);
+    public static CheckpointException ofChange(String message) {
+        return new CheckpointException(true, message);
     }
 
     /// Returns the error for a checkpoint that does not match the current model.

@@ -6,7 +6,7 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class Control {
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final java.util.concurrent.locks.Condition changed = lock.newCondition();
+    private final java.util.concurrent.locks.Condition stateChanged = lock.newCondition();
     private volatile boolean paused;
     private volatile boolean stopped;
 
@@ -18,7 +18,7 @@ public final class Control {
         lock.lock();
         try {
             paused = false;
-            changed.signalAll();
+            stateChanged.signalAll();
         } finally {
             lock.unlock();
         }
@@ -50,7 +50,7 @@ public final class Control {
         lock.lock();
         try {
             while (paused && !stopped) {
-                changed.awaitUninterruptibly();
+                stateChanged.awaitUninterruptibly();
             }
         } finally {
             lock.unlock();

@@ -25,11 +25,11 @@ public record Edge(List<LeftOut> leftOut, List<String> beyond, long stopped) {
     public String words() {
         var sentences = new ArrayList<String>();
         if (!leftOut.isEmpty()) {
-            var each = leftOut.stream().map(LeftOut::words).collect(joining(", "));
+            var descriptions = leftOut.stream().map(LeftOut::words).collect(joining(", "));
             sentences.add(
                     ("Pruned: %s. Claims were checked in these states, but their"
                                             + " successors were not")
-                                    .formatted(each)
+                                    .formatted(descriptions)
                             + " explored.");
         }
         if (stopped > 0) {

@@ -41,9 +41,13 @@ public record Forecast(double states, double low, double high, double share, Lis
 
     /// Returns the estimate for a state space that is infinite because the given fields are
     /// unbounded.
-    public static Forecast endless(long found, List<String> growing) {
+    public static Forecast endless(long statesFound, List<String> growing) {
         return new Forecast(
-                Double.POSITIVE_INFINITY, (double) found, Double.POSITIVE_INFINITY, 0, growing);
+                Double.POSITIVE_INFINITY,
+                (double) statesFound,
+                Double.POSITIVE_INFINITY,
+                0,
+                growing);
     }
 
     /// Estimates the size from the cumulative number of states at each level.
@@ -61,21 +65,21 @@ public record Forecast(double states, double low, double high, double share, Lis
         if (levels.length < MIN_LEVELS) {
             return Optional.empty();
         }
-        double found = 0;
+        double statesFound = 0;
         for (long level : levels) {
-            found += level;
+            statesFound += level;
         }
-        double states = found + extrapolateRemaining(levels);
+        double states = statesFound + extrapolateRemaining(levels);
         if (Double.isInfinite(states)) {
-            return Optional.of(new Forecast(states, found, states, 0));
+            return Optional.of(new Forecast(states, statesFound, states, 0));
         }
-        double errorFactor = Math.exp(WIDTH * (MIN_WIDTH + Math.log(states / found)));
+        double errorFactor = Math.exp(WIDTH * (MIN_WIDTH + Math.log(states / statesFound)));
         return Optional.of(
                 new Forecast(
                         states,
-                        Math.max(found, states / errorFactor),
+                        Math.max(statesFound, states / errorFactor),
                         states * errorFactor,
-                        found / states));
+                        statesFound / states));
     }
 
     /// Returns a clause that explains why the state space is infinite, if the cause is known.
@@ -89,34 +93,34 @@ public record Forecast(double states, double low, double high, double share, Lis
     }
 
     /// Returns this estimate raised to at least the number of states already found.
-    public Forecast atLeast(long found) {
-        double estimate = Math.max(states, (double) found);
+    public Forecast atLeast(long statesFound) {
+        double estimate = Math.max(states, (double) statesFound);
         return new Forecast(
                 estimate,
-                Math.max(low, (double) found),
-                Math.max(high, (double) found),
-                Double.isInfinite(estimate) ? 0 : (double) found / estimate,
+                Math.max(low, (double) statesFound),
+                Math.max(high, (double) statesFound),
+                Double.isInfinite(estimate) ? 0 : (double) statesFound / estimate,
                 growing);
     }
 
     private static double extrapolateRemaining(long[] levels) {
         int count = Math.min(MAX_FITTED_RATES, levels.length - 1);
         int first = levels.length - count;
-        double middle = first + (count - 1) / 2.0;
+        double meanLevel = first + (count - 1) / 2.0;
         double meanGrowth = 0;
         double slope = 0;
-        double spread = 0;
+        double sumOfSquares = 0;
         for (int i = first; i < levels.length; i++) {
             double growth = Math.log((double) levels[i] / levels[i - 1]);
             meanGrowth += growth / count;
-            slope += growth * (i - middle);
-            spread += (i - middle) * (i - middle);
+            slope += growth * (i - meanLevel);
+            sumOfSquares += (i - meanLevel) * (i - meanLevel);
         }
-        slope /= spread;
+        slope /= sumOfSquares;
         double remaining = 0;
         double level = levels[levels.length - 1];
         for (int i = levels.length; level >= 1; i++) {
-            level *= Math.exp(meanGrowth + slope * (i - middle));
+            level *= Math.exp(meanGrowth + slope * (i - meanLevel));
             remaining += level;
             if (remaining > MAX_STATES || i > MAX_LEVELS) {
                 return Double.POSITIVE_INFINITY;

@@ -15,25 +15,25 @@ final class GrowingList<E> extends AbstractList<E> implements RandomAccess {
 
     private final Object[] elements;
     private final int size;
-    private final AtomicInteger claimed;
+    private final AtomicInteger claimedLength;
 
     private GrowingList(Object[] elements, int size) {
         this(elements, size, new AtomicInteger(size));
     }
 
-    private GrowingList(Object[] elements, int size, AtomicInteger claimed) {
+    private GrowingList(Object[] elements, int size, AtomicInteger claimedLength) {
         this.elements = elements;
         this.size = size;
-        this.claimed = claimed;
+        this.claimedLength = claimedLength;
     }
 
-    static <E> GrowingList<E> copyOf(Collection<? extends E> all) {
-        if (all instanceof GrowingList<?>) {
+    static <E> GrowingList<E> copyOf(Collection<? extends E> source) {
+        if (source instanceof GrowingList<?>) {
             @SuppressWarnings("unchecked") // The list is immutable.
-            var same = (GrowingList<E>) all;
-            return same;
+            var growingList = (GrowingList<E>) source;
+            return growingList;
         }
-        var elements = all.toArray();
+        var elements = source.toArray();
         for (var element : elements) {
             Objects.requireNonNull(element);
         }
@@ -42,14 +42,14 @@ final class GrowingList<E> extends AbstractList<E> implements RandomAccess {
 
     /// Returns this list with one more element appended.
     GrowingList<E> with(E next) {
-        if (size < elements.length && claimed.compareAndSet(size, size + 1)) {
+        if (size < elements.length && claimedLength.compareAndSet(size, size + 1)) {
             elements[size] = next;
-            return new GrowingList<>(elements, size + 1, claimed);
+            return new GrowingList<>(elements, size + 1, claimedLength);
         }
-        var larger = Arrays.copyOf(elements, 2 * size + 4, Object[].class);
-        Arrays.fill(larger, size, larger.length, null);
-        larger[size] = next;
-        return new GrowingList<>(larger, size + 1);
+        var grownArray = Arrays.copyOf(elements, 2 * size + 4, Object[].class);
+        Arrays.fill(grownArray, size, grownArray.length, null);
+        grownArray[size] = next;
+        return new GrowingList<>(grownArray, size + 1);
     }
 
     @Override

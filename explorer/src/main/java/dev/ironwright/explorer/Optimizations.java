@@ -29,9 +29,9 @@ public enum Optimizations {
     }
 
     /// Returns the size at which an optimization starts in this mode.
-    public int threshold(int normal, int minimum) {
+    public int threshold(int defaultValue, int minimum) {
         return switch (this) {
-            case ON, TABLES -> normal;
+            case ON, TABLES -> defaultValue;
             case OFF -> Integer.MAX_VALUE;
             case EAGER, DIRECT, SWITCHING -> minimum;
         };

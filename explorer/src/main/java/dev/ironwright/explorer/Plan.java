@@ -180,8 +180,8 @@ public record Plan(
         return new Plan(count, limits, deadlock, reductions, storage, order);
     }
 
-    private Plan with(Limits other) {
-        return new Plan(workers, other, deadlock, reductions, storage, order);
+    private Plan with(Limits newLimits) {
+        return new Plan(workers, newLimits, deadlock, reductions, storage, order);
     }
 
     public Plan withMaxDepth(int depth) {
@@ -209,8 +209,8 @@ public record Plan(
         return new Plan(workers, limits, check, reductions, storage, order);
     }
 
-    private Plan with(Reductions other) {
-        return new Plan(workers, limits, deadlock, other, storage, order);
+    private Plan with(Reductions newReductions) {
+        return new Plan(workers, limits, deadlock, newReductions, storage, order);
     }
 
     public Plan withSymmetry(Symmetry mode) {
@@ -237,8 +237,8 @@ public record Plan(
         return optimizations() == Optimizations.ON ? withOptimizations(Optimizations.TABLES) : this;
     }
 
-    public Plan withStorage(Storage other) {
-        return new Plan(workers, limits, deadlock, reductions, other, order);
+    public Plan withStorage(Storage newStorage) {
+        return new Plan(workers, limits, deadlock, reductions, newStorage, order);
     }
 
     public Plan withOrder(Order next) {

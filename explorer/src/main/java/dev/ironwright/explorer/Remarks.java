@@ -28,8 +28,8 @@ public record Remarks(
     }
 
     /// Returns a copy with the given additional verdicts.
-    public Remarks withFurther(List<Verdict> found) {
-        return new Remarks(shrunkFrom, forecast, edge, found);
+    public Remarks withFurther(List<Verdict> additionalVerdicts) {
+        return new Remarks(shrunkFrom, forecast, edge, additionalVerdicts);
     }
 
     /// Creates remarks for a search without pruned states or additional verdicts.
@@ -37,7 +37,7 @@ public record Remarks(
         this(shrunkFrom, forecast, Edge.NONE, List.of());
     }
 
-    Remarks withForecast(Forecast other) {
-        return new Remarks(shrunkFrom, Optional.of(other), edge, further);
+    Remarks withForecast(Forecast newForecast) {
+        return new Remarks(shrunkFrom, Optional.of(newForecast), edge, further);
     }
 }

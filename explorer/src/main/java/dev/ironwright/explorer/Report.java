@@ -105,36 +105,36 @@ public record Report(
 
     /// Returns a copy with the given symmetry reduction status.
     public Report withSymmetry(SymmetryUse use) {
-        var other = new Manner(use, manner.partialOrder, manner.remarks);
-        return new Report(instance, plan, verdict, census, reached, other);
+        var newManner = new Manner(use, manner.partialOrder, manner.remarks);
+        return new Report(instance, plan, verdict, census, reached, newManner);
     }
 
     /// Returns a copy with the given verdict.
-    public Report withVerdict(Verdict other) {
-        return new Report(instance, plan, other, census, reached, manner);
+    public Report withVerdict(Verdict newVerdict) {
+        return new Report(instance, plan, newVerdict, census, reached, manner);
     }
 
     /// Returns a copy with the given remarks.
-    public Report withRemarks(Remarks other) {
-        var another = new Manner(manner.symmetry, manner.partialOrder, other);
-        return new Report(instance, plan, verdict, census, reached, another);
+    public Report withRemarks(Remarks newRemarks) {
+        var newManner = new Manner(manner.symmetry, manner.partialOrder, newRemarks);
+        return new Report(instance, plan, verdict, census, reached, newManner);
     }
 
     /// Returns a copy with the given partial-order reduction status.
     public Report withPartialOrder(PartialOrderUse use) {
-        var other = new Manner(manner.symmetry, use, manner.remarks);
-        return new Report(instance, plan, verdict, census, reached, other);
+        var newManner = new Manner(manner.symmetry, use, manner.remarks);
+        return new Report(instance, plan, verdict, census, reached, newManner);
     }
 
     /// Returns a copy with the given size estimate.
-    public Report withForecast(Forecast other) {
-        var remarks = manner.remarks.withForecast(other);
-        var updated = new Manner(manner.symmetry, manner.partialOrder, remarks);
-        return new Report(instance, plan, verdict, census, reached, updated);
+    public Report withForecast(Forecast newForecast) {
+        var remarks = manner.remarks.withForecast(newForecast);
+        var newManner = new Manner(manner.symmetry, manner.partialOrder, remarks);
+        return new Report(instance, plan, verdict, census, reached, newManner);
     }
 
     /// Returns a copy with the given plan.
-    public Report withPlan(Plan other) {
-        return new Report(instance, other, verdict, census, reached, manner);
+    public Report withPlan(Plan newPlan) {
+        return new Report(instance, newPlan, verdict, census, reached, manner);
     }
 }

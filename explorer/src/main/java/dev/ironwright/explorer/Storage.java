@@ -40,8 +40,8 @@ public record Storage(
         EXACT
     }
 
-    public Storage withIdentity(Identity other) {
-        return new Storage(other, memory, room, checkpoints);
+    public Storage withIdentity(Identity newIdentity) {
+        return new Storage(newIdentity, memory, room, checkpoints);
     }
 
     /// Returns a copy with the given memory limit, of which unexpanded states may use at most

@@ -34,33 +34,34 @@ public final class Explanations {
 
     /// Returns every action that is disabled in this state, with the reason.
     public List<Disabled> disabled(int[] state) {
-        var all = new ArrayList<Disabled>();
+        var disabledActions = new ArrayList<Disabled>();
         synchronized (tables) {
             var rows = new Row[tables.rowsAtMost()];
             int rowCount = tables.rowsOf(state, rows);
             Arrays.stream(rows, 0, rowCount)
                     .flatMap(row -> Arrays.stream(row.skipped))
-                    .forEach(cell -> all.add(skipped(cell)));
-            Arrays.stream(rows, 0, rowCount).forEach(row -> addBlocked(row, all));
+                    .forEach(cell -> disabledActions.add(skipped(cell)));
+            Arrays.stream(rows, 0, rowCount).forEach(row -> addBlocked(row, disabledActions));
             for (int host = 0; host < tables.hosts(); host++) {
                 if (isUp(state, host)) {
-                    addMissingPacket(state, host, all);
-                    addMissingPartner(state, host, all);
+                    addMissingPacket(state, host, disabledActions);
+                    addMissingPartner(state, host, disabledActions);
                 } else {
-                    addCrashed(host, all);
+                    addCrashed(host, disabledActions);
                 }
             }
         }
-        return List.copyOf(all);
+        return List.copyOf(disabledActions);
     }
 
-    /// Adds the actions that are disabled because all of their outcomes would overfill a
-    /// channel.
+    /// Adds each action that is disabled because every one of its outcomes would exceed a
+    /// channel's capacity.
     private static void addBlocked(Row row, List<Disabled> into) {
-        for (var cell : row.cells) {
-            if (!cell.moves().isEmpty()
-                    && cell.moves().stream().allMatch(move -> row.blocked.contains(move.event()))
-                    && cell.moves().getFirst().event().step() instanceof Step.Taken step) {
+        for (var stepResult : row.cells) {
+            if (!stepResult.moves().isEmpty()
+                    && stepResult.moves().stream()
+                            .allMatch(move -> row.blocked.contains(move.event()))
+                    && stepResult.moves().getFirst().event().step() instanceof Step.Taken step) {
                 into.add(
                         new Disabled(
                                 Optional.of(step.host()),
@@ -85,9 +86,10 @@ public final class Explanations {
     /// listed once, not once per tick.
     private void addCrashed(int host, List<Disabled> into) {
         var instance = tables.instance();
-        var listed = new HashSet<ActionType>();
+        var listedActionTypes = new HashSet<ActionType>();
         for (var bound : instance.actions()) {
-            boolean duplicate = Ticks.of(bound) != Ticks.ANY && !listed.add(bound.type());
+            boolean duplicate =
+                    Ticks.of(bound) != Ticks.ANY && !listedActionTypes.add(bound.type());
             if (InboxActions.appliesTo(bound, instance, host) && !duplicate) {
                 var name = Optional.of(instance.hosts().get(host));
                 var reason = "the host has crashed and not restarted";
@@ -96,15 +98,17 @@ public final class Explanations {
         }
     }
 
-    private Disabled skipped(LocalCell cell) {
-        int host = cell.key().host();
+    private Disabled skipped(LocalCell stepResult) {
+        int host = stepResult.key().host();
         return new Disabled(
                 host < 0 ? Optional.empty() : Optional.of(tables.instance().hosts().get(host)),
-                cell.action().action(),
-                cell.read() instanceof Packet<?> packet ? Optional.of(packet) : Optional.empty(),
-                cell.read() instanceof At<?>(var other, var _)
-                        ? "with %s: %s".formatted(other, tables.reason(cell.reason()))
-                        : tables.reason(cell.reason()));
+                stepResult.action().action(),
+                stepResult.read() instanceof Packet<?> packet
+                        ? Optional.of(packet)
+                        : Optional.empty(),
+                stepResult.read() instanceof At<?>(var partnerHost, var _)
+                        ? "with %s: %s".formatted(partnerHost, tables.reason(stepResult.reason()))
+                        : tables.reason(stepResult.reason()));
     }
 
     private void addMissingPacket(int[] state, int host, List<Disabled> into) {
@@ -134,12 +138,12 @@ public final class Explanations {
                 var kind = action.type().other().orElseThrow();
                 var partners =
                         IntStream.range(0, tables.hosts())
-                                .filter(other -> other != host)
-                                .filter(other ->
-                                        kind.isAssignableFrom(instance.role(other).state()))
+                                .filter(partnerHost -> partnerHost != host)
+                                .filter(partnerHost ->
+                                        kind.isAssignableFrom(instance.role(partnerHost).state()))
                                 .toArray();
                 if (Arrays.stream(partners)
-                        .noneMatch(other -> canActTogether(state, host, other))) {
+                        .noneMatch(partnerHost -> canActTogether(state, host, partnerHost))) {
                     into.add(
                             new Disabled(
                                     Optional.of(instance.hosts().get(host)),
@@ -153,25 +157,25 @@ public final class Explanations {
         }
     }
 
-    private boolean canActTogether(int[] state, int host, int other) {
+    private boolean canActTogether(int[] state, int host, int partnerHost) {
         return conditions(state).stream()
                 .allMatch(current ->
-                        current.isUp(other)
-                                && current.connects(other, host)
-                                && current.connects(host, other));
+                        current.isUp(partnerHost)
+                                && current.connects(partnerHost, host)
+                                && current.connects(host, partnerHost));
     }
 
     private String missingPacketReason(int[] state, int host, Class<?> message) {
-        var waiting =
+        var waitingPackets =
                 channelsTo(host)
                         .filter(channel ->
                                 channel.packets(state[channel.slot()]).stream()
                                         .anyMatch(p -> message.isInstance(p.message())))
                         .toList();
-        if (waiting.isEmpty()) {
+        if (waitingPackets.isEmpty()) {
             return "there is no %s to receive";
         }
-        return waiting.stream().noneMatch(channel -> connects(state, channel))
+        return waitingPackets.stream().noneMatch(channel -> connects(state, channel))
                 ? "a %s is in flight, but a partition blocks it"
                 : "a %s is in flight, but another packet is ahead of it";
     }

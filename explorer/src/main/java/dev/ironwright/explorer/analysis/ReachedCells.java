@@ -14,20 +14,20 @@ public final class ReachedCells implements Iterable<Cell> {
 
     private final Supplier<List<Cell>> cached;
     private final List<ActionCounts> direct;
-    private final Supplier<List<Cell>> all;
+    private final Supplier<List<Cell>> cellsSupplier;
 
-    /// @param repeat repeats the search without direct evaluation
-    public ReachedCells(Tables tables, List<ActionCounts> direct, Runnable repeat) {
+    /// @param repeatSearch repeats the search without direct evaluation
+    public ReachedCells(Tables tables, List<ActionCounts> direct, Runnable repeatSearch) {
         this.direct = List.copyOf(direct);
         if (direct.isEmpty()) {
             cached = tables::cellValues;
-            all = cached;
+            cellsSupplier = cached;
         } else {
             cached = com.google.common.base.Suppliers.memoize(tables::cellValues);
-            all =
+            cellsSupplier =
                     com.google.common.base.Suppliers.memoize(() -> {
                         var _ = cached.get();
-                        repeat.run();
+                        repeatSearch.run();
                         return tables.cellValues();
                     });
         }
@@ -45,6 +45,6 @@ public final class ReachedCells implements Iterable<Cell> {
 
     @Override
     public Iterator<Cell> iterator() {
-        return all.get().iterator();
+        return cellsSupplier.get().iterator();
     }
 }

@@ -56,11 +56,11 @@ public final class ReachedValues {
     }
 
     /// Returns the id of a content restricted to the packets that match.
-    public int contentOnly(Channel channel, int content, Predicate<Packet<?>> wanted) {
+    public int contentOnly(Channel channel, int content, Predicate<Packet<?>> packetFilter) {
         synchronized (tables) {
             return channel.contentOf(
                     channel.packets(content).stream()
-                            .filter(wanted)
+                            .filter(packetFilter)
                             .<Message>map(Packet::message)
                             .toList());
         }

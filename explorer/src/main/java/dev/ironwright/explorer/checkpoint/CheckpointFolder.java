@@ -72,19 +72,20 @@ public final class CheckpointFolder implements AutoCloseable {
         try {
             Folders.create(folder);
             rejectUnrelatedFiles(folder);
-            var opened = open(folder);
-            opened.lock.sign();
-            if (opened.journalFile != null) {
-                opened.journalFile.truncate(0);
+            var checkpoint = open(folder);
+            checkpoint.lock.sign();
+            if (checkpoint.journalFile != null) {
+                checkpoint.journalFile.truncate(0);
             }
-            return opened;
+            return checkpoint;
         } catch (IOException e) {
             throw CheckpointErrors.inaccessible("write", folder, e);
         }
     }
 
-    /// Throws if a new checkpoint would overwrite an unrelated file. Files in a signed folder
-    /// may be overwritten: a search left them before it wrote its first checkpoint.
+    /// Throws if a new checkpoint would overwrite an unrelated file. The check is skipped if
+    /// an earlier search marked the folder as a checkpoint folder, because the files then
+    /// belong to that search.
     private static void rejectUnrelatedFiles(Path folder) throws IOException {
         if (CheckpointLock.isSigned(folder)) {
             return;
@@ -143,8 +144,9 @@ public final class CheckpointFolder implements AutoCloseable {
         return Objects.requireNonNull(journalFile, "a journal requires a local folder");
     }
 
-    /// Returns the current manifest. Some remote file systems replace a file by deleting it and
-    /// then renaming the new one, so a crash can leave only the latter.
+    /// Returns the path of the current manifest. Some remote file systems replace a file by
+    /// deleting it and then renaming the new file. If a crash came between those two steps,
+    /// this returns the new file under its temporary name.
     private static Path manifestPath(Path folder) {
         var manifest = folder.resolve(MANIFEST);
         var newManifest = folder.resolve(NEW_MANIFEST);
@@ -270,11 +272,11 @@ public final class CheckpointFolder implements AutoCloseable {
                                 .formatted(folder, journal.size(), position.journalBytes()));
             }
             journal.truncate(position.journalBytes());
-            var words = readJournalWords();
+            var journalWords = readJournalWords();
             if (journalSum() != position.journalSum()) {
                 throw CheckpointErrors.damaged("checksum mismatch in the journal in " + folder);
             }
-            return words;
+            return journalWords;
         } catch (IOException e) {
             throw CheckpointErrors.inaccessible("read", folder, e);
         }
@@ -283,17 +285,17 @@ public final class CheckpointFolder implements AutoCloseable {
     private ImmutableLongArray readJournalWords() throws IOException {
         var journal = journalFile();
         journal.position(0);
-        var words = ImmutableLongArray.builder();
+        var journalWords = ImmutableLongArray.builder();
         var bytes = ByteBuffer.allocate(1 << 16).order(ByteOrder.LITTLE_ENDIAN);
         while (journal.read(bytes) >= 0) {
             bytes.flip();
             journalSum.update(bytes.slice(0, bytes.limit() & ~7));
             while (bytes.remaining() >= 8) {
-                words.add(bytes.getLong());
+                journalWords.add(bytes.getLong());
             }
             bytes.compact();
         }
-        return words.build();
+        return journalWords.build();
     }
 
     @Override

@@ -87,7 +87,7 @@ final class CodeDigest {
     /// root is missing, or if a class is unreadable or may read external input.
     static Optional<String> of(ClassLoader loader, SortedSet<String> roots) {
         var classDigests = CACHE.getUnchecked(loader);
-        var seen = new TreeSet<>(roots);
+        var visitedClasses = new TreeSet<>(roots);
         var queue = new ArrayDeque<>(roots);
         var digest = Hashing.sha256().newHasher().putInt(SEMANTICS).putInt(roots.size());
         while (!queue.isEmpty()) {
@@ -97,7 +97,7 @@ final class CodeDigest {
                 return Optional.empty();
             }
             digest.putString(name, UTF_8).putBytes(classDigest.hash.asBytes());
-            classDigest.references.stream().filter(seen::add).forEach(queue::add);
+            classDigest.references.stream().filter(visitedClasses::add).forEach(queue::add);
         }
         return Optional.of(digest.hash().toString());
     }
@@ -120,13 +120,13 @@ final class CodeDigest {
         var code =
                 WITHOUT_DEBUG.transformClass(
                         WITHOUT_DEBUG.parse(classFile), ClassTransform.ACCEPT_ALL);
-        var stripped = WITHOUT_DEBUG.parse(code);
-        for (var entry : stripped.constantPool()) {
+        var classWithoutDebugInfo = WITHOUT_DEBUG.parse(code);
+        for (var entry : classWithoutDebugInfo.constantPool()) {
             if (entry instanceof MemberRefEntry member && readsExternalInput(member)) {
                 return OPAQUE;
             }
         }
-        var references = ClassFiles.references(stripped);
+        var references = ClassFiles.references(classWithoutDebugInfo);
         references.removeIf(ClassIndex::isPlatform);
         return new ClassDigest(Hashing.sha256().hashBytes(code), List.copyOf(references), false);
     }

@@ -20,9 +20,9 @@ final class ManifestCoding {
 
     static void write(Manifest manifest, DataOutputStream out) throws IOException {
         out.writeInt(manifest.subject().size());
-        for (var each : manifest.subject().entrySet()) {
-            writeString(each.getKey(), out);
-            writeString(each.getValue(), out);
+        for (var entry : manifest.subject().entrySet()) {
+            writeString(entry.getKey(), out);
+            writeString(entry.getValue(), out);
         }
         out.writeInt(manifest.request().size());
         for (var argument : manifest.request()) {
@@ -55,17 +55,17 @@ final class ManifestCoding {
         out.writeLong(counts.generated());
         out.writeLong(counts.expanded());
         out.writeLong(counts.nanos());
-        var all =
+        var arrays =
                 List.of(
                         counts.visits(),
                         counts.fresh(),
                         counts.asked(),
                         counts.found(),
                         counts.leftOut());
-        for (var words : all) {
-            out.writeInt(words.length());
-            for (int i = 0; i < words.length(); i++) {
-                out.writeLong(words.get(i));
+        for (var array : arrays) {
+            out.writeInt(array.length());
+            for (int i = 0; i < array.length(); i++) {
+                out.writeLong(array.get(i));
             }
         }
         out.writeLong(counts.stopped());
@@ -78,8 +78,8 @@ final class ManifestCoding {
             subject.put(readString(in), readString(in));
         }
         var request = new ArrayList<String>();
-        int words = in.readInt();
-        for (int i = 0; i < words; i++) {
+        int wordCount = in.readInt();
+        for (int i = 0; i < wordCount; i++) {
             request.add(readString(in));
         }
         return new Manifest(
@@ -119,11 +119,11 @@ final class ManifestCoding {
     }
 
     private static ImmutableLongArray readLongs(DataInputStream in) throws IOException {
-        var words = ImmutableLongArray.builder();
+        var array = ImmutableLongArray.builder();
         int length = in.readInt();
         for (int i = 0; i < length; i++) {
-            words.add(in.readLong());
+            array.add(in.readLong());
         }
-        return words.build();
+        return array.build();
     }
 }

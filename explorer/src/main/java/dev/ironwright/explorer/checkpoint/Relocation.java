@@ -38,29 +38,30 @@ record Relocation(Path from, Path to) {
         }
         var to = folder.toAbsolutePath().normalize();
         var from = asAbsolutePath(manifest.subject().getOrDefault(FOLDER, ""));
-        var moved =
+        var relocatedPaths =
                 new ArrayList<>(
                         from.map(it -> new Relocation(it, to).relocateArguments(arguments))
                                 .orElse(arguments));
-        var model = withoutVariant(moved.getFirst());
-        var variant = moved.getFirst().substring(model.length());
+        var model = withoutVariant(relocatedPaths.getFirst());
+        var variant = relocatedPaths.getFirst().substring(model.length());
         asAbsolutePath(model)
                 .filter(Files::notExists)
-                .flatMap(missing -> findNear(to, missing))
-                .ifPresent(found -> moved.set(0, found + variant));
-        return new Manifest(manifest.subject(), moved, manifest.position(), manifest.counts());
+                .flatMap(missingPath -> findNear(to, missingPath))
+                .ifPresent(found -> relocatedPaths.set(0, found + variant));
+        return new Manifest(
+                manifest.subject(), relocatedPaths, manifest.position(), manifest.counts());
     }
 
-    /// Searches the checkpoint's parent and grandparent folders for the longest suffix of a
-    /// missing path. This covers checkpoints of version 0.1.0, which did not record their
-    /// location.
-    private static Optional<Path> findNear(Path folder, Path missing) {
-        int nameCount = missing.getNameCount();
+    /// Looks for a moved file near the checkpoint folder. Tries ever shorter suffixes of the
+    /// file's old path, relative to the folder's parent and grandparent. This is needed for
+    /// checkpoints of version 0.1.0, which did not record their own location.
+    private static Optional<Path> findNear(Path folder, Path missingPath) {
+        int nameCount = missingPath.getNameCount();
         for (int first = 0; first < nameCount; first++) {
             for (var ancestor : List.of("..", "../..")) {
                 var path =
                         folder.resolve(ancestor)
-                                .resolve(missing.subpath(first, nameCount))
+                                .resolve(missingPath.subpath(first, nameCount))
                                 .normalize();
                 if (Files.exists(path)) {
                     return Optional.of(path);
@@ -103,17 +104,18 @@ record Relocation(Path from, Path to) {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private String relocate(String path, Predicate<Path> usable) {
+    private String relocate(String path, Predicate<Path> isUsable) {
         return asAbsolutePath(path)
                 .filter(old -> old.startsWith(from.getRoot()))
                 .map(old -> to.resolve(from.relativize(old)).normalize())
-                .filter(usable)
+                .filter(isUsable)
                 .map(Path::toString)
                 .orElse(path);
     }
 
-    /// Returns true if the path is a file, or a folder with Java sources. It is not enough
-    /// that a folder exists, because it may be the checkpoint's parent, which always does.
+    /// Returns true if the path is an existing file, or a folder that contains Java sources.
+    /// Mere existence is too weak a test for a folder: the path may name the checkpoint's
+    /// parent folder, which always exists.
     private static boolean hasSources(Path model) {
         var sources =
                 model.toFile().list((_, name) -> name.endsWith(".java") || name.equals("src"));

@@ -13,14 +13,14 @@ final class SavedRequest {
     /// Adds the unit to durations, which earlier versions of the workbench stored as plain
     /// seconds.
     static List<String> read(List<String> arguments) {
-        var migrated = new ArrayList<String>();
+        var migratedArguments = new ArrayList<String>();
         for (var argument : arguments) {
             boolean lacksUnit =
-                    !migrated.isEmpty()
-                            && DURATION_OPTIONS.contains(migrated.getLast())
+                    !migratedArguments.isEmpty()
+                            && DURATION_OPTIONS.contains(migratedArguments.getLast())
                             && argument.matches("\\d+");
-            migrated.add(lacksUnit ? argument + "s" : argument);
+            migratedArguments.add(lacksUnit ? argument + "s" : argument);
         }
-        return migrated;
+        return migratedArguments;
     }
 }

@@ -62,13 +62,13 @@ public final class Subject {
             var before = saved.getOrDefault(name, NONE);
             var after = current.getOrDefault(name, NONE);
             // Adding or removing a bound changes the code, so the recheck decides.
-            boolean compared =
+            boolean mustMatch =
                     IDENTITY.contains(name)
                             || name.startsWith("option ")
                             || (name.startsWith("bound ")
                                     && saved.containsKey(name)
                                     && current.containsKey(name));
-            if (compared && !before.equals(after)) {
+            if (mustMatch && !before.equals(after)) {
                 differences.add("%s was %s, is now %s".formatted(name, before, after));
             }
         }

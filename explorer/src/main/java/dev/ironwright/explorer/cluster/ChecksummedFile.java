@@ -41,21 +41,23 @@ record ChecksummedFile(Path folder, String name) {
 
     /// Writes the file and returns its size.
     ///
-    /// @param durable whether to sync the file and its directory entry
-    long write(LevelFiles.Writing content, boolean durable) {
+    /// @param syncToDisk whether to sync the file and its directory entry
+    long write(LevelFiles.Writing content, boolean syncToDisk) {
         var parent = path().resolveSibling("");
         var temporaryFile = folder.resolve(name + "." + UUID.randomUUID());
         try {
             Folders.create(parent);
             try (var file = Files.newOutputStream(temporaryFile)) {
-                var checked = new CheckedOutputStream(file, newChecksum());
-                var out = new DataOutputStream(new BufferedOutputStream(checked, BUFFER_BYTES));
+                var checksumStream = new CheckedOutputStream(file, newChecksum());
+                var out =
+                        new DataOutputStream(
+                                new BufferedOutputStream(checksumStream, BUFFER_BYTES));
                 content.to(out);
                 out.flush();
-                out.writeInt((int) checked.getChecksum().getValue());
+                out.writeInt((int) checksumStream.getChecksum().getValue());
                 out.flush();
             }
-            if (durable) {
+            if (syncToDisk) {
                 Folders.syncFile(temporaryFile);
             }
             long bytes = Files.size(temporaryFile);
@@ -64,7 +66,7 @@ record ChecksummedFile(Path folder, String name) {
                     path(),
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
-            if (durable) {
+            if (syncToDisk) {
                 Folders.sync(parent);
             }
             return bytes;

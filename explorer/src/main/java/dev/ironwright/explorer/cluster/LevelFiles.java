@@ -105,8 +105,8 @@ public record LevelFiles(Path folder) {
         void to(DataOutputStream out) throws IOException;
     }
 
-    /// Writes a file and returns its size. Only the levels of a checkpoint are synced to disk,
-    /// because temporary levels do not outlive the search.
+    /// Writes a file and returns its size. The file is synced to disk only if it is part of a
+    /// checkpoint, because temporary files need not survive a crash.
     private long write(ChecksummedFile file, Writing content) {
         return file.write(content, folder.endsWith(PRIMARY) || folder.endsWith(ALTERNATE));
     }

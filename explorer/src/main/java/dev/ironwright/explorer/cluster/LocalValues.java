@@ -45,20 +45,20 @@ public final class LocalValues {
     }
 
     private void learn(long hash, Object value) {
-        var existing = values.putIfAbsent(hash, value);
-        if (existing != null && !existing.equals(value)) {
+        var existingValue = values.putIfAbsent(hash, value);
+        if (existingValue != null && !existingValue.equals(value)) {
             throw hashError(
                     value,
                     "a cluster search cannot distinguish two values with the same hash:"
-                            + " %s and %s".formatted(value, existing),
+                            + " %s and %s".formatted(value, existingValue),
                     "Their hashCode() results collide. Make the class a record, which"
                             + " gets a 64-bit hash.");
         }
-        if (existing != null && !equivalence.equivalent(existing, value)) {
+        if (existingValue != null && !equivalence.equivalent(existingValue, value)) {
             throw hashError(
                     value,
                     "a cluster search cannot distinguish equal values that behave differently:"
-                            + " %s and %s".formatted(value, existing),
+                            + " %s and %s".formatted(value, existingValue),
                     "Use a List where order matters and Set.copyOf or Map.copyOf elsewhere,"
                             + " and compare values with equals.");
         }

@@ -38,28 +38,28 @@ public final class PartitionMerge {
     public PartitionMerge(
             LevelTask task,
             int partition,
-            VisitedSets known,
+            VisitedSets visitedSets,
             ValueCoding coding,
             int actions,
             int constraints) {
         this.task = task;
         this.partition = partition;
-        earlierLevels = known.earlierLevels;
-        nextLevel = known.nextLevel;
+        earlierLevels = visitedSets.earlierLevels;
+        nextLevel = visitedSets.nextLevel;
         this.coding = coding;
         byAction = new long[actions + 1];
         leftOut = new long[constraints];
     }
 
     /// Writes the files of the partition in the next level.
-    public Merged write(Iterator<PartitionData> incoming) {
+    public Merged write(Iterator<PartitionData> incomingData) {
         var nestedBytes = new long[1];
         long bytes =
                 task.files()
                         .writeLeftOut(
                                 task.level() + 1,
                                 partition,
-                                prunedOut -> nestedBytes[0] = write(incoming, prunedOut));
+                                prunedOut -> nestedBytes[0] = write(incomingData, prunedOut));
         return new Merged(
                 newStateCount,
                 Arrays.stream(byAction).boxed().toList(),
@@ -68,33 +68,35 @@ public final class PartitionMerge {
                 expanded);
     }
 
-    private long write(Iterator<PartitionData> incoming, DataOutputStream prunedOut) {
+    private long write(Iterator<PartitionData> incomingData, DataOutputStream prunedOut) {
         var nestedBytes = new long[1];
         long bytes =
                 task.files()
                         .writeFound(
                                 task.level() + 1,
                                 partition,
-                                pairs -> nestedBytes[0] = write(incoming, prunedOut, pairs));
+                                pairs -> nestedBytes[0] = write(incomingData, prunedOut, pairs));
         return bytes + nestedBytes[0];
     }
 
     private long write(
-            Iterator<PartitionData> incoming, DataOutputStream prunedOut, DataOutputStream pairs) {
+            Iterator<PartitionData> incomingData,
+            DataOutputStream prunedOut,
+            DataOutputStream pairs) {
         return task.files()
                 .writeStates(
                         task.level() + 1,
                         partition,
-                        states -> merge(incoming, new Outputs(states, pairs, prunedOut)));
+                        states -> merge(incomingData, new Outputs(states, pairs, prunedOut)));
     }
 
     private record Outputs(
             DataOutputStream states, DataOutputStream pairs, DataOutputStream leftOut) {}
 
-    private void merge(Iterator<PartitionData> incoming, Outputs out) throws IOException {
+    private void merge(Iterator<PartitionData> incomingData, Outputs out) throws IOException {
         var newStates = new StateBlock();
-        while (incoming.hasNext()) {
-            var data = incoming.next();
+        while (incomingData.hasNext()) {
+            var data = incomingData.next();
             if (data.states()) {
                 add(read(data.content()), newStates, out);
                 if (newStates.size() >= BLOCK_STATES) {

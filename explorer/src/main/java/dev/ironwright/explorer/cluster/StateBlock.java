@@ -46,12 +46,12 @@ public final class StateBlock {
         }
 
         int numberOf(ImmutableLongArray name) {
-            var known = numberOfName.putIfAbsent(name, names.size());
-            if (known == null) {
+            var existingNumber = numberOfName.putIfAbsent(name, names.size());
+            if (existingNumber == null) {
                 names.add(name);
                 return names.size() - 1;
             }
-            return known;
+            return existingNumber;
         }
     }
 
@@ -128,30 +128,30 @@ public final class StateBlock {
         ///
         /// @param from the fingerprint of its predecessor
         ///
-        /// @param asleep its sleep set: a bit for each host whose steps need not be explored
+        /// @param sleepSet its sleep set: a bit for each host whose steps need not be explored
         ///
-        /// @param used the number of slots in `ids`; the remaining slots are empty
-        public void add(long fingerprint, long from, long asleep, int[] ids, int used) {
-            if (used > columnOfSlot.length) {
-                addSlots(used);
+        /// @param slotsInUse the number of slots in `ids`; the remaining slots are empty
+        public void add(long fingerprint, long from, long sleepSet, int[] ids, int slotsInUse) {
+            if (slotsInUse > columnOfSlot.length) {
+                addSlots(slotsInUse);
             }
             Arrays.fill(state, 0, columns.size(), 0);
-            for (int index = 0; index < used; index++) {
+            for (int index = 0; index < slotsInUse; index++) {
                 int id = ids[index];
-                var known = numbers[index];
-                int number = id < known.length ? known[id] : 0;
+                var cachedNumbers = numbers[index];
+                int number = id < cachedNumbers.length ? cachedNumbers[id] : 0;
                 state[columnOfSlot[index]] = (number == 0 ? learn(index, id) : number) - 1;
             }
-            put(fingerprint, asleep);
+            put(fingerprint, sleepSet);
             chunks.getLast().reached(from);
             size++;
         }
 
-        private void addSlots(int used) {
+        private void addSlots(int slotsInUse) {
             int oldLength = columnOfSlot.length;
-            columnOfSlot = Arrays.copyOf(columnOfSlot, used);
-            numbers = Arrays.copyOf(numbers, used);
-            for (int index = oldLength; index < used; index++) {
+            columnOfSlot = Arrays.copyOf(columnOfSlot, slotsInUse);
+            numbers = Arrays.copyOf(numbers, slotsInUse);
+            for (int index = oldLength; index < slotsInUse; index++) {
                 columnOfSlot[index] = indexOf(names.column(index));
                 numbers[index] = new int[4];
             }
@@ -173,18 +173,18 @@ public final class StateBlock {
         return new Adder(names);
     }
 
-    private void put(long fingerprint, long asleep) {
+    private void put(long fingerprint, long sleepSet) {
         int slots = columns.size();
         if (chunks.isEmpty()) {
             chunks.add(new Chunk(0, EMPTY));
         }
-        if (!chunks.getLast().add(fingerprint, asleep, state, slots)) {
-            var wider = chunks.getLast().layout().widenedFor(state, slots, asleep);
+        if (!chunks.getLast().add(fingerprint, sleepSet, state, slots)) {
+            var widerLayout = chunks.getLast().layout().widenedFor(state, slots, sleepSet);
             if (chunks.getLast().size() == 0) {
                 chunks.removeLast();
             }
-            chunks.add(new Chunk(0, wider));
-            if (!chunks.getLast().add(fingerprint, asleep, state, slots)) {
+            chunks.add(new Chunk(0, widerLayout));
+            if (!chunks.getLast().add(fingerprint, sleepSet, state, slots)) {
                 throw new IllegalStateException(
                         "a state does not fit the bit layout that was widened for it");
             }

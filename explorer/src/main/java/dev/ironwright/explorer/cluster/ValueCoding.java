@@ -81,8 +81,8 @@ public final class ValueCoding {
             }
         }
 
-        /// Returns the record's components, adding `ClaimCoverage.hiddenCopies` if the level
-        /// was saved by an earlier release that lacked it.
+        /// Returns the deserialized record components. Earlier releases saved `ClaimCoverage`
+        /// without its `hiddenCopies` component, so `false` is appended in that case.
         private @Nullable Object[] migratedComponents() {
             return type == Coverage.ClaimCoverage.class && components.length == 3
                     ? new @Nullable Object[] {components[0], components[1], components[2], false}

@@ -17,10 +17,10 @@ public final class ActionCounts {
     private final long[][] firstCounts = new long[FIRST_REASONS][];
     private final BoundAction action;
     private final int type;
-    private final Map<String, long[]> skips = new HashMap<>();
+    private final Map<String, long[]> skipCounts = new HashMap<>();
     private long evaluations;
     private long transitions;
-    private long stays;
+    private long stutterCount;
 
     /// @param type the index of the action's type in the model
     ActionCounts(BoundAction action, int type) {
@@ -46,7 +46,7 @@ public final class ActionCounts {
     }
 
     void countStay() {
-        stays++;
+        stutterCount++;
     }
 
     @SuppressWarnings({"ReferenceEquality", "StringEquality"})
@@ -57,10 +57,10 @@ public final class ActionCounts {
                 return;
             }
         }
-        int index = skips.size();
-        var count = skips.computeIfAbsent(reason, _ -> new long[1]);
+        int index = skipCounts.size();
+        var count = skipCounts.computeIfAbsent(reason, _ -> new long[1]);
         count[0]++;
-        if (index < Math.min(skips.size(), FIRST_REASONS)) {
+        if (index < Math.min(skipCounts.size(), FIRST_REASONS)) {
             firstReasons[index] = reason;
             firstCounts[index] = count;
         }
@@ -85,11 +85,11 @@ public final class ActionCounts {
 
     /// Returns the number of evaluations that stuttered.
     public long stays() {
-        return stays;
+        return stutterCount;
     }
 
     /// Returns how often the action was disabled, by reason.
     public Map<String, Long> skips() {
-        return com.google.common.collect.Maps.transformValues(skips, count -> count[0]);
+        return com.google.common.collect.Maps.transformValues(skipCounts, count -> count[0]);
     }
 }

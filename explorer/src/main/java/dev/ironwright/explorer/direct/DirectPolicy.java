@@ -91,8 +91,8 @@ public final class DirectPolicy {
         }
     }
 
-    /// @param possible false if the search needs an id for every value
-    public DirectPolicy(Tables tables, boolean possible) {
+    /// @param directEvaluationAllowed false if the search needs an id for every value
+    public DirectPolicy(Tables tables, boolean directEvaluationAllowed) {
         this.tables = tables;
         mode = tables.optimizations();
         hash = new PlainHash(StateEquivalence.of(tables.instance().model()));
@@ -105,7 +105,7 @@ public final class DirectPolicy {
                                         i < tables.hosts() ? MIN_HOST_VALUES : MIN_SHARED_VALUES))
                         .toArray(Slot[]::new);
         var setup = tables.instance().setup();
-        if (possible
+        if (directEvaluationAllowed
                 && mode.enabled()
                 && mode != Optimizations.EAGER
                 && Capacity.of(setup).isEmpty()) {
@@ -118,9 +118,9 @@ public final class DirectPolicy {
     }
 
     /// Records a value of a direct slot in an expanded state.
-    void sample(int slot, long word) {
-        if ((word & SAMPLED_ONE_IN - 1) == 0) {
-            slots[slot].sample.add(word);
+    void sample(int slot, long valueHash) {
+        if ((valueHash & SAMPLED_ONE_IN - 1) == 0) {
+            slots[slot].sample.add(valueHash);
         }
     }
 
@@ -172,7 +172,7 @@ public final class DirectPolicy {
         pending = false;
         candidates.removeIf(
                 slot -> slot.wanted && !slot.direct && !(hasInputs(slot) && isPlain(slot)));
-        boolean changed = false;
+        boolean choiceChanged = false;
         for (var slot : candidates) {
             if (slot.wanted != slot.direct) {
                 // The tables must first learn the values that already repeat.
@@ -180,15 +180,16 @@ public final class DirectPolicy {
                 slot.direct = slot.wanted;
                 slot.wasDirect = true;
                 slot.restart(states);
-                changed = true;
+                choiceChanged = true;
             }
         }
         var direct = candidates.stream().filter(slot -> slot.direct).mapToInt(slot -> slot.index);
-        return changed ? Optional.of(direct.toArray()) : Optional.empty();
+        return choiceChanged ? Optional.of(direct.toArray()) : Optional.empty();
     }
 
-    /// Returns true if all steps that read the slot can be evaluated without the transition
-    /// tables. This is false for a host that can crash.
+    /// Returns true if every step that reads this state-vector entry can be evaluated by
+    /// calling the model directly, bypassing the transition cache. Crash steps cannot, so the
+    /// result is false for the state of a host that can crash.
     private boolean hasInputs(Slot slot) {
         return tables.rowSources().stream()
                 .allMatch(source -> source.input() != null || !source.reads(slot.index));

@@ -47,7 +47,7 @@ public final class DirectSteps {
 
     private final boolean consumes;
     private final @Nullable Ghost<?> ghost;
-    private final Map<Equivalence.Wrapper<Packet<?>>, Sending> sendings = new HashMap<>();
+    private final Map<Equivalence.Wrapper<Packet<?>>, Sending> sendingsByPacket = new HashMap<>();
     private final StateEquivalence equivalence;
     private final DirectMoves.Builder moves = new DirectMoves.Builder();
 
@@ -98,32 +98,33 @@ public final class DirectSteps {
         host = actingHost;
         otherSlot = -1;
         channel = null;
-        var self = valueOf(ownSlot());
+        var ownState = valueOf(ownSlot());
         Object extraInput;
-        if (input instanceof StepInput.Other other) {
-            otherSlot = other.slot();
+        if (input instanceof StepInput.Other otherInput) {
+            otherSlot = otherInput.slot();
             extraInput = otherSlot < tables.hosts() ? at(otherSlot) : valueOf(otherSlot);
         } else if (input instanceof StepInput.Delivery delivery) {
-            deliver(delivery, self);
+            deliver(delivery, ownState);
             return;
         } else if (input instanceof StepInput.Inbox inbox) {
             extraInput = inbox.inboxes().value(inbox.inboxes().inbox(from));
-        } else if (input instanceof StepInput.AllHosts all) {
-            extraInput = new Hosts<>(IntStream.of(all.hosts()).mapToObj(this::at).toList());
+        } else if (input instanceof StepInput.AllHosts allHostsInput) {
+            extraInput =
+                    new Hosts<>(IntStream.of(allHostsInput.hosts()).mapToObj(this::at).toList());
         } else {
-            extraInput = self;
+            extraInput = ownState;
         }
         for (int action : input.actions()) {
-            step(counts[action], self, extraInput);
+            step(counts[action], ownState, extraInput);
         }
     }
 
-    private void deliver(StepInput.Delivery delivery, Object self) {
+    private void deliver(StepInput.Delivery delivery, Object ownState) {
         var from = delivery.channel();
         channel = from;
-        for (int each : from.deliverable(state[from.slot()])) {
-            message = each;
-            var packet = from.packet(each);
+        for (int messageId : from.deliverable(state[from.slot()])) {
+            message = messageId;
+            var packet = from.packet(messageId);
             for (int action : delivery.actions()) {
                 if (counts[action]
                         .action()
@@ -131,7 +132,7 @@ public final class DirectSteps {
                         .message()
                         .orElseThrow()
                         .isInstance(packet.message())) {
-                    step(counts[action], self, packet);
+                    step(counts[action], ownState, packet);
                 }
             }
         }
@@ -149,15 +150,17 @@ public final class DirectSteps {
         return new At<>(tables.hostId(slot), valueOf(slot));
     }
 
-    private void step(ActionCounts actionCounts, Object self, Object extraInput) {
+    private void step(ActionCounts actionCounts, Object ownState, Object extraInput) {
         var action = actionCounts.action().action();
-        var at = tables.local(Math.max(0, host));
-        var unconstrained = invoker.invoke(action, self, extraInput, at);
+        var localContext = tables.local(Math.max(0, host));
+        var unconstrainedOutcome = invoker.invoke(action, ownState, extraInput, localContext);
         long evaluations = actionCounts.countEvaluation();
         if (evaluations <= ALWAYS_CHECKED || evaluations % CHECKED_ONE_IN == 0) {
-            checkPurity(action, self, extraInput, at, unconstrained);
+            checkPurity(action, ownState, extraInput, localContext, unconstrainedOutcome);
         }
-        var outcome = invoker.applyStepConstraints(action, self, extraInput, at, unconstrained);
+        var outcome =
+                invoker.applyStepConstraints(
+                        action, ownState, extraInput, localContext, unconstrainedOutcome);
         if (outcome instanceof Outcome.Skip<?> skip) {
             actionCounts.countSkip(skip.reason());
         } else if (outcome instanceof Move<?> move) {
@@ -171,22 +174,29 @@ public final class DirectSteps {
             }
         } else {
             actionCounts.countStay();
-            add(actionCounts, Outcome.to(self), extraInput);
+            add(actionCounts, Outcome.to(ownState), extraInput);
         }
     }
 
     private void checkPurity(
-            Action<?> action, Object self, Object extraInput, Local at, Outcome<?> unconstrained) {
-        boolean unchanged =
+            Action<?> action,
+            Object ownState,
+            Object extraInput,
+            Local localContext,
+            Outcome<?> unconstrainedOutcome) {
+        boolean changesNothing =
                 values.isUnchanged(ownSlot(), state[ownSlot()])
                         && (otherSlot < 0 || values.isUnchanged(otherSlot, state[otherSlot]))
                         && (channel == null || channel.messages().unchanged(message));
-        if (!unchanged) {
-            throw StepMistakes.modifiedInput(invoker.site(action, self, at));
+        if (!changesNothing) {
+            throw StepMistakes.modifiedInput(invoker.site(action, ownState, localContext));
         }
-        var repeated = invoker.invoke(action, self, extraInput, at);
-        if (!repeated.equals(unconstrained)) {
-            throw StepMistakes.unstable(invoker.site(action, self, at), unconstrained, repeated);
+        var repeatedOutcome = invoker.invoke(action, ownState, extraInput, localContext);
+        if (!repeatedOutcome.equals(unconstrainedOutcome)) {
+            throw StepMistakes.unstable(
+                    invoker.site(action, ownState, localContext),
+                    unconstrainedOutcome,
+                    repeatedOutcome);
         }
     }
 
@@ -209,13 +219,13 @@ public final class DirectSteps {
         }
     }
 
-    private void writeOther(Object written) {
+    private void writeOther(Object writtenValue) {
         if (otherSlot < 0
                 || otherSlot < tables.hosts()
-                        && !tables.instance().role(otherSlot).state().isInstance(written)) {
+                        && !tables.instance().role(otherSlot).state().isInstance(writtenValue)) {
             throw new MalformedOutcomeException();
         }
-        values.write(state, otherSlot, written, moves);
+        values.write(state, otherSlot, writtenValue, moves);
     }
 
     private Packet<?> packet(Outcome.Send send) {
@@ -226,7 +236,9 @@ public final class DirectSteps {
         if (host < 0) {
             throw new MalformedOutcomeException();
         }
-        var sending = sendings.computeIfAbsent(equivalence.wrap(packet(send)), _ -> sending(send));
+        var sending =
+                sendingsByPacket.computeIfAbsent(
+                        equivalence.wrap(packet(send)), _ -> sending(send));
         var to = sending.channel;
         write(to, tables.sending(to, moves.current(state, to.slot()), sending.bundle));
     }

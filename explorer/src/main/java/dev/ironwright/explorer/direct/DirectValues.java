@@ -29,17 +29,17 @@ public final class DirectValues implements SlotValues {
     private final @Nullable Components[] current;
 
     /// For each other slot, the ids of recent values; null once it has a value that is not plain.
-    private final @Nullable RecentIds[] recent;
+    private final @Nullable RecentIds[] recentIds;
 
     private Object[] values = new Object[256];
-    private long[] words = new long[256];
+    private long[] valueHashes = new long[256];
     private int size;
 
     /// A direct-mapped cache from the words of plain values to their ids.
     private static final class RecentIds {
         static final int SIZE = 1 << 8;
 
-        final long[] words = new long[SIZE];
+        final long[] valueHashes = new long[SIZE];
 
         /// Each id plus 1.
         final int[] ids = new int[SIZE];
@@ -53,8 +53,8 @@ public final class DirectValues implements SlotValues {
         this.slots = slots;
         hash = new PlainHash(StateEquivalence.of(tables.instance().model()));
         current = new Components[tables.ghostSlot() + 1];
-        recent = new RecentIds[current.length];
-        Arrays.setAll(recent, _ -> new RecentIds());
+        recentIds = new RecentIds[current.length];
+        Arrays.setAll(recentIds, _ -> new RecentIds());
         for (int slot : slots) {
             current[slot] = new Components();
         }
@@ -77,17 +77,17 @@ public final class DirectValues implements SlotValues {
 
     /// Completes an unpacked state, whichever slots were direct when it was stored.
     public void load(Chunk chunk, int index, int[] state) {
-        var stored = chunk.values();
+        var storedValues = chunk.values();
         int next = 0;
-        for (int i = 0; stored != null && i < stored.slots(); i++) {
-            int slot = stored.slot(i);
+        for (int i = 0; storedValues != null && i < storedValues.slots(); i++) {
+            int slot = storedValues.slot(i);
             for (; next < slots.length && slots[next] < slot; next++) {
                 load(slots[next], tables.value(slots[next], state[slots[next]]), state);
             }
             if (isDirect(slot)) {
-                load(slots[next++], stored.value(index, i), state);
+                load(slots[next++], storedValues.value(index, i), state);
             } else {
-                state[slot] = intern(tables, slot, stored.value(index, i));
+                state[slot] = intern(tables, slot, storedValues.value(index, i));
             }
         }
         for (; next < slots.length; next++) {
@@ -96,11 +96,11 @@ public final class DirectValues implements SlotValues {
     }
 
     private void load(int slot, Object value, int[] state) {
-        long word =
+        long valueHash =
                 tables.values(slot)
                         .wordOfHash(hash.remember(value, Objects.requireNonNull(current[slot])));
-        policy.sample(slot, word);
-        state[slot] = add(value, word);
+        policy.sample(slot, valueHash);
+        state[slot] = add(value, valueHash);
     }
 
     /// Returns the id of a value, and locks the tables only if it is new.
@@ -131,39 +131,39 @@ public final class DirectValues implements SlotValues {
                 into.write(slot, id, interner.word(id) - interner.word(before));
             }
         } else {
-            long word = interner.wordOfHash(hash.ofSimilar(value, components));
-            if (word != words[before]) {
-                into.write(slot, add(value, word), word - words[before]);
+            long valueHash = interner.wordOfHash(hash.ofSimilar(value, components));
+            if (valueHash != valueHashes[before]) {
+                into.write(slot, add(value, valueHash), valueHash - valueHashes[before]);
             }
         }
     }
 
     private int id(int slot, Object value) {
-        var cached = recent[slot];
+        var cached = recentIds[slot];
         if (cached != null) {
             try {
 
-                long word = hash.of(value);
-                int index = (int) word & RecentIds.SIZE - 1;
-                if (cached.words[index] != word || cached.ids[index] == 0) {
+                long valueHash = hash.of(value);
+                int index = (int) valueHash & RecentIds.SIZE - 1;
+                if (cached.valueHashes[index] != valueHash || cached.ids[index] == 0) {
                     cached.ids[index] = intern(tables, slot, value) + 1;
-                    cached.words[index] = word;
+                    cached.valueHashes[index] = valueHash;
                 }
                 return cached.ids[index] - 1;
             } catch (NotPlainException _) {
-                recent[slot] = null;
+                recentIds[slot] = null;
             }
         }
         return intern(tables, slot, value);
     }
 
-    private int add(Object value, long word) {
+    private int add(Object value, long valueHash) {
         if (size == values.length) {
             values = Arrays.copyOf(values, 2 * size);
-            words = Arrays.copyOf(words, 2 * size);
+            valueHashes = Arrays.copyOf(valueHashes, 2 * size);
         }
         values[size] = value;
-        words[size] = word;
+        valueHashes[size] = valueHash;
         return size++;
     }
 
@@ -171,7 +171,7 @@ public final class DirectValues implements SlotValues {
     boolean isUnchanged(int slot, int id) {
         var interner = tables.values(slot);
         return isDirect(slot)
-                ? interner.wordOfHash(StableHash.of(values[id])) == words[id]
+                ? interner.wordOfHash(StableHash.of(values[id])) == valueHashes[id]
                 : interner.unchanged(id);
     }
 

@@ -12,33 +12,33 @@ import java.util.List;
 public final class Conditions {
 
     private final Environment environment;
-    private final boolean[] up;
+    private final boolean[] hostIsUp;
     private final int[] ticks;
     private final boolean @Nullable [][] receivesFrom;
     private final boolean[] mayCrash;
 
     Conditions(Environment environment, List<HostId> hosts) {
         this.environment = environment;
-        up = new boolean[hosts.size()];
+        hostIsUp = new boolean[hosts.size()];
         ticks = new int[hosts.size()];
         receivesFrom = environment.groups().isEmpty() ? null : connectivity(environment, hosts);
         mayCrash = new boolean[hosts.size()];
         var crashes = environment.left().crashes();
         for (int host = 0; host < hosts.size(); host++) {
-            up[host] = environment.isUp(hosts.get(host));
+            hostIsUp[host] = environment.isUp(hosts.get(host));
             ticks[host] = environment.clock(hosts.get(host)).tick();
-            mayCrash[host] = up[host] && crashes.getOrDefault(hosts.get(host).role(), 0) > 0;
+            mayCrash[host] = hostIsUp[host] && crashes.getOrDefault(hosts.get(host).role(), 0) > 0;
         }
     }
 
     private static boolean[][] connectivity(Environment environment, List<HostId> hosts) {
-        var all = new boolean[hosts.size()][hosts.size()];
-        for (int to = 0; to < all.length; to++) {
-            for (int from = 0; from < all.length; from++) {
-                all[to][from] = environment.connects(hosts.get(from), hosts.get(to));
+        var connections = new boolean[hosts.size()][hosts.size()];
+        for (int to = 0; to < connections.length; to++) {
+            for (int from = 0; from < connections.length; from++) {
+                connections[to][from] = environment.connects(hosts.get(from), hosts.get(to));
             }
         }
-        return all;
+        return connections;
     }
 
     Environment environment() {
@@ -48,11 +48,11 @@ public final class Conditions {
     /// Returns true if the host is running and its clock matches `tick`, which may be
     /// [Ticks#ANY].
     public boolean acts(int host, int tick) {
-        return up[host] && (tick == Ticks.ANY || ticks[host] == tick);
+        return hostIsUp[host] && (tick == Ticks.ANY || ticks[host] == tick);
     }
 
     public boolean isUp(int host) {
-        return up[host];
+        return hostIsUp[host];
     }
 
     /// Returns true unless a partition blocks packets from one host to the other.

@@ -75,29 +75,34 @@ public final class Environments {
     /// Returns the enabled steps that involve only the environment: restarts, partition changes
     /// and ticks.
     public List<Next> after(Environment current) {
-        var all = new ArrayList<Next>();
+        var successors = new ArrayList<Next>();
         for (var host : current.down()) {
-            var up = ImmutableSet.copyOf(Sets.difference(current.down(), Set.of(host)));
-            var next = new Environment(current.left(), up, current.groups(), current.clocks());
-            all.add(new Next(new Step.Restart(host), next));
+            var stillDown = ImmutableSet.copyOf(Sets.difference(current.down(), Set.of(host)));
+            var next =
+                    new Environment(current.left(), stillDown, current.groups(), current.clocks());
+            successors.add(new Next(new Step.Restart(host), next));
         }
         if (!current.groups().isEmpty()) {
-            var healed =
+            var healedEnvironment =
                     new Environment(current.left(), current.down(), Set.of(), current.clocks());
-            all.add(new Next(new Step.Heal(), healed));
+            successors.add(new Next(new Step.Heal(), healedEnvironment));
         } else if (current.left().partitions() > 0) {
             new Partitions(instance.hosts(), faults.kinds())
                     .all()
-                    .forEach(groups -> all.add(partition(current, groups)));
+                    .forEach(groups -> successors.add(partition(current, groups)));
         }
-        faults.clocks().ifPresent(clocks -> all.addAll(ticks(current, clocks)));
-        return all;
+        faults.clocks().ifPresent(clocks -> successors.addAll(ticks(current, clocks)));
+        return successors;
     }
 
     private static Next partition(Environment current, Set<Set<HostId>> groups) {
-        var left = current.left();
+        var remainingBudget = current.left();
         var reducedBudget =
-                new Budget(left.crashes(), left.drops(), left.duplicates(), left.partitions() - 1);
+                new Budget(
+                        remainingBudget.crashes(),
+                        remainingBudget.drops(),
+                        remainingBudget.duplicates(),
+                        remainingBudget.partitions() - 1);
         return new Next(
                 new Step.Partition(groups),
                 new Environment(reducedBudget, current.down(), groups, current.clocks()));
@@ -105,17 +110,20 @@ public final class Environments {
 
     private List<Next> ticks(Environment current, Faults.Clocks clocks) {
         var all = new ArrayList<Next>();
-        int slowest = current.clocks().values().stream().mapToInt(Clock::tick).min().orElse(0);
+        int slowestTick = current.clocks().values().stream().mapToInt(Clock::tick).min().orElse(0);
         for (var host : instance.hosts()) {
             int tick = current.clock(host).tick() + 1;
-            if (tick <= clocks.last() && tick - slowest <= clocks.skew()) {
-                var later = new LinkedHashMap<>(current.clocks());
-                later.put(host, new Clock(tick));
+            if (tick <= clocks.last() && tick - slowestTick <= clocks.skew()) {
+                var advancedClocks = new LinkedHashMap<>(current.clocks());
+                advancedClocks.put(host, new Clock(tick));
                 all.add(
                         new Next(
                                 new Step.Tick(host),
                                 new Environment(
-                                        current.left(), current.down(), current.groups(), later)));
+                                        current.left(),
+                                        current.down(),
+                                        current.groups(),
+                                        advancedClocks)));
             }
         }
         return all;
@@ -132,8 +140,8 @@ public final class Environments {
         var reducedBudget =
                 new Budget(
                         crashes.buildOrThrow(), left.drops(), left.duplicates(), left.partitions());
-        var down = ImmutableSet.<HostId>builder().addAll(current.down()).add(host).build();
-        return new Environment(reducedBudget, down, current.groups(), current.clocks());
+        var crashedHosts = ImmutableSet.<HostId>builder().addAll(current.down()).add(host).build();
+        return new Environment(reducedBudget, crashedHosts, current.groups(), current.clocks());
     }
 
     /// Returns the environment after a packet is dropped.
@@ -152,8 +160,8 @@ public final class Environments {
                 new Budget(left.crashes(), left.drops(), left.duplicates() - 1, left.partitions()));
     }
 
-    private static Environment withBudget(Environment current, Budget left) {
-        return new Environment(left, current.down(), current.groups(), current.clocks());
+    private static Environment withBudget(Environment current, Budget remainingBudget) {
+        return new Environment(remainingBudget, current.down(), current.groups(), current.clocks());
     }
 
     /// Returns the crash specification of each role that can crash, by role name.

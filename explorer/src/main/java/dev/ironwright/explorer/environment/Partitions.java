@@ -33,20 +33,21 @@ record Partitions(List<HostId> hosts, Set<Faults.Partition> kinds) {
                         });
     }
 
-    /// Returns all splits of the hosts into two groups that overlap exactly in `overlap`. The
-    /// group with the first of the other hosts is listed first.
+    /// Returns every split of the hosts into two groups whose intersection is exactly
+    /// `overlap`. To fix an order, each split starts with the group that contains the first
+    /// host outside `overlap`.
     private Stream<Set<Set<HostId>>> complete(Set<HostId> overlap) {
-        var others = hosts.stream().filter(host -> !overlap.contains(host)).toList();
-        return subsets(others)
-                .filter(group -> !group.isEmpty() && !group.contains(others.getFirst()))
+        var nonOverlapHosts = hosts.stream().filter(host -> !overlap.contains(host)).toList();
+        return subsets(nonOverlapHosts)
+                .filter(group -> !group.isEmpty() && !group.contains(nonOverlapHosts.getFirst()))
                 .map(group ->
                         ImmutableSet.of(
                                 inOrder(host -> !group.contains(host)),
                                 inOrder(host -> group.contains(host) || overlap.contains(host))));
     }
 
-    private Set<HostId> inOrder(Predicate<HostId> chosen) {
-        return hosts.stream().filter(chosen).collect(toImmutableSet());
+    private Set<HostId> inOrder(Predicate<HostId> hostFilter) {
+        return hosts.stream().filter(hostFilter).collect(toImmutableSet());
     }
 
     private static Stream<Set<HostId>> subsets(List<HostId> hosts) {

@@ -199,13 +199,13 @@ final class CodeIndex {
         return printsContainerOf(ClassFiles.internalName(type), new HashSet<>());
     }
 
-    private boolean printsContainerOf(String type, Set<String> seen) {
-        return seen.add(type)
+    private boolean printsContainerOf(String type, Set<String> visitedTypes) {
+        return visitedTypes.add(type)
                 && (printsDirectly(ClassDesc.ofInternalName(type))
                         || classes.entrySet().stream()
                                 .anyMatch(it ->
                                         hasFieldOf(it.getValue(), type)
-                                                && printsContainerOf(it.getKey(), seen)));
+                                                && printsContainerOf(it.getKey(), visitedTypes)));
     }
 
     private static boolean hasFieldOf(ClassModel owner, String type) {
@@ -253,8 +253,9 @@ final class CodeIndex {
                         });
     }
 
-    /// Returns true if the string built at this site is used only as the reason of a `skip` or
-    /// as an exception message.
+    /// Returns true if the string built at this bytecode location is only a message: either it
+    /// is passed to `skip` to explain why an action is disabled, or it goes into a thrown
+    /// exception.
     private static boolean isMessage(Site site) {
         for (var next : site.body.code.subList(site.index, site.body.code.size())) {
             if (next instanceof ThrowInstruction
@@ -284,9 +285,9 @@ final class CodeIndex {
         if (!contains(owner)) {
             return List.of();
         }
-        var all = methods.get(signature);
+        var bodies = methods.get(signature);
         return signature.startsWith("<init>") || signature.startsWith("lambda$")
-                ? all.stream()
+                ? bodies.stream()
                         .filter(body ->
                                 body.method
                                         .parent()
@@ -295,7 +296,7 @@ final class CodeIndex {
                                         .asInternalName()
                                         .equals(owner))
                         .toList()
-                : all;
+                : bodies;
     }
 
     /// Returns the calls of a method and the references to it.

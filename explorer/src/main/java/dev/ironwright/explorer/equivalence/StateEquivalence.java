@@ -121,8 +121,10 @@ public final class StateEquivalence extends Equivalence<Object> {
                 || !isObserved(field, Aspect.ORDER);
     }
 
-    /// Returns true if the model cannot distinguish two equal values that the given field
-    /// holds.
+    /// Returns true if the model's code cannot tell `a` and `b` apart, for example by
+    /// iteration order. The two values are already known to be equal.
+    ///
+    /// @param field the field that holds the values, or null if there is none
     private boolean indistinguishable(
             @Nullable Object a, @Nullable Object b, @Nullable Field field) {
         if (a == b || a == null || b == null) {
@@ -150,9 +152,9 @@ public final class StateEquivalence extends Equivalence<Object> {
             return false;
         }
         if (a instanceof List<?> || Iterables.elementsEqual(first, second)) {
-            var others = second.iterator();
+            var secondIterator = second.iterator();
             for (var element : first) {
-                if (!indistinguishable(element, others.next(), null)) {
+                if (!indistinguishable(element, secondIterator.next(), null)) {
                     return false;
                 }
             }
@@ -197,7 +199,8 @@ public final class StateEquivalence extends Equivalence<Object> {
     }
 
     /// Returns the classes whose static fields may hold constants of the model. For a built-in
-    /// protocol this is only its own class, because indexing its code would delay every start.
+    /// protocol, returns only the protocol class, because scanning its bytecode for other
+    /// classes would slow down every start.
     private Stream<Class<?>> constantOwners() {
         if (this == STRICT || protocol.getClassLoader() == getClass().getClassLoader()) {
             return Stream.of(protocol);
@@ -258,8 +261,9 @@ public final class StateEquivalence extends Equivalence<Object> {
                 || ValueOrder.hasOwnOrder(elements);
     }
 
-    /// Returns the class of the comparator, or null for natural order. Lambdas have no equality,
-    /// so comparing instances would make the state space infinite.
+    /// Returns the class of a sorted collection's comparator, or null for natural order.
+    /// Comparators are compared by class because lambdas do not implement `equals`: otherwise
+    /// each new lambda instance would create a new state.
     private static @Nullable Class<?> comparator(Object value) {
         Object comparator =
                 switch (value) {

@@ -43,7 +43,7 @@ final class ValueFlow {
     private final CodeIndex code;
     private final Aspect aspect;
     private final @Nullable Field source;
-    private final Set<Operand> seen = new HashSet<>();
+    private final Set<Operand> visitedOperands = new HashSet<>();
     private final Deque<Operand> pending = new ArrayDeque<>();
     private boolean tracksElements;
     private boolean observed;
@@ -85,9 +85,9 @@ final class ValueFlow {
         track(site, 0);
     }
 
-    private void track(Site site, int above) {
-        var operand = new Operand(site, above);
-        if (seen.add(operand)) {
+    private void track(Site site, int wordsAbove) {
+        var operand = new Operand(site, wordsAbove);
+        if (visitedOperands.add(operand)) {
             pending.add(operand);
         }
     }
@@ -128,7 +128,7 @@ final class ValueFlow {
     /// consumer.
     private void findConsumer(Operand operand) {
         var body = operand.site.body();
-        int above = operand.above;
+        int wordsAbove = operand.above;
         Label skipTo = null;
         for (int i = operand.site.index() + 1; i < body.code().size(); i++) {
             var element = body.code().get(i);
@@ -139,14 +139,14 @@ final class ValueFlow {
                 continue;
             }
             var effect = StackEffect.of(element);
-            if (effect.popped() > above) {
-                analyzeUse(new Site(body, i), effect.popped() - above - 1);
+            if (effect.popped() > wordsAbove) {
+                analyzeUse(new Site(body, i), effect.popped() - wordsAbove - 1);
                 return;
             }
             if (element instanceof ThrowInstruction || element instanceof ReturnInstruction) {
                 break;
             }
-            above += effect.pushed() - effect.popped();
+            wordsAbove += effect.pushed() - effect.popped();
             if (element instanceof BranchInstruction jump && StackEffect.of(jump).popped() == 0) {
                 skipTo = jump.target();
             }
@@ -180,8 +180,9 @@ final class ValueFlow {
         }
     }
 
-    /// Records an unknown use of the tracked value. This counts as observing every aspect
-    /// except identity, which only `==` can observe.
+    /// Records that the tracked value reaches code that cannot be analyzed. Such code is
+    /// assumed to observe the value, unless the analysis is about object identity, which only
+    /// `==` can observe.
     private void recordUnknownUse() {
         observed |= aspect != Aspect.IDENTITY;
     }
@@ -243,7 +244,7 @@ final class ValueFlow {
                 && code.isStateful(function)) {
             recordUnknownUse();
         }
-        boolean discarded = neighbour(site, 1).opcode() == Opcode.POP;
+        boolean resultDiscarded = neighbour(site, 1).opcode() == Opcode.POP;
         boolean onReceiver = slot == 0 && call.opcode() != Opcode.INVOKESTATIC;
         apply(
                 new Aspect.Call(
@@ -252,7 +253,7 @@ final class ValueFlow {
                         call.typeSymbol(),
                         onReceiver,
                         adjacentCallName(site, -1),
-                        discarded),
+                        resultDiscarded),
                 () -> track(site));
     }
 

@@ -15,9 +15,9 @@ public final class GrowingArray<T> {
     /// Appends an element and returns its index.
     public int add(T element) {
         int index = size;
-        var all = index < elements.length ? elements : Arrays.copyOf(elements, 2 * index);
-        all[index] = element;
-        elements = all;
+        var array = index < elements.length ? elements : Arrays.copyOf(elements, 2 * index);
+        array[index] = element;
+        elements = array;
         size = index + 1;
         return index;
     }

@@ -26,7 +26,7 @@ public final class Interner {
     private final Equivalence<Object> equivalence;
     private final String slot;
     private final long salt;
-    private volatile long[] words = new long[16];
+    private volatile long[] valueHashes = new long[16];
 
     /// @param slot a name that salts the hashes, so that a value hashes differently in each
     ///   slot
@@ -46,9 +46,9 @@ public final class Interner {
     /// @throws dev.ironwright.protocols.model.MistakeException if the value is null or mutable
     public int id(@Nullable Object value) {
         var key = equivalence.wrap(value);
-        var known = ids.get(key);
-        if (known != null) {
-            return known;
+        var existingId = ids.get(key);
+        if (existingId != null) {
+            return existingId;
         }
         if (value == null) {
             throw Mistake.malformed(
@@ -57,11 +57,11 @@ public final class Interner {
                     "Initialize the value, or use Optional if it can be absent.");
         }
         int id = values.size();
-        long word = uniqueWord(id, wordOf(value));
-        if (id == words.length) {
-            words = Arrays.copyOf(words, 2 * id);
+        long valueHash = uniqueWord(id, wordOf(value));
+        if (id == valueHashes.length) {
+            valueHashes = Arrays.copyOf(valueHashes, 2 * id);
         }
-        words[id] = word;
+        valueHashes[id] = valueHash;
         values.add(value);
         ids.put(key, id);
         return id;
@@ -86,15 +86,15 @@ public final class Interner {
         return !originalWords.isEmpty();
     }
 
-    /// Returns the hash `preferred`, or a rehashed one if another value already uses it. A
-    /// collision would otherwise merge distinct states.
-    private long uniqueWord(int id, long preferred) {
-        long word = preferred;
-        while (!usedWords.add(word)) {
-            word = StableHash.mix(word + 1);
-            originalWords.put(id, preferred);
+    /// Returns `preferredHash` if no other value has that hash, and otherwise rehashes until
+    /// it finds an unused one. Two values with the same hash would merge distinct states.
+    private long uniqueWord(int id, long preferredHash) {
+        long valueHash = preferredHash;
+        while (!usedWords.add(valueHash)) {
+            valueHash = StableHash.mix(valueHash + 1);
+            originalWords.put(id, preferredHash);
         }
-        return word;
+        return valueHash;
     }
 
     /// Returns the value with the given id.
@@ -108,12 +108,12 @@ public final class Interner {
     }
 
     public long word(int id) {
-        return words[id];
+        return valueHashes[id];
     }
 
     /// Returns true if the value still has the hash that it had when it was interned.
     public boolean unchanged(int id) {
-        return originalWords.getOrDefault(id, words[id]) == wordOf(values.get(id));
+        return originalWords.getOrDefault(id, valueHashes[id]) == wordOf(values.get(id));
     }
 
     public int size() {

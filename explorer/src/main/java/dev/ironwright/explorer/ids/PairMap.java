@@ -88,7 +88,8 @@ public final class PairMap {
             return index < 0 ? ABSENT : (int) pairs[index + 1];
         }
 
-        /// Returns the index of a key, or the complement of the empty slot where it belongs.
+        /// Returns the table index of a key. If the key is absent, returns `~index` of the
+        /// empty slot where it belongs.
         ///
         /// Each slot's key is read only once, with acquire semantics. A second, plain read
         /// could see a newly inserted key without its value.
@@ -96,19 +97,19 @@ public final class PairMap {
             var table = pairs;
             int mask = table.length - 1;
             int index = 2 * (int) (foldHalves(key) * 0x9E3779B97F4A7C15L >>> shift);
-            long found = (long) KEYS.getAcquire(table, index);
-            while (found != EMPTY) {
-                if (found == key) {
+            long storedKey = (long) KEYS.getAcquire(table, index);
+            while (storedKey != EMPTY) {
+                if (storedKey == key) {
                     return index;
                 }
                 index = (index + 2) & mask;
-                found = (long) KEYS.getAcquire(table, index);
+                storedKey = (long) KEYS.getAcquire(table, index);
             }
             return ~index;
         }
 
-        /// Mixes the upper half of a key into the lower half. The two ids of a pair often grow
-        /// together, and such keys would cluster under multiplicative hashing alone.
+        /// Mixes the upper half of a key into the lower half. A key packs two ids that often
+        /// increase together, and such keys would cluster under multiplicative hashing alone.
         private static long foldHalves(long key) {
             return key ^ key >>> Integer.SIZE;
         }

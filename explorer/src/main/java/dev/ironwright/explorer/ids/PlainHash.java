@@ -135,11 +135,11 @@ public final class PlainHash {
         long hash = record.classHash;
         for (int i = 0; i < before.values.length; i++) {
             var component = record.component(value, i);
-            long part =
+            long componentHash =
                     component == before.values[i]
                             ? before.hashes[i]
                             : of(component, record.fields[i]);
-            hash = StableHash.sequence(hash, part);
+            hash = StableHash.sequence(hash, componentHash);
         }
         return hash;
     }
@@ -236,8 +236,10 @@ public final class PlainHash {
         return value instanceof Boolean flag ? flag ? TRUE : FALSE : of(value, null);
     }
 
-    /// Hashes an element of a set or `Optional`, and rejects one whose hash is 0, such as the
-    /// empty string. The container would have the same hash without that element.
+    /// Hashes an element of a set or `Optional`.
+    ///
+    /// @throws NotPlainException if the hash is 0, as for the empty string, because the
+    /// container would then have the same hash with and without the element
     private long hashNonZero(@Nullable Object value) {
         long hash = of(value, null);
         if (hash == 0) {
@@ -247,8 +249,8 @@ public final class PlainHash {
     }
 
     private Strategy strategyFor(Class<?> type) {
-        var known = strategies.get(type);
-        return known != null ? known : newStrategy(type);
+        var cachedStrategy = strategies.get(type);
+        return cachedStrategy != null ? cachedStrategy : newStrategy(type);
     }
 
     private Strategy newStrategy(Class<?> type) {

@@ -56,7 +56,7 @@ final class RecordHash {
         classHash = StableHash.text(type.getName());
         fields = new Field[components.size()];
         getters = new MethodHandle[components.size()];
-        var combined =
+        var combinedHandle =
                 MethodHandles.dropArguments(
                         MethodHandles.constant(long.class, classHash),
                         0,
@@ -67,7 +67,7 @@ final class RecordHash {
             fields[i].setAccessible(true);
             var getter = lookup.unreflectGetter(fields[i]);
             getters[i] = getter.asType(methodType(Object.class, Object.class));
-            var part =
+            var componentHasher =
                     fields[i].getType() == int.class
                             ? MethodHandles.filterArguments(
                                     ofInt, 1, getter.asType(methodType(int.class, Object.class)))
@@ -75,11 +75,12 @@ final class RecordHash {
                                     MethodHandles.insertArguments(ofObject, 2, fields[i]),
                                     1,
                                     getters[i]);
-            combined =
+            combinedHandle =
                     MethodHandles.foldArguments(
-                            MethodHandles.collectArguments(sequence, 1, part), combined);
+                            MethodHandles.collectArguments(sequence, 1, componentHasher),
+                            combinedHandle);
         }
-        hashFunction = combined;
+        hashFunction = combinedHandle;
     }
 
     static RecordHash of(Class<?> record) {

@@ -118,8 +118,8 @@ public final class StableHash {
                     || Multimap.class.isAssignableFrom(type);
         }
 
-        /// Returns the enum type of a constant's class, which is a subclass if the constant
-        /// has a body.
+        /// Returns the enum type, given the runtime class of an enum constant. The two differ
+        /// if the constant has a body.
         private static Class<?> enumTypeOf(Class<?> type) {
             return type.isEnum() ? type : type.getSuperclass();
         }
@@ -239,7 +239,7 @@ public final class StableHash {
             case Shape.OfMap() -> hashMap((Map<?, ?>) value, names);
             case Shape.OfMultimap() -> hashMap(((Multimap<?, ?>) value).asMap(), names);
             case Shape.ByHashCode(long name) -> mix(name + value.hashCode());
-            case Shape.Unsupported(var mistake) -> throw mistake.asException();
+            case Shape.Unsupported(var error) -> throw error.asException();
         };
     }
 
@@ -260,9 +260,9 @@ public final class StableHash {
         long hash = name;
         for (var component : components) {
             try {
-                var part = component.getAccessor().invoke(value);
-                if (!Records.isOmitted(component, part)) {
-                    hash = sequence(hash, of(part, names));
+                var componentValue = component.getAccessor().invoke(value);
+                if (!Records.isOmitted(component, componentValue)) {
+                    hash = sequence(hash, of(componentValue, names));
                 }
             } catch (MistakeException e) {
                 throw e.mistake().site().member().isEmpty() ? locatedIn(component, e.mistake()) : e;
@@ -274,17 +274,15 @@ public final class StableHash {
         return hash;
     }
 
-    private static MistakeException locatedIn(RecordComponent component, Mistake mistake) {
+    private static MistakeException locatedIn(RecordComponent component, Mistake error) {
         var record = component.getDeclaringRecord();
         return new Mistake(
-                        mistake.kind(),
+                        error.kind(),
                         Mistake.Site.of(record, component.getName()),
                         "%s in %s.%s"
                                 .formatted(
-                                        mistake.what(),
-                                        record.getSimpleName(),
-                                        component.getName()),
-                        mistake.usualCause())
+                                        error.what(), record.getSimpleName(), component.getName()),
+                        error.usualCause())
                 .asException();
     }
 

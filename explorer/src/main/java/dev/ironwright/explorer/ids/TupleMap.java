@@ -87,7 +87,7 @@ public final class TupleMap {
             return true;
         }
 
-        void copyTo(Table other) {
+        void copyTo(Table target) {
             var key = new Key(width);
             for (int offset = 0; offset < entries.length; offset += width + 1) {
                 if (entries[offset] != 0) {
@@ -97,7 +97,7 @@ public final class TupleMap {
                     for (int i = 1; i <= width; i++) {
                         key.add(entries[offset + i]);
                     }
-                    var _ = other.add(key, entries[offset] - 1);
+                    var _ = target.add(key, entries[offset] - 1);
                 }
             }
         }
@@ -118,14 +118,14 @@ public final class TupleMap {
     /// Adds an entry. Returns false if the key is present already.
     public synchronized boolean put(Key key, int value) {
         var current = table;
-        boolean full = 4L * current.size >= 3L * current.capacity;
-        if (full || key.significantLength > current.width) {
+        boolean mustGrow = 4L * current.size >= 3L * current.capacity;
+        if (mustGrow || key.significantLength > current.width) {
             int width = Math.max(current.width, key.significantLength);
-            int capacity = full ? 2 * current.capacity : current.capacity;
+            int capacity = mustGrow ? 2 * current.capacity : current.capacity;
             if ((width + 1L) * capacity <= maxInts) {
-                var larger = new Table(width, capacity);
-                current.copyTo(larger);
-                current = larger;
+                var grownTable = new Table(width, capacity);
+                current.copyTo(grownTable);
+                current = grownTable;
             } else {
                 current =
                         new Table(width, Math.max(4, Integer.highestOneBit(maxInts / (width + 1))));

@@ -55,14 +55,15 @@ final class ClaimReads {
         }
     }
 
-    /// Adds the reads of a refinement's abstraction function. Its packets count as read
-    /// together, because the abstract state depends on the whole set.
+    /// Records which parts of the state a refinement's abstraction function reads. Packets are
+    /// recorded as read all at once rather than one by one, because the abstract state depends
+    /// on the whole set.
     private void addAbstraction(ClaimType refinement) {
-        var read = new ClaimReads(instance, List.of(refinement));
-        hosts.or(read.hosts);
-        readTogether.addAll(read.readIndividually);
-        readTogether.addAll(read.readTogether);
-        ghost |= read.ghost;
+        var abstractionReads = new ClaimReads(instance, List.of(refinement));
+        hosts.or(abstractionReads.hosts);
+        readTogether.addAll(abstractionReads.readIndividually);
+        readTogether.addAll(abstractionReads.readTogether);
+        ghost |= abstractionReads.ghost;
     }
 
     private void addChanges(Class<?> state) {

@@ -80,7 +80,8 @@ final class Conflicts {
             return new Conflict(others, observed, invisibleToStates, invisibleToSteps);
         }
 
-        /// Accumulates the visibility of the element's moves in this host state.
+        /// Records whether the analyzed step, taken in this host state, is visible to the
+        /// ghost variables, the invariants or the step claims.
         private void recordVisibility(int state) {
             for (var move : hostGraph.cell(state, element).moves()) {
                 observed |= move.observed();
@@ -89,32 +90,33 @@ final class Conflicts {
             }
         }
 
-        /// Returns true if `other` cannot occur before the element, because both deliver from
-        /// the same ordered channel and the element's packet is at its head.
-        private boolean isBlockedBehind(int other) {
+        /// Returns true if the step `otherElement` cannot occur before the analyzed step. This
+        /// is so if both receive from the same FIFO channel, since the analyzed step's packet
+        /// is first in the queue.
+        private boolean isBlockedBehind(int otherElement) {
             int first = graph.packetOf(host, element);
-            int second = graph.packetOf(host, other);
+            int second = graph.packetOf(host, otherElement);
             return graph.network().ordered()
                     && first >= 0
                     && second >= 0
                     && graph.sender(first) == graph.sender(second);
         }
 
-        private boolean commute(int state, int one, int other) {
-            var first = hostGraph.cell(state, one);
-            var second = hostGraph.cell(state, other);
+        private boolean commute(int state, int firstElement, int otherElement) {
+            var first = hostGraph.cell(state, firstElement);
+            var second = hostGraph.cell(state, otherElement);
             if (first.fails() || second.fails()) {
                 return false;
             }
             for (int i = 0; i < first.moves().size(); i++) {
                 var a = first.moves().get(i);
-                var thenOther = hostGraph.cellOrNull(a.next(), other);
+                var thenOther = hostGraph.cellOrNull(a.next(), otherElement);
                 if (thenOther == null || !sameOutcomeCount(thenOther, second)) {
                     return false;
                 }
                 for (int j = 0; j < second.moves().size(); j++) {
                     var b = second.moves().get(j);
-                    var thenOne = hostGraph.cellOrNull(b.next(), one);
+                    var thenOne = hostGraph.cellOrNull(b.next(), firstElement);
                     if (thenOne == null
                             || !sameOutcomeCount(thenOne, first)
                             || !sameEffect(
@@ -126,8 +128,10 @@ final class Conflicts {
             return true;
         }
 
-        private boolean sameOutcomeCount(LocalOutcomes later, LocalOutcomes now) {
-            return !later.fails() && later.moves().size() == now.moves().size();
+        private boolean sameOutcomeCount(
+                LocalOutcomes outcomesAfter, LocalOutcomes outcomesBefore) {
+            return !outcomesAfter.fails()
+                    && outcomesAfter.moves().size() == outcomesBefore.moves().size();
         }
 
         /// Returns true if `a` followed by `afterA` has the same effect as `b` followed by
@@ -141,19 +145,22 @@ final class Conflicts {
                 return false;
             }
             if (a.observed() || afterA.observed() || b.observed() || afterB.observed()) {
-                boolean both =
+                boolean bothObserved =
                         (a.observed() || afterB.observed()) && (b.observed() || afterA.observed());
-                return !both && sameObservation(a, afterB) && sameObservation(b, afterA);
+                return !bothObserved && sameObservation(a, afterB) && sameObservation(b, afterA);
             }
             return combinedSends(a, afterA).equals(combinedSends(b, afterB));
         }
 
-        private boolean sameObservation(LocalOutcomes.Move now, LocalOutcomes.Move later) {
-            return now.observed() == later.observed() && now.label().equals(later.label());
+        private boolean sameObservation(
+                LocalOutcomes.Move moveBefore, LocalOutcomes.Move moveAfter) {
+            return moveBefore.observed() == moveAfter.observed()
+                    && moveBefore.label().equals(moveAfter.label());
         }
 
-        private ImmutableIntArray combinedSends(LocalOutcomes.Move first, LocalOutcomes.Move then) {
-            return graph.sends().combinedSends(first.sends(), then.sends());
+        private ImmutableIntArray combinedSends(
+                LocalOutcomes.Move first, LocalOutcomes.Move second) {
+            return graph.sends().combinedSends(first.sends(), second.sends());
         }
     }
 }

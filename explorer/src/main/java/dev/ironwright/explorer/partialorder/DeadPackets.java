@@ -51,8 +51,8 @@ final class DeadPackets {
         return change;
     }
 
-    /// Returns the id of a channel content without the packets that are dead in the receiver's
-    /// state.
+    /// Removes from a channel's content the packets that the receiver ignores in its current
+    /// state and in all later states. Returns the id of the remaining content.
     private int withoutDeadPackets(Channel channel, int receiver, int content) {
         while (liveContents.size() <= channel.slot()) {
             liveContents.add(new PairMap());

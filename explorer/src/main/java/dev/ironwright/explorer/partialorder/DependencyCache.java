@@ -13,8 +13,8 @@ final class DependencyCache {
     private final LocalGraph graph;
     private final Conflicts conflicts;
     private final Map<Key, Conflict> conflictOf = new ConcurrentHashMap<>();
-    private final Map<Key, BitSet> enabling = new ConcurrentHashMap<>();
-    private final Map<Key, BitSet> sending = new ConcurrentHashMap<>();
+    private final Map<Key, BitSet> enablingSets = new ConcurrentHashMap<>();
+    private final Map<Key, BitSet> sendingElements = new ConcurrentHashMap<>();
 
     private record Key(int host, int state, int target) {}
 
@@ -33,7 +33,7 @@ final class DependencyCache {
     /// Returns a necessary enabling set: the host's elements of which one must occur before
     /// the given element can become enabled.
     BitSet enabling(int host, int state, int element) {
-        return enabling.computeIfAbsent(new Key(host, state, element), this::findEnabling);
+        return enablingSets.computeIfAbsent(new Key(host, state, element), this::findEnabling);
     }
 
     private BitSet findEnabling(Key key) {
@@ -50,10 +50,11 @@ final class DependencyCache {
 
     /// Returns the host's elements of which one must occur for the host to send the packet.
     BitSet sending(int host, int state, int packet) {
-        return sending.computeIfAbsent(new Key(host, state, packet), this::findSending);
+        return sendingElements.computeIfAbsent(
+                new Key(host, state, packet), this::computeSendingElements);
     }
 
-    private BitSet findSending(Key key) {
+    private BitSet computeSendingElements(Key key) {
         var hostGraph = graph.host(key.host);
         var first = new BitSet();
         hostGraph.effectiveIn(key.state).stream()

@@ -20,10 +20,10 @@ final class HostGraph {
     private final List<Element> elements;
     private final StateEquivalence equivalence;
     private final Map<Object, Integer> ids = new HashMap<>();
-    private final @Nullable LocalOutcomes[][] cells;
-    private final BitSet[] effective;
+    private final @Nullable LocalOutcomes[][] outcomeTable;
+    private final BitSet[] effectiveElements;
     private final int[] component;
-    private final Reachable[] reachable;
+    private final Reachable[] reachableByComponent;
 
     /// The steps and packets that are reachable from a host state.
     ///
@@ -42,55 +42,59 @@ final class HostGraph {
         this.equivalence = equivalence;
         this.states = List.copyOf(states);
         this.elements = List.copyOf(elements);
-        cells = new LocalOutcomes[states.size()][elements.size()];
-        effective = new BitSet[states.size()];
+        outcomeTable = new LocalOutcomes[states.size()][elements.size()];
+        effectiveElements = new BitSet[states.size()];
         for (int state = 0; state < states.size(); state++) {
             ids.put(equivalence.wrap(states.get(state)), state);
-            effective[state] = new BitSet(elements.size());
-            for (var each : outcomes.get(state).entrySet()) {
-                cells[state][each.getKey()] = each.getValue();
-                effective[state].set(each.getKey());
+            effectiveElements[state] = new BitSet(elements.size());
+            for (var entry : outcomes.get(state).entrySet()) {
+                outcomeTable[state][entry.getKey()] = entry.getValue();
+                effectiveElements[state].set(entry.getKey());
             }
         }
         var components = new StrongComponents(states.size(), this::forEachNext);
         component = components.ofNode();
-        reachable = new Reachable[components.count()];
-        for (int each = 0; each < reachable.length; each++) {
-            reachable[each] = reachableFrom(each, components.members(each), enabledElements);
+        reachableByComponent = new Reachable[components.count()];
+        for (int componentNumber = 0;
+                componentNumber < reachableByComponent.length;
+                componentNumber++) {
+            reachableByComponent[componentNumber] =
+                    reachableFrom(
+                            componentNumber, components.members(componentNumber), enabledElements);
         }
     }
 
     private void forEachNext(int state, IntConsumer visitor) {
-        effective[state].stream()
+        effectiveElements[state].stream()
                 .forEach(e -> cell(state, e).moves().forEach(m -> visitor.accept(m.next())));
     }
 
     /// Computes the steps and packets that are reachable from a strongly connected component.
     /// Its successor components have smaller numbers, so their results are already available.
     private Reachable reachableFrom(int number, int[] members, List<BitSet> enabledElements) {
-        var all = new Reachable(new BitSet(), new BitSet(), new BitSet(), new BitSet());
+        var result = new Reachable(new BitSet(), new BitSet(), new BitSet(), new BitSet());
         for (int state : members) {
-            all.enabled.or(effective[state]);
-            all.accepted.or(enabledElements.get(state));
-            for (int e = effective[state].nextSetBit(0);
+            result.enabled.or(effectiveElements[state]);
+            result.accepted.or(enabledElements.get(state));
+            for (int e = effectiveElements[state].nextSetBit(0);
                     e >= 0;
-                    e = effective[state].nextSetBit(e + 1)) {
+                    e = effectiveElements[state].nextSetBit(e + 1)) {
                 for (var move : cell(state, e).moves()) {
-                    move.sends().forEach(all.sent::set);
+                    move.sends().forEach(result.sent::set);
                     if (move.observed()) {
-                        all.observed.set(e);
+                        result.observed.set(e);
                     }
                     if (component[move.next()] != number) {
-                        var next = reachable[component[move.next()]];
-                        all.enabled.or(next.enabled);
-                        all.accepted.or(next.accepted);
-                        all.sent.or(next.sent);
-                        all.observed.or(next.observed);
+                        var next = reachableByComponent[component[move.next()]];
+                        result.enabled.or(next.enabled);
+                        result.accepted.or(next.accepted);
+                        result.sent.or(next.sent);
+                        result.observed.or(next.observed);
                     }
                 }
             }
         }
-        return all;
+        return result;
     }
 
     int size() {
@@ -112,44 +116,44 @@ final class HostGraph {
 
     /// Returns the outcomes of an element that is enabled in the state.
     LocalOutcomes cell(int state, int element) {
-        var cell = cells[state][element];
-        if (cell == null) {
+        var elementOutcomes = outcomeTable[state][element];
+        if (elementOutcomes == null) {
             throw new IllegalStateException(
                     "no outcome is recorded in this host state for step " + element);
         }
-        return cell;
+        return elementOutcomes;
     }
 
     /// Returns the outcomes of an element, or null if it has no effect in the state.
     @Nullable LocalOutcomes cellOrNull(int state, int element) {
-        return cells[state][element];
+        return outcomeTable[state][element];
     }
 
     /// Returns the elements that have an effect in a state.
     BitSet effectiveIn(int state) {
-        return effective[state];
+        return effectiveElements[state];
     }
 
     /// Returns the elements that have an effect in a state or in one reachable from it.
     BitSet everEnabled(int state) {
-        return reachable[component[state]].enabled;
+        return reachableByComponent[component[state]].enabled;
     }
 
     /// Returns the elements that are enabled, even without an effect, in a state or in one
     /// reachable from it.
     BitSet everAccepted(int state) {
-        return reachable[component[state]].accepted;
+        return reachableByComponent[component[state]].accepted;
     }
 
     /// Returns the packets that may be sent in a state or in one reachable from it.
     BitSet everSent(int state) {
-        return reachable[component[state]].sent;
+        return reachableByComponent[component[state]].sent;
     }
 
     /// Returns the elements that the ghost variables observe in a state or in one reachable
     /// from it.
     BitSet everObserved(int state) {
-        return reachable[component[state]].observed;
+        return reachableByComponent[component[state]].observed;
     }
 
     /// Returns true if the host cannot return from `next` to `state`.

@@ -83,13 +83,13 @@ final class KnownLocalSteps {
                         instance.setup().network(),
                         id -> instance.indexOf(packets.get(id).destination()));
         for (int host = 0; host < instance.hosts().size(); host++) {
-            var at = new Host();
+            var hostData = new Host();
             for (var action : instance.actions()) {
                 if (action.action() instanceof HostAction<?> && appliesTo(action, host)) {
-                    at.localActions.add(new Element(List.of(action), Optional.empty()));
+                    hostData.localActions.add(new Element(List.of(action), Optional.empty()));
                 }
             }
-            hosts.add(at);
+            hosts.add(hostData);
         }
     }
 
@@ -103,9 +103,9 @@ final class KnownLocalSteps {
     /// @throws TooMuchException if the limit on action evaluations is exceeded
     LocalGraph of(List<List<Object>> states, List<Packet<?>> sent) {
         for (int host = 0; host < hosts.size(); host++) {
-            var all = states.get(host);
-            for (int id = hosts.get(host).states.size(); id < all.size(); id++) {
-                addState(hosts.get(host), all.get(id));
+            var hostStates = states.get(host);
+            for (int id = hosts.get(host).states.size(); id < hostStates.size(); id++) {
+                addState(hosts.get(host), hostStates.get(id));
             }
         }
         sent.forEach(this::addPacket);
@@ -117,11 +117,11 @@ final class KnownLocalSteps {
         return new LocalGraph(instance, sends, graphs, packets);
     }
 
-    private void addState(Host at, Object state) {
-        at.ids.put(equivalence.wrap(state), at.states.size());
-        at.states.add(state);
-        at.cells.add(new HashMap<>());
-        at.accepted.add(new HashMap<>());
+    private void addState(Host hostData, Object state) {
+        hostData.ids.put(equivalence.wrap(state), hostData.states.size());
+        hostData.states.add(state);
+        hostData.cells.add(new HashMap<>());
+        hostData.accepted.add(new HashMap<>());
     }
 
     private void addPacket(Packet<?> packet) {
@@ -130,24 +130,26 @@ final class KnownLocalSteps {
         }
         packets.add(packet);
         int to = instance.indexOf(packet.destination());
-        var receiving =
+        var receiveActions =
                 instance.actions().stream()
                         .filter(action -> action.action() instanceof Receive<?, ?>)
                         .filter(action -> appliesTo(action, to))
                         .filter(action ->
                                 action.type().message().orElseThrow().isInstance(packet.message()))
                         .toList();
-        hosts.get(to).received.put(packets.size() - 1, new Element(receiving, Optional.of(packet)));
+        hosts.get(to)
+                .received
+                .put(packets.size() - 1, new Element(receiveActions, Optional.of(packet)));
     }
 
     private void evaluateMissing(int host) {
-        var at = hosts.get(host);
-        for (int state = 0; state < at.states.size(); state++) {
-            for (int i = 0; i < at.localActions.size(); i++) {
-                evaluateMissing(host, state, -1 - i, at.localActions.get(i));
+        var hostData = hosts.get(host);
+        for (int state = 0; state < hostData.states.size(); state++) {
+            for (int i = 0; i < hostData.localActions.size(); i++) {
+                evaluateMissing(host, state, -1 - i, hostData.localActions.get(i));
             }
-            for (var each : at.received.entrySet()) {
-                evaluateMissing(host, state, each.getKey(), each.getValue());
+            for (var entry : hostData.received.entrySet()) {
+                evaluateMissing(host, state, entry.getKey(), entry.getValue());
             }
         }
     }
@@ -157,20 +159,20 @@ final class KnownLocalSteps {
         var cached = at.cells.get(state).get(key);
         if (cached != null ? cached.fails() : !at.accepted.get(state).containsKey(key)) {
             var anyEnabled = new BitSet();
-            var cell = cell(host, at.states.get(state), element, anyEnabled);
-            at.accepted.get(state).put(key, cell.fails() || !anyEnabled.isEmpty());
-            if (cell.fails() || !cell.moves().isEmpty()) {
-                at.cells.get(state).put(key, cell);
+            var elementOutcomes = cell(host, at.states.get(state), element, anyEnabled);
+            at.accepted.get(state).put(key, elementOutcomes.fails() || !anyEnabled.isEmpty());
+            if (elementOutcomes.fails() || !elementOutcomes.moves().isEmpty()) {
+                at.cells.get(state).put(key, elementOutcomes);
             }
         }
     }
 
-    /// Builds a host's graph. Deliveries are sorted by message hash and sender, so that the
-    /// result does not depend on the order in which packets were discovered.
-    private HostGraph graph(Host at) {
+    /// Builds a host's local state graph. Deliveries are sorted by message hash and sender, so
+    /// that the graph does not depend on the order in which packets were discovered.
+    private HostGraph graph(Host hostData) {
         var keys = new ArrayList<Integer>();
-        IntStream.range(0, at.localActions.size()).forEach(i -> keys.add(-1 - i));
-        at.received.keySet().stream()
+        IntStream.range(0, hostData.localActions.size()).forEach(i -> keys.add(-1 - i));
+        hostData.received.keySet().stream()
                 .sorted(
                         Comparator.<Integer>comparingLong(
                                         p -> StableHash.of(packets.get(p).message()))
@@ -178,31 +180,34 @@ final class KnownLocalSteps {
                 .forEach(keys::add);
         var elements =
                 Stream.concat(
-                                at.localActions.stream(),
-                                keys.stream().skip(at.localActions.size()).map(at.received::get))
+                                hostData.localActions.stream(),
+                                keys.stream()
+                                        .skip(hostData.localActions.size())
+                                        .map(hostData.received::get))
                         .toList();
-        var cells = new ArrayList<Map<Integer, LocalOutcomes>>();
-        var accepted = new ArrayList<BitSet>();
-        for (int state = 0; state < at.states.size(); state++) {
+        var outcomesByState = new ArrayList<Map<Integer, LocalOutcomes>>();
+        var enabledByState = new ArrayList<BitSet>();
+        for (int state = 0; state < hostData.states.size(); state++) {
             var outcomes = new HashMap<Integer, LocalOutcomes>();
             var anyEnabled = new BitSet();
             for (int e = 0; e < keys.size(); e++) {
-                var cell = at.cells.get(state).get(keys.get(e));
-                if (cell != null) {
-                    outcomes.put(e, cell);
+                var elementOutcomes = hostData.cells.get(state).get(keys.get(e));
+                if (elementOutcomes != null) {
+                    outcomes.put(e, elementOutcomes);
                 }
-                anyEnabled.set(e, at.accepted.get(state).getOrDefault(keys.get(e), false));
+                anyEnabled.set(e, hostData.accepted.get(state).getOrDefault(keys.get(e), false));
             }
-            cells.add(outcomes);
-            accepted.add(anyEnabled);
+            outcomesByState.add(outcomes);
+            enabledByState.add(anyEnabled);
         }
-        return new HostGraph(at.states, elements, cells, accepted, equivalence);
+        return new HostGraph(
+                hostData.states, elements, outcomesByState, enabledByState, equivalence);
     }
 
-    /// Evaluates all actions of an element in a host state. The result is `FAILING` if an
-    /// action throws or leaves the known graph.
+    /// Evaluates one local action or packet delivery in a host state. Returns `FAILING` if an
+    /// action throws, or produces a state or packet that is not yet known.
     ///
-    /// @param anyEnabled receives a set bit if some action is enabled
+    /// @param anyEnabled its bit 0 is set if some action is enabled
     private LocalOutcomes cell(int host, Object state, Element element, BitSet anyEnabled) {
         var moves = new ArrayList<LocalOutcomes.Move>();
         try {
@@ -227,15 +232,15 @@ final class KnownLocalSteps {
         if (actionMove.move.shared().isPresent()) {
             throw new UnknownException();
         }
-        var self = instance.hosts().get(host);
+        var hostId = instance.hosts().get(host);
         var sent = new ArrayList<Packet<?>>();
         for (var send : actionMove.move.sent()) {
-            sent.add(new Packet<>(self, send.to(), send.message()));
+            sent.add(new Packet<>(hostId, send.to(), send.message()));
         }
         var ids = sent.stream().mapToInt(packet -> requireKnownId(packetIds, packet)).toArray();
         var observed =
                 isObservedByGhost(
-                        new Step.Taken(self, actionMove.action.action(), actionMove.read, sent));
+                        new Step.Taken(hostId, actionMove.action.action(), actionMove.read, sent));
         var consumes = actionMove.read.isPresent() && instance.setup().network().consumes();
         if (!observed
                 && !consumes
@@ -280,9 +285,9 @@ final class KnownLocalSteps {
     }
 
     private Outcome<?> evaluate(Action<?> action, Object state, Element element, int host) {
-        var at = instance.local(host);
-        var read = element.packet().<Object>map(packet -> packet).orElse(state);
-        var outcome = invoker.invoke(action, state, read, at);
-        return invoker.applyStepConstraints(action, state, read, at, outcome);
+        var localContext = instance.local(host);
+        var actionInput = element.packet().<Object>map(packet -> packet).orElse(state);
+        var outcome = invoker.invoke(action, state, actionInput, localContext);
+        return invoker.applyStepConstraints(action, state, actionInput, localContext, outcome);
     }
 }

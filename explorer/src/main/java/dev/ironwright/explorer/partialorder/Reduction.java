@@ -30,7 +30,7 @@ public final class Reduction {
     private final KnownLocalSteps localSteps;
     private volatile Snapshot snapshot;
     private long size;
-    private boolean grown;
+    private boolean graphHasGrown;
     private volatile boolean used;
 
     /// Limits on the dependency analysis for partial-order reduction.
@@ -79,14 +79,14 @@ public final class Reduction {
         if (currentSize != size) {
             size = currentSize;
             snapshot = snapshot(packets);
-            grown = true;
+            graphHasGrown = true;
         }
     }
 
     /// Returns true if the local graphs have grown since the last call.
     public boolean hasGrown() {
-        boolean result = grown;
-        grown = false;
+        boolean result = graphHasGrown;
+        graphHasGrown = false;
         return result;
     }
 
@@ -99,8 +99,8 @@ public final class Reduction {
         return new Snapshot(graph, visibility, new DependencyCache(graph, visibility));
     }
 
-    /// Builds the graphs on a separate thread, because an action may not terminate on an
-    /// unreachable input.
+    /// Builds the hosts' local state graphs on a separate thread, with a timeout. The analysis
+    /// also runs actions on unreachable inputs, on which they may not terminate.
     private LocalGraph buildWithTimeout(Supplier<LocalGraph> task) {
         try {
             return Watchdog.callWithTimeout("learning", effort.time, task::get)

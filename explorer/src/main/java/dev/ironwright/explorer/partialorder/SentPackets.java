@@ -29,10 +29,10 @@ record SentPackets(Network network, IntUnaryOperator channel) {
     }
 
     /// Returns the normalized concatenation of two packet sequences.
-    ImmutableIntArray combinedSends(ImmutableIntArray first, ImmutableIntArray then) {
-        if (then.isEmpty()) {
+    ImmutableIntArray combinedSends(ImmutableIntArray first, ImmutableIntArray second) {
+        if (second.isEmpty()) {
             return first;
         }
-        return first.isEmpty() ? then : of(IntStream.concat(first.stream(), then.stream()));
+        return first.isEmpty() ? second : of(IntStream.concat(first.stream(), second.stream()));
     }
 }

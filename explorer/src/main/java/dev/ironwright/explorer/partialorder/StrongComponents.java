@@ -12,7 +12,7 @@ import java.util.function.IntConsumer;
 final class StrongComponents {
 
     private final int[] index;
-    private final int[] low;
+    private final int[] lowLink;
     private final int[] component;
     private final int[][] edges;
     private final List<int[]> members = new ArrayList<>();
@@ -30,7 +30,7 @@ final class StrongComponents {
 
     StrongComponents(int nodes, Edges graph) {
         index = new int[nodes];
-        low = new int[nodes];
+        lowLink = new int[nodes];
         component = new int[nodes];
         stack = new int[nodes];
         path = new int[nodes];
@@ -63,14 +63,14 @@ final class StrongComponents {
                     edge[depth] = 0;
                     enter(to);
                 } else if (component[to] < 0) {
-                    low[node] = Math.min(low[node], index[to]);
+                    lowLink[node] = Math.min(lowLink[node], index[to]);
                 }
             } else {
-                if (low[node] == index[node]) {
+                if (lowLink[node] == index[node]) {
                     close(node);
                 }
                 if (--depth >= 0) {
-                    low[path[depth]] = Math.min(low[path[depth]], low[node]);
+                    lowLink[path[depth]] = Math.min(lowLink[path[depth]], lowLink[node]);
                 }
             }
         }
@@ -78,7 +78,7 @@ final class StrongComponents {
 
     private void enter(int node) {
         index[node] = next;
-        low[node] = next++;
+        lowLink[node] = next++;
         stack[height++] = node;
     }
 

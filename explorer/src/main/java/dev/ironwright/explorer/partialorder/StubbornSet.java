@@ -20,7 +20,7 @@ final class StubbornSet {
     private final Visibility visibility;
     private final Position position;
     private final BitSet[] members;
-    private final BitSet[] dropped;
+    private final BitSet[] packetLosses;
     private final ArrayDeque<Integer> pending = new ArrayDeque<>();
 
     StubbornSet(Reduction.Snapshot snapshot, Position position) {
@@ -29,7 +29,7 @@ final class StubbornSet {
         visibility = snapshot.visibility();
         this.position = position;
         members = sets(graph.hosts());
-        dropped = sets(graph.hosts());
+        packetLosses = sets(graph.hosts());
     }
 
     static BitSet[] sets(int hosts) {
@@ -40,9 +40,9 @@ final class StubbornSet {
     /// true.
     void from(int host, int element, boolean drop) {
         Arrays.stream(members).forEach(BitSet::clear);
-        Arrays.stream(dropped).forEach(BitSet::clear);
+        Arrays.stream(packetLosses).forEach(BitSet::clear);
         if (drop) {
-            dropped[host].set(element);
+            packetLosses[host].set(element);
         }
         add(host, element);
         while (!pending.isEmpty()) {
@@ -78,18 +78,18 @@ final class StubbornSet {
         var conflict = conflict(host, element);
         addAll(host, conflict.others());
         if (conflict.observed()) {
-            for (int other = 0; other < graph.hosts(); other++) {
-                addAll(other, graph.host(other).everObserved(position.stateOf(other)));
+            for (int otherHost = 0; otherHost < graph.hosts(); otherHost++) {
+                addAll(otherHost, graph.host(otherHost).everObserved(position.stateOf(otherHost)));
             }
         }
         addLoss(host, element);
     }
 
-    /// Adds the loss of an element's packet to the set if the network is lossy, because the
-    /// loss conflicts with the delivery.
+    /// If the step delivers a packet on a lossy network, adds the loss of that packet to the
+    /// stubborn set, because the loss conflicts with the delivery.
     private void addLoss(int host, int element) {
         if (graph.network().loses() && graph.packetOf(host, element) >= 0) {
-            dropped[host].set(element);
+            packetLosses[host].set(element);
         }
     }
 
@@ -98,11 +98,11 @@ final class StubbornSet {
     private void addDeliveryEnablers(int host, int element) {
         int packet = graph.packetOf(host, element);
         int sender = graph.sender(packet);
-        boolean accepts = graph.host(host).effectiveIn(position.stateOf(host)).get(element);
+        boolean receiverAccepts = graph.host(host).effectiveIn(position.stateOf(host)).get(element);
         int head = position.head(sender, host);
         if (graph.network().ordered() && head >= 0) {
             int first = graph.elementOf(head);
-            if (accepts
+            if (receiverAccepts
                     || !members[host].get(first)
                             && countMissing(host, enabling(host, element)) > 0) {
                 add(host, first);
@@ -112,22 +112,23 @@ final class StubbornSet {
             }
             return;
         }
-        var sending = cache.sending(sender, position.stateOf(sender), packet);
-        if (accepts
-                || countMissing(sender, sending) <= countMissing(host, enabling(host, element))) {
-            addAll(sender, sending);
+        var sendingElements = cache.sending(sender, position.stateOf(sender), packet);
+        if (receiverAccepts
+                || countMissing(sender, sendingElements)
+                        <= countMissing(host, enabling(host, element))) {
+            addAll(sender, sendingElements);
         } else {
             addAll(host, enabling(host, element));
         }
     }
 
-    /// Returns how many of the given elements are not in the set yet.
+    /// Returns how many of the given steps of a host are not yet in the stubborn set.
     private int countMissing(int host, BitSet elements) {
-        int missing = 0;
+        int missingCount = 0;
         for (int e = elements.nextSetBit(0); e >= 0; e = elements.nextSetBit(e + 1)) {
-            missing += members[host].get(e) ? 0 : 1;
+            missingCount += members[host].get(e) ? 0 : 1;
         }
-        return missing;
+        return missingCount;
     }
 
     private BitSet enabling(int host, int element) {
@@ -142,7 +143,7 @@ final class StubbornSet {
     int size() {
         int size = 0;
         for (int host = 0; host < members.length; host++) {
-            size += dropped[host].cardinality();
+            size += packetLosses[host].cardinality();
             var enabled = position.enabled(host);
             for (int e = enabled.nextSetBit(0); e >= 0; e = enabled.nextSetBit(e + 1)) {
                 size += members[host].get(e) ? 1 : 0;
@@ -167,8 +168,8 @@ final class StubbornSet {
                     hasKeyStep |= conflict.invisibleToStates() && isIrreversible(host, e);
                 }
             }
-            var lost = dropped[host];
-            for (int e = lost.nextSetBit(0); e >= 0; e = lost.nextSetBit(e + 1)) {
+            var hostLosses = packetLosses[host];
+            for (int e = hostLosses.nextSetBit(0); e >= 0; e = hostLosses.nextSetBit(e + 1)) {
                 int packet = graph.packetOf(host, e);
                 if (!visibility.hidesLossFromSteps(packet)) {
                     return false;
@@ -179,9 +180,10 @@ final class StubbornSet {
         return hasKeyStep;
     }
 
-    /// Returns true if an element has a move that cannot lie on a cycle of such moves: the
-    /// host leaves its strongly connected component, consumes a packet without sending, or
-    /// adds a new packet to a duplicating network.
+    /// Returns true if the step has an irreversible outcome. An outcome is irreversible if the
+    /// host leaves a strongly connected component of its local state graph, consumes a packet
+    /// without sending one, or adds a new packet to a network that never removes packets. No
+    /// cycle consists of such outcomes alone.
     private boolean isIrreversible(int host, int element) {
         var hostGraph = graph.host(host);
         int state = position.stateOf(host);
@@ -193,8 +195,8 @@ final class StubbornSet {
                                 || !graph.network().consumes() && sendsNew(move));
     }
 
-    /// Returns true if a move sends a packet that is neither in flight already nor removed as
-    /// dead.
+    /// Returns true if a move sends a new packet: one that is not in flight already, and is
+    /// not discarded because its receiver will always ignore it.
     private boolean sendsNew(LocalOutcomes.Move move) {
         return move.sends().stream().anyMatch(this::isNew);
     }
@@ -211,7 +213,7 @@ final class StubbornSet {
             elements[host].clear();
             elements[host].or(members[host]);
             drops[host].clear();
-            drops[host].or(dropped[host]);
+            drops[host].or(packetLosses[host]);
         }
     }
 }

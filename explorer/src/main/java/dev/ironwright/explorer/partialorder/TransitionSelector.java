@@ -45,9 +45,9 @@ public final class TransitionSelector {
     /// Switches to the latest local graphs, if they have changed.
     @SuppressWarnings("ReferenceEquality") // Each update creates a new snapshot.
     public void refresh() {
-        var latest = reduction.snapshot();
-        if (latest != snapshot) {
-            snapshot = latest;
+        var latestSnapshot = reduction.snapshot();
+        if (latestSnapshot != snapshot) {
+            snapshot = latestSnapshot;
             graph = snapshot.graph();
             position = new Position(graph, tables);
             stubborn = new StubbornSet(snapshot, position);
@@ -64,20 +64,20 @@ public final class TransitionSelector {
             return false;
         }
         int enabledCount = countEnabled();
-        int smallest = enabledCount;
-        for (int host = 0; host < graph.hosts() && smallest > 1; host++) {
+        int smallestSize = enabledCount;
+        for (int host = 0; host < graph.hosts() && smallestSize > 1; host++) {
             var enabled = position.enabled(host);
             for (int e = enabled.nextSetBit(0); e >= 0; e = enabled.nextSetBit(e + 1)) {
-                smallest = selectIfSmaller(host, e, false, smallest);
+                smallestSize = selectIfSmaller(host, e, false, smallestSize);
             }
             if (graph.network().loses()) {
-                smallest = bestDrop(host, smallest);
+                smallestSize = bestDrop(host, smallestSize);
             }
         }
-        if (smallest < enabledCount) {
+        if (smallestSize < enabledCount) {
             reduction.markUsed();
         }
-        return smallest < enabledCount;
+        return smallestSize < enabledCount;
     }
 
     private int countEnabled() {
@@ -89,8 +89,8 @@ public final class TransitionSelector {
         return enabledCount;
     }
 
-    private int bestDrop(int host, int smallest) {
-        int best = smallest;
+    private int bestDrop(int host, int smallestSize) {
+        int best = smallestSize;
         var deliverable = position.deliverable(host);
         for (int e = deliverable.nextSetBit(0); e >= 0; e = deliverable.nextSetBit(e + 1)) {
             best = selectIfSmaller(host, e, true, best);
@@ -98,13 +98,13 @@ public final class TransitionSelector {
         return best;
     }
 
-    /// Selects the stubborn set of this seed if it is valid and has fewer than `smallest` steps.
-    /// Returns the size of the selected set.
-    private int selectIfSmaller(int host, int element, boolean drop, int smallest) {
+    /// Builds the stubborn set that starts from the given step, and selects it if it is valid
+    /// and has fewer than `smallestSize` steps. Returns the size of the smallest set so far.
+    private int selectIfSmaller(int host, int element, boolean drop, int smallestSize) {
         stubborn.from(host, element, drop);
         int size = stubborn.size();
-        if (size >= smallest || !stubborn.preservesVerdict()) {
-            return smallest;
+        if (size >= smallestSize || !stubborn.preservesVerdict()) {
+            return smallestSize;
         }
         stubborn.copyTo(elements, drops);
         return size;

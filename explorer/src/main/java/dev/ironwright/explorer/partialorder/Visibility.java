@@ -75,9 +75,9 @@ final class Visibility {
         return !allReads.reads(message(packet));
     }
 
-    private boolean consumesReadPacket(ClaimReads read, int host, int element) {
+    private boolean consumesReadPacket(ClaimReads claimReads, int host, int element) {
         int packet = graph.packetOf(host, element);
-        return packet >= 0 && graph.network().consumes() && read.reads(message(packet));
+        return packet >= 0 && graph.network().consumes() && claimReads.reads(message(packet));
     }
 
     private Message message(int packet) {

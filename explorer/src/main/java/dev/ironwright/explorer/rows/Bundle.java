@@ -24,8 +24,8 @@ public final class Bundle extends Moves {
             moves += row.moving.length;
             progresses = progresses || row.progresses();
         }
-        var words = new long[2 * moves];
-        super(words, size, progresses);
+        var moveData = new long[2 * moves];
+        super(moveData, size, progresses);
         this.rows = rows;
         moveRows = new Row[moves];
         details = new int[STRIDE * moves];
@@ -34,8 +34,8 @@ public final class Bundle extends Moves {
         for (var row : rows) {
 
             for (int t : row.moving) {
-                words[2 * move] = row.delta[t];
-                words[2 * move + 1] =
+                moveData[2 * move] = row.delta[t];
+                moveData[2 * move + 1] =
                         flags(row.changesMore(t), row.host, row.onlyPacket(t), row.events[t].id());
                 moveRows[move] = row;
                 details[STRIDE * move + TRANSITION] = t;

@@ -50,7 +50,7 @@ public final class Channel {
     private final PairMap afterTakingCache = new PairMap();
     private final RowMap[] rows;
     private final RowMap[] packetRows;
-    private final RowMap disturbed = new RowMap();
+    private final RowMap faultRows = new RowMap();
     private final Predicate<Message> received;
     private final Set<Class<?>> kinds = new HashSet<>();
     private final Set<Class<?>> repeatedKinds = ConcurrentHashMap.newKeySet();
@@ -63,7 +63,7 @@ public final class Channel {
     private final GrowingArray<int[]> bundleNumbers = new GrowingArray<>();
     private volatile long[] everSentBits = {};
     private final long salt;
-    private volatile long[] words = new long[16];
+    private volatile long[] contentHashes = new long[16];
 
     /// The configuration shared by all network channels of a model.
     /// @param ticks the number of possible clock values
@@ -157,7 +157,7 @@ public final class Channel {
 
     /// Returns the drop and duplication rows, keyed by channel content and environment.
     public RowMap disturbed() {
-        return disturbed;
+        return faultRows;
     }
 
     /// Returns the number of packets in a content.
@@ -220,10 +220,10 @@ public final class Channel {
                 return cached;
             }
             bundles.add(bundle);
-            var numbered = new int[bundle.length()];
-            Arrays.setAll(numbered, i -> number(bundle.get(i)));
-            Arrays.sort(numbered);
-            return bundleNumbers.add(withoutRepeats(numbered));
+            var packetNumbers = new int[bundle.length()];
+            Arrays.setAll(packetNumbers, i -> number(bundle.get(i)));
+            Arrays.sort(packetNumbers);
+            return bundleNumbers.add(withoutRepeats(packetNumbers));
         }
     }
 
@@ -239,8 +239,8 @@ public final class Channel {
 
     /// Returns the number of a bundle's packet, or -1 if it has several.
     public int onlyPacket(int bundle) {
-        var all = numbersOfBundle(bundle);
-        return all.length == 1 ? all[0] : -1;
+        var bundleNumbers = numbersOfBundle(bundle);
+        return bundleNumbers.length == 1 ? bundleNumbers[0] : -1;
     }
 
     /// Returns the packets with a bit that were ever sent here, as pairs of a word's index and a mask.
@@ -252,10 +252,10 @@ public final class Channel {
         if (number < PacketNumbers.BITS) {
             var cached = everSentBits;
             boolean sameWord = cached.length > 0 && cached[cached.length - 2] == number >>> 6;
-            var extended = Arrays.copyOf(cached, sameWord ? cached.length : cached.length + 2);
-            extended[extended.length - 2] = number / Long.SIZE;
-            extended[extended.length - 1] |= 1L << number;
-            everSentBits = extended;
+            var extendedMasks = Arrays.copyOf(cached, sameWord ? cached.length : cached.length + 2);
+            extendedMasks[extendedMasks.length - 2] = number / Long.SIZE;
+            extendedMasks[extendedMasks.length - 1] |= 1L << number;
+            everSentBits = extendedMasks;
         }
     }
 
@@ -283,8 +283,11 @@ public final class Channel {
             }
             var before = contents.get(content);
             var sent = bundles.get(bundle);
-            var combined = ImmutableIntArray.builder(before.length() + sent.length());
-            int id = content(normalize(combined.addAll(before).addAll(sent).build().toArray()));
+            var combinedContent = ImmutableIntArray.builder(before.length() + sent.length());
+            int id =
+                    content(
+                            normalize(
+                                    combinedContent.addAll(before).addAll(sent).build().toArray()));
             after.put(content, bundle, id);
             return id;
         }
@@ -293,17 +296,18 @@ public final class Channel {
     /// Returns a hash of the messages in a bundle.
     public long wordOfBundle(int bundle) {
         synchronized (lock) {
-            long word = salt;
+            long bundleHash = salt;
             var sent = bundles.get(bundle);
             for (int i = 0; i < sent.length(); i++) {
-                word = StableHash.sequence(word, messages.word(sent.get(i)));
+                bundleHash = StableHash.sequence(bundleHash, messages.word(sent.get(i)));
             }
-            return word;
+            return bundleHash;
         }
     }
 
-    /// Returns the canonical form of message ids in send order: sorted unless the network is
-    /// ordered, and without repeats on a duplicating network. Overwrites the array.
+    /// Normalizes a list of sent message ids, so that equivalent channel contents are equal.
+    /// Sorts the ids unless the network is ordered, and removes repeats if the network
+    /// duplicates packets. Overwrites the array.
     private ImmutableIntArray normalize(int[] sent) {
         if (!network.ordered()) {
             Arrays.sort(sent);
@@ -354,11 +358,11 @@ public final class Channel {
     /// Returns the content with the packet at this index removed.
     public int without(int content, int index) {
         synchronized (lock) {
-            var all = contents.get(content);
-            var remaining = ImmutableIntArray.builder(all.length() - 1);
-            for (int i = 0; i < all.length(); i++) {
+            var messageIds = contents.get(content);
+            var remaining = ImmutableIntArray.builder(messageIds.length() - 1);
+            for (int i = 0; i < messageIds.length(); i++) {
                 if (i != index) {
-                    remaining.add(all.get(i));
+                    remaining.add(messageIds.get(i));
                 }
             }
             return content(remaining.build());
@@ -369,10 +373,10 @@ public final class Channel {
     public int twice(int content, int index) {
         synchronized (lock) {
             var all = contents.get(content);
-            var extended = ImmutableIntArray.builder(all.length() + 1);
-            extended.addAll(all.subArray(0, index + 1));
-            extended.addAll(all.subArray(index, all.length()));
-            return content(extended.build());
+            var withDuplicate = ImmutableIntArray.builder(all.length() + 1);
+            withDuplicate.addAll(all.subArray(0, index + 1));
+            withDuplicate.addAll(all.subArray(index, all.length()));
+            return content(withDuplicate.build());
         }
     }
 
@@ -392,13 +396,13 @@ public final class Channel {
             return cached;
         }
         int id = contents.size();
-        if (id == words.length) {
-            words = Arrays.copyOf(words, 2 * id);
+        if (id == contentHashes.length) {
+            contentHashes = Arrays.copyOf(contentHashes, 2 * id);
             receivable = Arrays.copyOf(receivable, 2 * id);
             lengths = Arrays.copyOf(lengths, 2 * id);
             deliverable = Arrays.copyOf(deliverable, 2 * id);
         }
-        words[id] = key.word;
+        contentHashes[id] = key.word;
 
         masks.reserve(id);
         for (int i = 0; i < content.length(); i++) {
@@ -433,13 +437,13 @@ public final class Channel {
     }
 
     private void recordCopies(ImmutableIntArray content) {
-        var seen = new BitSet();
+        var seenMessages = new BitSet();
         for (int i = 0; i < content.length(); i++) {
             int message = content.get(i);
-            if (seen.get(message)) {
+            if (seenMessages.get(message)) {
                 repeatedKinds.add(packet(message).message().getClass());
             }
-            seen.set(message);
+            seenMessages.set(message);
         }
     }
 
@@ -454,8 +458,8 @@ public final class Channel {
         return receivable[content];
     }
 
-    /// Returns the hash that a content adds to a state's fingerprint. It is 0 for the empty
-    /// content, so creating a channel changes no fingerprint.
+    /// Returns the contribution of this channel's content to a state's fingerprint. An empty
+    /// channel contributes 0, so creating a channel changes no fingerprint.
     private long hashContent(ImmutableIntArray content) {
         long hash = network.ordered() ? salt : 0;
         for (int i = 0; i < content.length(); i++) {
@@ -469,12 +473,12 @@ public final class Channel {
     }
 
     public long word(int content) {
-        return words[content];
+        return contentHashes[content];
     }
 
     /// Returns the fingerprint delta between two contents.
     public long change(int before, int after) {
-        var cached = words;
+        var cached = contentHashes;
         return cached[after] - cached[before];
     }
 

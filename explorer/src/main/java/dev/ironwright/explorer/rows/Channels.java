@@ -15,8 +15,8 @@ public final class Channels {
     private final Object lock;
     private final int firstSlot;
     private final Receives receives;
-    private final Channel[][] between;
-    private volatile Channel[] all = new Channel[0];
+    private final Channel[][] channelsByEndpoints;
+    private volatile Channel[] allChannels = new Channel[0];
     private final AtomicInteger kinds = new AtomicInteger();
 
     /// Tests whether a host has an action that can receive a message.
@@ -46,7 +46,7 @@ public final class Channels {
                         lock);
         this.firstSlot = firstSlot;
         this.receives = receives;
-        between = new Channel[instance.hosts().size()][instance.hosts().size()];
+        channelsByEndpoints = new Channel[instance.hosts().size()][instance.hosts().size()];
     }
 
     Object lock() {
@@ -58,7 +58,7 @@ public final class Channels {
     }
 
     public Channel[] all() {
-        return all;
+        return allChannels;
     }
 
     /// Returns the number of distinct pairs of channel and message type used so far.
@@ -69,21 +69,21 @@ public final class Channels {
     /// Returns the channel between two hosts, creating it if necessary.
     public Channel between(int from, int to) {
         synchronized (lock) {
-            if (between[from][to] == null) {
+            if (channelsByEndpoints[from][to] == null) {
                 var channel =
                         new Channel(
-                                firstSlot + all.length,
+                                firstSlot + allChannels.length,
                                 from,
                                 to,
                                 setting,
                                 message -> receives.test(to, message),
                                 kinds::incrementAndGet);
-                between[from][to] = channel;
-                var extended = Arrays.copyOf(all, all.length + 1);
-                extended[all.length] = channel;
-                all = extended;
+                channelsByEndpoints[from][to] = channel;
+                var extendedChannels = Arrays.copyOf(allChannels, allChannels.length + 1);
+                extendedChannels[allChannels.length] = channel;
+                allChannels = extendedChannels;
             }
-            return between[from][to];
+            return channelsByEndpoints[from][to];
         }
     }
 }

@@ -63,11 +63,11 @@ final class ContentMasks {
                     content < current.listed.length
                             ? current.listed
                             : Arrays.copyOf(current.listed, current.capacity);
-            var existing = current.listed(content);
+            var existingList = current.listed(content);
             listed[content] =
-                    Ints.contains(existing, number)
-                            ? existing
-                            : Ints.concat(existing, new int[] {number});
+                    Ints.contains(existingList, number)
+                            ? existingList
+                            : Ints.concat(existingList, new int[] {number});
             columns = new Columns(current.words, current.masks, listed, current.capacity);
             return;
         }
@@ -99,25 +99,27 @@ final class ContentMasks {
 
     /// Replaces the packets of one content in a set by those of another. Returns false, and leaves
     /// the set undefined, if it lacks a word or some packet has no bit.
-    boolean replace(int earlier, int later, PacketSet packets) {
+    boolean replace(int oldContent, int newContent, PacketSet packets) {
         var current = columns;
         for (int i = 0; i < current.words.length; i++) {
             if (current.words[i] >= packets.words()) {
                 return false;
             }
-            packets.flipBits(current.words[i], current.masks[i][earlier] ^ current.masks[i][later]);
+            packets.flipBits(
+                    current.words[i], current.masks[i][oldContent] ^ current.masks[i][newContent]);
         }
         return current.listed.length == 0;
     }
 
-    /// Adds the packets that are in the content `later` but not in `earlier` to a set.
-    void addDifference(int later, int earlier, PacketSet into) {
+    /// Adds the packets that are in the content `newContent` but not in `oldContent` to a set.
+    void addDifference(int newContent, int oldContent, PacketSet into) {
         var current = columns;
         for (int i = 0; i < current.words.length; i++) {
-            into.addBits(current.words[i], current.masks[i][later] & ~current.masks[i][earlier]);
+            into.addBits(
+                    current.words[i], current.masks[i][newContent] & ~current.masks[i][oldContent]);
         }
-        for (int number : current.listed(later)) {
-            if (!Ints.contains(current.listed(earlier), number)) {
+        for (int number : current.listed(newContent)) {
+            if (!Ints.contains(current.listed(oldContent), number)) {
                 into.addListed(number);
             }
         }

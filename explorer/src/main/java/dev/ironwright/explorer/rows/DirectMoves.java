@@ -10,8 +10,8 @@ public final class DirectMoves extends Moves {
     /// move is its action, and then pairs of a slot and its new id.
     private final int[] code;
 
-    private DirectMoves(long[] words, int[] code) {
-        super(words, words.length >> 1, true);
+    private DirectMoves(long[] moveData, int[] code) {
+        super(moveData, moveData.length >> 1, true);
         this.code = code;
     }
 
@@ -43,7 +43,7 @@ public final class DirectMoves extends Moves {
     /// Collects moves. It can be reused after [#build].
     public static final class Builder {
 
-        private long[] words = new long[32];
+        private long[] moveData = new long[32];
         private int[] starts = new int[16];
         private int[] code = new int[64];
         private int moves;
@@ -53,17 +53,17 @@ public final class DirectMoves extends Moves {
         public void begin(int action) {
             if (moves == starts.length) {
                 starts = Arrays.copyOf(starts, 2 * moves);
-                words = Arrays.copyOf(words, 4 * moves);
+                moveData = Arrays.copyOf(moveData, 4 * moves);
             }
-            words[2 * moves] = 0;
-            words[2 * moves + 1] = flags(false, -1, -1, -1);
+            moveData[2 * moves] = 0;
+            moveData[2 * moves + 1] = flags(false, -1, -1, -1);
             starts[moves++] = length;
             push(action);
         }
 
         /// Adds a write, which changes the fingerprint by `delta`, to the current move.
         public void write(int slot, int id, long delta) {
-            words[2 * moves - 2] += delta;
+            moveData[2 * moves - 2] += delta;
             push(slot);
             push(id);
         }
@@ -80,7 +80,7 @@ public final class DirectMoves extends Moves {
             if (offset < 0) {
                 write(slot, id, delta);
             } else {
-                words[2 * moves - 2] += delta;
+                moveData[2 * moves - 2] += delta;
                 code[offset + 1] = id;
             }
         }
@@ -112,15 +112,15 @@ public final class DirectMoves extends Moves {
 
         /// Returns the collected moves, and clears this builder.
         public DirectMoves build() {
-            var all = new int[moves + 1 + length];
+            var packedCode = new int[moves + 1 + length];
             for (int move = 0; move < moves; move++) {
-                all[move] = moves + 1 + starts[move];
+                packedCode[move] = moves + 1 + starts[move];
             }
-            all[moves] = all.length;
-            System.arraycopy(code, 0, all, moves + 1, length);
-            var built = new DirectMoves(Arrays.copyOf(words, 2 * moves), all);
+            packedCode[moves] = packedCode.length;
+            System.arraycopy(code, 0, packedCode, moves + 1, length);
+            var directMoves = new DirectMoves(Arrays.copyOf(moveData, 2 * moves), packedCode);
             clear();
-            return built;
+            return directMoves;
         }
     }
 }

@@ -62,15 +62,16 @@ public final class PacketBits {
                 words[i] = word(state, i);
             }
         } else if (!update(state, into)) {
-            var all = channels.all();
+            var allChannels = channels.all();
             into.overwrite(numbers.words());
             into.clear();
-            for (var channel : all) {
+            for (var channel : allChannels) {
                 channel.masks().addAll(state[channel.slot()], into);
             }
             if (into.listed() == 0) {
                 into.setContents(
-                        Arrays.copyOfRange(state, firstChannelSlot, firstChannelSlot + all.length));
+                        Arrays.copyOfRange(
+                                state, firstChannelSlot, firstChannelSlot + allChannels.length));
             }
         }
     }
@@ -79,28 +80,30 @@ public final class PacketBits {
     /// previously loaded state. Returns false if a full reload is needed.
     private boolean update(int[] state, PacketSet into) {
         var all = channels.all();
-        var loaded = into.contents();
-        if (loaded == null || loaded.length != all.length || into.words() != numbers.words()) {
+        var loadedContents = into.contents();
+        if (loadedContents == null
+                || loadedContents.length != all.length
+                || into.words() != numbers.words()) {
             return false;
         }
-        for (int i = 0; i < loaded.length; i++) {
+        for (int i = 0; i < loadedContents.length; i++) {
             int content = state[firstChannelSlot + i];
-            if (content != loaded[i]) {
-                if (!all[i].masks().replace(loaded[i], content, into)) {
+            if (content != loadedContents[i]) {
+                if (!all[i].masks().replace(loadedContents[i], content, into)) {
                     return false;
                 }
-                loaded[i] = content;
+                loadedContents[i] = content;
             }
         }
         return true;
     }
 
-    /// Replaces the contents of a set by the packets that only `later` has. Both states must be
+    /// Replaces the contents of a set by the packets that only `stateAfter` has. Both states must be
     /// in bit form.
-    public void loadDifference(int[] later, int[] earlier, PacketSet into) {
+    public void loadDifference(int[] stateAfter, int[] stateBefore, PacketSet into) {
         var words = into.overwrite(numbers.words());
         for (int i = 0; i < words.length; i++) {
-            words[i] = word(later, i) & ~word(earlier, i);
+            words[i] = word(stateAfter, i) & ~word(stateBefore, i);
         }
     }
 
@@ -139,15 +142,15 @@ public final class PacketBits {
 
     /// Returns the fingerprint delta of sending a bundle in a state in bit form.
     public long changeBySending(int[] state, Channel channel, int bundle) {
-        long added = 0;
+        long addedTermSum = 0;
         boolean changes = false;
         for (int number : channel.numbersOfBundle(bundle)) {
             if (!has(state, number)) {
-                added += numbers.terms(number >>> 6)[number & 63];
+                addedTermSum += numbers.terms(number >>> 6)[number & 63];
                 changes = true;
             }
         }
-        return changes ? change(state, channel, added) : 0;
+        return changes ? change(state, channel, addedTermSum) : 0;
     }
 
     /// Returns the fingerprint delta of sending the packet with this number in a state in bit form.
@@ -157,22 +160,24 @@ public final class PacketBits {
                 : change(state, numbers.channel(number), numbers.terms(number >>> 6)[number & 63]);
     }
 
-    /// Returns the fingerprint delta of adding new packets to a channel.
+    /// Returns the amount by which a state's fingerprint changes when new packets are added to
+    /// a channel.
     ///
-    /// @param added the sum of [Channel#term] over the new packets
-    private long change(int[] state, Channel channel, long added) {
+    /// @param addedTermSum the sum of the new packets' hashes, as given by [Channel#term]
+    private long change(int[] state, Channel channel, long addedTermSum) {
         long sum = 0;
         long anyPresent = 0;
         var masks = channel.everSentBits();
         for (int i = 0; i < masks.length; i += 2) {
             var terms = numbers.terms((int) masks[i]);
-            long present = word(state, (int) masks[i]) & masks[i + 1];
-            anyPresent |= present;
-            for (long bits = present; bits != 0; bits &= bits - 1) {
+            long inFlightBits = word(state, (int) masks[i]) & masks[i + 1];
+            anyPresent |= inFlightBits;
+            for (long bits = inFlightBits; bits != 0; bits &= bits - 1) {
                 sum += terms[Long.numberOfTrailingZeros(bits)];
             }
         }
-        return channel.wordOfTerms(sum + added) - (anyPresent == 0 ? 0 : channel.wordOfTerms(sum));
+        return channel.wordOfTerms(sum + addedTermSum)
+                - (anyPresent == 0 ? 0 : channel.wordOfTerms(sum));
     }
 
     /// Sends a bundle in a state in bit form. Returns true if any of its packets is new.

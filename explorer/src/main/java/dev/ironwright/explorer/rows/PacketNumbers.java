@@ -20,9 +20,9 @@ public final class PacketNumbers {
     private final int bitsPerWord;
     private final int wordsPerHost;
     private final GrowingArray<Entry> entries = new GrowingArray<>();
-    private final AtomicReferenceArray<GrowingArray<Entry>> words =
+    private final AtomicReferenceArray<GrowingArray<Entry>> entriesByWord =
             new AtomicReferenceArray<>(MAX_WORDS);
-    private final GrowingArray<Entry> listed = new GrowingArray<>();
+    private final GrowingArray<Entry> listedEntries = new GrowingArray<>();
     private final int[] lastWord;
     private final int[] hostWords;
     private final long[][] terms = new long[MAX_WORDS][];
@@ -49,21 +49,22 @@ public final class PacketNumbers {
     Entry add(Channel channel, int message, Packet<?> packet, boolean receivable) {
         assert channel.holdsLock();
         int host = channel.to();
-        boolean full = hostWords[host] == 0 || words.get(lastWord[host]).size() == bitsPerWord;
-        if (full && hostWords[host] < wordsPerHost && wordCount < MAX_WORDS) {
+        boolean needsNewWord =
+                hostWords[host] == 0 || entriesByWord.get(lastWord[host]).size() == bitsPerWord;
+        if (needsNewWord && hostWords[host] < wordsPerHost && wordCount < MAX_WORDS) {
             hostWords[host]++;
             lastWord[host] = wordCount;
             int word = wordCount;
-            words.set(word, new GrowingArray<>());
+            entriesByWord.set(word, new GrowingArray<>());
             terms[word] = new long[Long.SIZE];
             channels[word] = new Channel[Long.SIZE];
             wordCount = word + 1;
-            full = false;
+            needsNewWord = false;
         }
-        var into = full ? listed : words.get(lastWord[host]);
-        int number = (full ? BITS : Long.SIZE * lastWord[host]) + into.size();
+        var into = needsNewWord ? listedEntries : entriesByWord.get(lastWord[host]);
+        int number = (needsNewWord ? BITS : Long.SIZE * lastWord[host]) + into.size();
         var entry = new Entry(number, packet, channel.slot(), message, receivable);
-        if (!full) {
+        if (!needsNewWord) {
             terms[number >>> 6][number & 63] = channel.term(message);
             channels[number >>> 6][number & 63] = channel;
         }
@@ -75,8 +76,8 @@ public final class PacketNumbers {
     /// Returns the packet with this number.
     public Packet<?> packet(int number) {
         return (number < BITS
-                        ? words.get(number >>> 6).get(number & 63)
-                        : listed.get(number - BITS))
+                        ? entriesByWord.get(number >>> 6).get(number & 63)
+                        : listedEntries.get(number - BITS))
                 .packet;
     }
 
@@ -111,6 +112,6 @@ public final class PacketNumbers {
 
     /// Returns true if every packet so far has a bit.
     public boolean allHaveBits() {
-        return listed.size() == 0;
+        return listedEntries.size() == 0;
     }
 }

@@ -12,7 +12,7 @@ public final class PacketSet {
     private static final int[] NO_NUMBERS = {};
 
     private long[] words = NO_WORDS;
-    private int[] listed = NO_NUMBERS;
+    private int[] listedNumbers = NO_NUMBERS;
     private int listedCount;
 
     /// The content id of each channel whose packets the set holds, or null if that is unknown.
@@ -35,7 +35,7 @@ public final class PacketSet {
 
     /// Returns the number of the `i`-th packet that has no bit.
     public int listed(int i) {
-        return listed[i];
+        return listedNumbers[i];
     }
 
     /// Returns the words for the caller to overwrite, and removes all listed packets.
@@ -62,10 +62,10 @@ public final class PacketSet {
         words[word] ^= bits;
     }
 
-    /// Adds the packets that are in a channel's content `later` but not in `earlier`.
-    public void addDifference(Channel channel, int later, int earlier) {
+    /// Adds the packets that are in a channel's content `newContent` but not in `oldContent`.
+    public void addDifference(Channel channel, int newContent, int oldContent) {
         contents = null;
-        channel.masks().addDifference(later, earlier, this);
+        channel.masks().addDifference(newContent, oldContent, this);
     }
 
     public void clear() {
@@ -84,9 +84,9 @@ public final class PacketSet {
     }
 
     void addListed(int number) {
-        if (listedCount == listed.length) {
-            listed = Arrays.copyOf(listed, 2 * listedCount + 2);
+        if (listedCount == listedNumbers.length) {
+            listedNumbers = Arrays.copyOf(listedNumbers, 2 * listedCount + 2);
         }
-        listed[listedCount++] = number;
+        listedNumbers[listedCount++] = number;
     }
 }

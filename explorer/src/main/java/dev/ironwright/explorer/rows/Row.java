@@ -77,7 +77,7 @@ public final class Row {
 
     private volatile @Nullable Map<BitSet, Row> views;
     private final boolean observed;
-    private @Nullable Bundle alone;
+    private @Nullable Bundle singleRowBundle;
     private boolean reused;
 
     private Row(int id, Builder from) {
@@ -102,7 +102,7 @@ public final class Row {
         moving = findChangingTransitions();
     }
 
-    private Row(Row original, BitSet removed) {
+    private Row(Row original, BitSet removedTransitions) {
         id = original.id;
         host = original.host;
         channel = original.channel;
@@ -110,15 +110,16 @@ public final class Row {
         other = original.other;
         inbox = original.inbox;
         again = original.again;
-        int[] kept = IntStream.range(0, original.size).filter(t -> !removed.get(t)).toArray();
-        size = kept.length;
+        int[] keptTransitions =
+                IntStream.range(0, original.size).filter(t -> !removedTransitions.get(t)).toArray();
+        size = keptTransitions.length;
         code = original.code;
-        start = IntStream.of(kept).map(t -> original.start[t]).toArray();
-        delta = IntStream.of(kept).mapToLong(t -> original.delta[t]).toArray();
-        events = IntStream.of(kept).mapToObj(original::event).toArray(Event[]::new);
+        start = IntStream.of(keptTransitions).map(t -> original.start[t]).toArray();
+        delta = IntStream.of(keptTransitions).mapToLong(t -> original.delta[t]).toArray();
+        events = IntStream.of(keptTransitions).mapToObj(original::event).toArray(Event[]::new);
         skipped = original.skipped;
         cells = original.cells;
-        blocked = removed.stream().mapToObj(original::event).toList();
+        blocked = removedTransitions.stream().mapToObj(original::event).toList();
         observed = original.observed;
         moving = findChangingTransitions();
     }
@@ -144,18 +145,21 @@ public final class Row {
     }
 
     private int[] findChangingTransitions() {
-        var found = new int[size];
+        var transitionIndexes = new int[size];
         int changingCount = 0;
         for (int t = 0; t < size; t++) {
             if (writes(t) || changesMore(t)) {
-                found[changingCount++] = t;
+                transitionIndexes[changingCount++] = t;
             }
         }
-        return changingCount == size ? found : Arrays.copyOf(found, changingCount);
+        return changingCount == size
+                ? transitionIndexes
+                : Arrays.copyOf(transitionIndexes, changingCount);
     }
 
-    /// Returns true if a transition writes a host, channel, shared or environment slot. The
-    /// fingerprint delta cannot decide this, because hashes may collide.
+    /// Returns true if a transition writes a host state, a channel, the shared variables or
+    /// the environment. Testing for a changed fingerprint would not be enough, because hashes
+    /// may collide.
     private boolean writes(int transition) {
         int offset = start[transition];
         return code[offset + HOST] >= 0
@@ -177,21 +181,21 @@ public final class Row {
 
     /// Returns a bundle that contains only this row.
     public Bundle alone() {
-        var cached = alone;
+        var cached = singleRowBundle;
         if (cached == null) {
             cached = new Bundle(List.of(this));
-            alone = cached;
+            singleRowBundle = cached;
         }
         return cached;
     }
 
     /// Returns a hash of the transitions' effects.
     public long word() {
-        long word = size;
+        long rowHash = size;
         for (long change : delta) {
-            word = StableHash.sequence(word, change);
+            rowHash = StableHash.sequence(rowHash, change);
         }
-        return word;
+        return rowHash;
     }
 
     /// Returns the dense id that indexes coverage counters.
@@ -244,8 +248,8 @@ public final class Row {
             }
         }
         var reasons = ImmutableIntArray.builder(2 * skipped.length);
-        for (var cell : skipped) {
-            reasons.add(cell.key().action()).add(cell.reason());
+        for (var stepResult : skipped) {
+            reasons.add(stepResult.key().action()).add(stepResult.reason());
         }
         return new RowUse(enabled.build(), reasons.build());
     }
@@ -346,10 +350,10 @@ public final class Row {
         }
 
         /// Records a cell from which the row is built.
-        public void holds(LocalCell cell) {
-            cells.add(cell);
-            if (cell.reason() >= 0) {
-                skipped.add(cell);
+        public void holds(LocalCell stepResult) {
+            cells.add(stepResult);
+            if (stepResult.reason() >= 0) {
+                skipped.add(stepResult);
             }
         }
 

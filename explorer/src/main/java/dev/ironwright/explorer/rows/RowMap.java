@@ -41,11 +41,11 @@ public final class RowMap {
         }
 
         Matrix widened(int aBits, int bBits) {
-            var wider = new Matrix(aBits, bBits);
+            var widerMatrix = new Matrix(aBits, bBits);
             for (int i = 0; i < rows.length; i++) {
-                wider.rows[i >>> this.bBits << bBits | i & bLimit - 1] = rows[i];
+                widerMatrix.rows[i >>> this.bBits << bBits | i & bLimit - 1] = rows[i];
             }
-            return wider;
+            return widerMatrix;
         }
     }
 

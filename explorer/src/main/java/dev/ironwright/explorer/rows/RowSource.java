@@ -58,8 +58,8 @@ public final class RowSource {
     }
 
     /// Returns a copy that describes its actions and their input.
-    public RowSource reading(StepInput read) {
-        return new RowSource(this, host, sender, partner, read);
+    public RowSource reading(StepInput stepInput) {
+        return new RowSource(this, host, sender, partner, stepInput);
     }
 
     /// Returns a copy with the given acting host.
@@ -73,8 +73,8 @@ public final class RowSource {
     }
 
     /// Returns a copy with the given partner host.
-    public RowSource with(int other) {
-        return new RowSource(this, host, other, other, input);
+    public RowSource with(int partnerHost) {
+        return new RowSource(this, host, partnerHost, partnerHost, input);
     }
 
     /// Returns a source that has no row while a crash, a partition or the clock prevents the

@@ -37,11 +37,11 @@ public final class Candidates {
         batch.clear();
     }
 
-    /// Ensures capacity for `additional` entries, since [#add] does not grow the arrays.
-    void reserve(int additional) {
-        batch.reserve(additional);
-        if (batch.size() + additional > origins.length) {
-            int length = 2 * (batch.size() + additional);
+    /// Ensures capacity for `additionalCount` entries, since [#add] does not grow the arrays.
+    void reserve(int additionalCount) {
+        batch.reserve(additionalCount);
+        if (batch.size() + additionalCount > origins.length) {
+            int length = 2 * (batch.size() + additionalCount);
             bundles = Arrays.copyOf(bundles, length);
             origins = Arrays.copyOf(origins, length);
         }

@@ -35,7 +35,7 @@ final class DeliveryMasks {
 
     // The enabled deliveries of the current state, sorted by channel and message.
     private long[] order = new long[16];
-    private Bundle[] found = new Bundle[16];
+    private Bundle[] foundBundles = new Bundle[16];
     private int count;
 
     /// Up to 64 packets with the same destination.
@@ -95,17 +95,18 @@ final class DeliveryMasks {
     void add(int[] state, PacketSet inFlight, EnabledMoves into) {
         count = 0;
         for (var word : words) {
-            long present = inFlight.word(word.index) & word.receivable;
-            if (present == 0) {
+            long inFlightBits = inFlight.word(word.index) & word.receivable;
+            if (inFlightBits == 0) {
                 continue;
             }
             int hostState = state[word.host];
             int offset = STRIDE * hostState;
-            if (offset >= word.byState.length || (present & ~word.byState[offset + TRIED]) != 0) {
-                learn(word, hostState, present);
+            if (offset >= word.byState.length
+                    || (inFlightBits & ~word.byState[offset + TRIED]) != 0) {
+                learn(word, hostState, inFlightBits);
             }
             var masks = word.byState;
-            long carry = present;
+            long carry = inFlightBits;
             for (int i = COUNTERS; i < STRIDE; i++) {
                 long before = masks[offset + i];
                 masks[offset + i] = before ^ carry;
@@ -114,45 +115,48 @@ final class DeliveryMasks {
             if (carry != 0) {
                 countVisits(word, hostState, carry, 1L << STRIDE - COUNTERS);
             }
-            for (long bits = present & masks[offset + ENABLED]; bits != 0; bits &= bits - 1) {
+            for (long bits = inFlightBits & masks[offset + ENABLED]; bits != 0; bits &= bits - 1) {
                 int bit = Long.numberOfTrailingZeros(bits);
                 insert(word.packets[bit], word.rows.bundle(entry(word, hostState, bit)));
             }
         }
         for (int i = 0; i < count; i++) {
-            into.add(found[i]);
+            into.add(foundBundles[i]);
         }
     }
 
     private void insert(long packet, Bundle bundle) {
         if (count == order.length) {
             order = Arrays.copyOf(order, 2 * count);
-            found = Arrays.copyOf(found, 2 * count);
+            foundBundles = Arrays.copyOf(foundBundles, 2 * count);
         }
         int offset = count++;
         for (; offset > 0 && order[offset - 1] > packet; offset--) {
             order[offset] = order[offset - 1];
-            found[offset] = found[offset - 1];
+            foundBundles[offset] = foundBundles[offset - 1];
         }
         order[offset] = packet;
-        found[offset] = bundle;
+        foundBundles[offset] = bundle;
     }
 
-    private void learn(Word word, int hostState, long present) {
+    private void learn(Word word, int hostState, long inFlightBits) {
         int offset = STRIDE * hostState;
         if (offset >= word.byState.length) {
             word.byState =
                     Arrays.copyOf(word.byState, Math.max(2 * word.byState.length, offset + STRIDE));
         }
-        for (long bits = present & ~word.byState[offset + TRIED]; bits != 0; bits &= bits - 1) {
+        for (long bits = inFlightBits & ~word.byState[offset + TRIED];
+                bits != 0;
+                bits &= bits - 1) {
             if (entry(word, hostState, Long.numberOfTrailingZeros(bits)) > 0) {
                 word.byState[offset + ENABLED] |= Long.lowestOneBit(bits);
             }
         }
-        word.byState[offset + TRIED] |= present;
+        word.byState[offset + TRIED] |= inFlightBits;
     }
 
-    /// Returns the [RowCache] entry for the delivery of a packet.
+    /// Returns the cache entry for delivering a packet to a host in the given state, creating
+    /// the entry if necessary. The packet is identified by its bit in `word`.
     private int entry(Word word, int hostState, int bit) {
         int entry = word.rows.get(hostState, bit);
         return entry == RowCache.ABSENT ? newEntry(word, hostState, bit) : entry;
@@ -167,11 +171,11 @@ final class DeliveryMasks {
         return word.rows.put(hostState, bit, row);
     }
 
-    private void countVisits(Word word, int hostState, long packets, long times) {
+    private void countVisits(Word word, int hostState, long packets, long visitCount) {
         for (long bits = packets; bits != 0; bits &= bits - 1) {
             rowCounts.visit(
                     word.rows.rowId(entry(word, hostState, Long.numberOfTrailingZeros(bits))),
-                    times);
+                    visitCount);
         }
     }
 

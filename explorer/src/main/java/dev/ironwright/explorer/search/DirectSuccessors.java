@@ -103,8 +103,8 @@ final class DirectSuccessors implements SuccessorFinder {
         }
     }
 
-    /// Evaluates the state's actions through the transition tables, which throw a precise
-    /// error for an invalid outcome.
+    /// Evaluates the state's actions again through the transition tables. Unlike the fast
+    /// path, the tables throw a detailed error if an action's result is invalid.
     private void evaluateInTables(int[] state) {
         var _ = tables.rowsOf(values.interned(state), new Row[tables.rowsAtMost()]);
     }
@@ -112,18 +112,18 @@ final class DirectSuccessors implements SuccessorFinder {
     @Override
     public StateSink sink(Frontier.Writer writer) {
         var slots = values.slots();
-        var packed = new int[Math.max(tables.width(), tables.packetBits().width())];
-        var attached = new Object[slots.length];
+        var packedState = new int[Math.max(tables.width(), tables.packetBits().width())];
+        var attachedValues = new Object[slots.length];
         return new StateSink() {
             @Override
             public long add(long fingerprint, long sleepSet, int[] state, int slotsInUse) {
-                System.arraycopy(state, 0, packed, 0, slotsInUse);
+                System.arraycopy(state, 0, packedState, 0, slotsInUse);
                 for (int i = 0; i < slots.length; i++) {
-                    attached[i] = values.value(slots[i], state[slots[i]]);
-                    packed[slots[i]] = 0;
+                    attachedValues[i] = values.value(slots[i], state[slots[i]]);
+                    packedState[slots[i]] = 0;
                 }
-                long number = writer.add(fingerprint, sleepSet, packed, slotsInUse);
-                writer.attach(slots, attached);
+                long number = writer.add(fingerprint, sleepSet, packedState, slotsInUse);
+                writer.attach(slots, attachedValues);
                 return number;
             }
 

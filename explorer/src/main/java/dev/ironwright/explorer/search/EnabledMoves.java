@@ -8,7 +8,7 @@ import java.util.Arrays;
 /// [Tables#rowsOf].
 final class EnabledMoves {
 
-    private Moves[] found = new Moves[16];
+    private Moves[] moveGroups = new Moves[16];
     private int count;
     private int transitions;
 
@@ -19,10 +19,10 @@ final class EnabledMoves {
 
     /// Appends transitions, of which there must be at least one.
     void add(Moves moves) {
-        if (count == found.length) {
-            found = Arrays.copyOf(found, 2 * count);
+        if (count == moveGroups.length) {
+            moveGroups = Arrays.copyOf(moveGroups, 2 * count);
         }
-        found[count++] = moves;
+        moveGroups[count++] = moves;
         transitions += moves.size();
     }
 
@@ -31,7 +31,7 @@ final class EnabledMoves {
     }
 
     Moves get(int i) {
-        return found[i];
+        return moveGroups[i];
     }
 
     /// Returns the total number of transitions.
@@ -42,7 +42,7 @@ final class EnabledMoves {
     /// Returns true if some transition is not a fault.
     boolean progresses() {
         for (int i = 0; i < count; i++) {
-            if (found[i].progresses()) {
+            if (moveGroups[i].progresses()) {
                 return true;
             }
         }

@@ -69,11 +69,11 @@ public final class Findings {
     /// Records a violation. A keep-going search also checks the other claims here.
     ///
     /// @param first the claim that the monitor reported
-    public void broken(int first, Monitor monitor, Arrival at, long state, int ordinal) {
+    public void broken(int first, Monitor monitor, Arrival arrival, long state, int ordinal) {
         broken(new Violation(first, state, ordinal));
         if (keepsGoing) {
             monitor.invariants()
-                    .filter(claim -> isUnreported(claim) && monitor.breaks(claim, at))
+                    .filter(claim -> isUnreported(claim) && monitor.breaks(claim, arrival))
                     .forEach(claim -> broken(new Violation(claim, state, ordinal)));
         }
     }
@@ -82,19 +82,23 @@ public final class Findings {
         return !violations.containsKey(claim);
     }
 
-    private synchronized void broken(Violation found) {
+    private synchronized void broken(Violation violation) {
         boolean shouldRecord =
                 violations.isEmpty()
                         || (keepsGoing
-                                ? isUnreported(found.claim)
-                                : found.claim < violations.firstKey());
+                                ? isUnreported(violation.claim)
+                                : violation.claim < violations.firstKey());
         if (shouldRecord) {
             if (!keepsGoing) {
                 violations.clear();
             }
             long stableState =
-                    found.state < 0 ? found.state : stableNumber.applyAsLong(found.state);
-            violations.put(found.claim, new Violation(found.claim, stableState, found.ordinal));
+                    violation.state < 0
+                            ? violation.state
+                            : stableNumber.applyAsLong(violation.state);
+            violations.put(
+                    violation.claim,
+                    new Violation(violation.claim, stableState, violation.ordinal));
         }
     }
 
@@ -107,40 +111,46 @@ public final class Findings {
 
     /// Records the first model error. A hanging step overrides it, because the tables then stay
     /// locked.
-    public synchronized void failed(Failure found) {
-        if (failure.isEmpty() || found.mistake.kind() == Mistake.Kind.STEP_HANGS) {
+    public synchronized void failed(Failure newFailure) {
+        if (failure.isEmpty() || newFailure.mistake.kind() == Mistake.Kind.STEP_HANGS) {
             long stableState =
-                    found.state < 0 ? found.state : stableNumber.applyAsLong(found.state);
-            failure = Optional.of(new Failure(found.mistake, stableState, found.ordinal));
+                    newFailure.state < 0
+                            ? newFailure.state
+                            : stableNumber.applyAsLong(newFailure.state);
+            failure = Optional.of(new Failure(newFailure.mistake, stableState, newFailure.ordinal));
         }
     }
 
     /// Records an exception that ended a search, if the model caused it, and otherwise rethrows it.
     public void failed(Tables tables, Throwable thrown) {
-        var mistake =
+        var modelError =
                 thrown instanceof MistakeException e
                         ? Optional.of(e.mistake())
                         : tables.stray(thrown);
-        if (mistake.isEmpty()) {
+        if (modelError.isEmpty()) {
             Throwables.throwIfUnchecked(thrown);
         }
-        failed(new Failure(mistake.orElseThrow(), -1, -1));
+        failed(new Failure(modelError.orElseThrow(), -1, -1));
     }
 
     /// Encodes the findings for a checkpoint, excluding model errors.
     public synchronized ImmutableLongArray saved() {
         var saved = ImmutableLongArray.builder();
         saved.add(reachedGoals);
-        var all = List.copyOf(violations.values());
-        add(all.isEmpty() ? new Violation((int) NONE, NONE, (int) NONE) : all.getFirst(), saved);
+        var allViolations = List.copyOf(violations.values());
+        add(
+                allViolations.isEmpty()
+                        ? new Violation((int) NONE, NONE, (int) NONE)
+                        : allViolations.getFirst(),
+                saved);
         saved.add(deadlock.orElse(NONE));
         saved.addAll(goalStates);
-        all.stream().skip(1).forEach(each -> add(each, saved));
+        allViolations.stream().skip(1).forEach(each -> add(each, saved));
         return saved.build();
     }
 
-    private static void add(Violation each, ImmutableLongArray.Builder into) {
-        into.add(each.claim).add(each.state).add(each.ordinal);
+    private static void add(Violation violation, ImmutableLongArray.Builder into) {
+        into.add(violation.claim).add(violation.state).add(violation.ordinal);
     }
 
     /// Restores the findings that [#saved] encoded.
@@ -149,8 +159,8 @@ public final class Findings {
         if (saved.get(1) != NONE) {
             restoreViolation(saved, 1);
         }
-        for (int at = GOALS_OFFSET + goalStates.length; at < saved.length(); at += 3) {
-            restoreViolation(saved, at);
+        for (int offset = GOALS_OFFSET + goalStates.length; offset < saved.length(); offset += 3) {
+            restoreViolation(saved, offset);
         }
         deadlock = Optional.of(saved.get(4)).filter(state -> state != NONE);
         for (int goal = 0; goal < goalStates.length; goal++) {
@@ -158,28 +168,29 @@ public final class Findings {
         }
     }
 
-    private void restoreViolation(ImmutableLongArray saved, int at) {
-        int claim = (int) saved.get(at);
-        violations.put(claim, new Violation(claim, saved.get(at + 1), (int) saved.get(at + 2)));
+    private void restoreViolation(ImmutableLongArray saved, int offset) {
+        int claim = (int) saved.get(offset);
+        violations.put(
+                claim, new Violation(claim, saved.get(offset + 1), (int) saved.get(offset + 2)));
     }
 
     /// Records the first state that satisfies each goal in the bit set.
-    public void goals(long satisfied, long state) {
-        if ((satisfied & ~reachedGoals) != 0) {
-            recordNewGoals(satisfied, state);
+    public void goals(long satisfiedGoals, long state) {
+        if ((satisfiedGoals & ~reachedGoals) != 0) {
+            recordNewGoals(satisfiedGoals, state);
         }
     }
 
-    private synchronized void recordNewGoals(long satisfied, long state) {
+    private synchronized void recordNewGoals(long satisfiedGoals, long state) {
         for (int goal = 0; goal < goalStates.length; goal++) {
-            if ((satisfied & ~reachedGoals & 1L << goal) != 0) {
+            if ((satisfiedGoals & ~reachedGoals & 1L << goal) != 0) {
                 goalStates[goal] = stableNumber.applyAsLong(state);
                 reachedGoals |= 1L << goal;
             }
         }
     }
 
-    public boolean met(int goal) {
+    public boolean isGoalReached(int goal) {
         return (reachedGoals & 1L << goal) != 0;
     }
 

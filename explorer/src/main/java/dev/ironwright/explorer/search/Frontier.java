@@ -54,7 +54,7 @@ public final class Frontier {
     }
 
     /// Returns true if some chunk has been taken.
-    public boolean begun() {
+    public boolean hasStarted() {
         return next.get() > start;
     }
 
@@ -64,7 +64,7 @@ public final class Frontier {
     }
 
     /// Returns the frontier of the next level.
-    public Frontier following() {
+    public Frontier nextLevel() {
         return new Frontier(log, end, log.chunks());
     }
 

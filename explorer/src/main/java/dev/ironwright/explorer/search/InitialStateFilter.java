@@ -57,15 +57,15 @@ public record InitialStateFilter(
     public static MistakeException none(Tables tables, Monitor monitor) {
         var initial = tables.initial();
         var claims = tables.instance().model().claims();
-        var all =
+        var constraints =
                 monitor.constraints().stream()
                         .filter(constraint ->
                                 initial.stream()
                                         .anyMatch(s -> monitor.breaks(constraint, Arrival.at(s))))
                         .map(claims::get)
                         .toList();
-        var names = all.stream().map(each -> each.name()).collect(Collectors.joining(", "));
-        var site = Mistake.Site.of(all.getFirst().record(), "holds");
+        var names = constraints.stream().map(each -> each.name()).collect(Collectors.joining(", "));
+        var site = Mistake.Site.of(constraints.getFirst().record(), "holds");
         return new Mistake(
                         Mistake.Kind.NO_INITIAL_STATE,
                         site,

@@ -14,13 +14,13 @@ public final class MemoryLimit {
     /// Below this the machine's memory is not queried.
     private static final long QUERY_THRESHOLD = 512L << 20;
 
-    private final OptionalLong configured;
+    private final OptionalLong configuredLimit;
     private volatile long limit;
 
-    /// @param configured the limit for the whole process in bytes; if empty, 75% of physical memory
-    public MemoryLimit(OptionalLong configured) {
-        this.configured = configured;
-        limit = configured.isPresent() ? configured.getAsLong() - JVM_OVERHEAD : 0;
+    /// @param configuredLimit the limit for the whole process in bytes; if empty, 75% of physical memory
+    public MemoryLimit(OptionalLong configuredLimit) {
+        this.configuredLimit = configuredLimit;
+        limit = configuredLimit.isPresent() ? configuredLimit.getAsLong() - JVM_OVERHEAD : 0;
     }
 
     /// Returns true if the limit is exceeded.
@@ -28,7 +28,7 @@ public final class MemoryLimit {
     /// @param offHeapBytes the off-heap memory in use, in bytes
     public boolean exceeded(long offHeapBytes) {
         long heap = heap();
-        if (configured.isEmpty()
+        if (configuredLimit.isEmpty()
                 && offHeapBytes + heap < QUERY_THRESHOLD
                 && heap < Runtime.getRuntime().maxMemory() / 2) {
             return false;
@@ -40,8 +40,9 @@ public final class MemoryLimit {
         return offHeapBytes + heap > limit() || heap > Runtime.getRuntime().maxMemory() / 20 * 19;
     }
 
-    /// Returns true if the limit is still exceeded after a garbage collection. A margin
-    /// prevents repeated collections that each free only a little.
+    /// Returns true if memory use exceeds the limit even after a garbage collection. Use just
+    /// below the limit after the collection also counts, to prevent repeated collections that
+    /// each free little.
     @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly")
     private synchronized boolean isOverLimitAfterGc(long offHeapBytes) {
         if (!isOverLimit(offHeapBytes, heap())) {

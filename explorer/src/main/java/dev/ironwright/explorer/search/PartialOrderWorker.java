@@ -35,9 +35,11 @@ public final class PartialOrderWorker extends Worker {
 
     @Override
     public PackedLayout expand(
-            Supplier<@Nullable Chunk> level, Frontier.Writer writer, BooleanSupplier proceed) {
+            Supplier<@Nullable Chunk> level,
+            Frontier.Writer writer,
+            BooleanSupplier shouldContinue) {
         selector.refresh();
-        return super.expand(level, writer, proceed);
+        return super.expand(level, writer, shouldContinue);
     }
 
     @Override

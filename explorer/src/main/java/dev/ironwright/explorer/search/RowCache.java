@@ -24,10 +24,10 @@ final class RowCache {
     private static final int MAX_WORDS = 1 << 21;
     private static final int[] NONE = {};
 
-    private int[][] dense = {};
+    private int[][] denseTable = {};
 
     /// An open-addressing table of two ids followed by their entry.
-    private long[] hashed = new long[2];
+    private long[] hashTable = new long[2];
 
     private int hashedCount;
 
@@ -41,10 +41,10 @@ final class RowCache {
     /// Returns [#ABSENT], a positive entry for an enabled row, or a negative one for a disabled row.
     int get(int a, int b) {
         if (b < DENSE) {
-            var entries = a < dense.length ? dense[a] : NONE;
+            var entries = a < denseTable.length ? denseTable[a] : NONE;
             return b < entries.length ? entries[b] : ABSENT;
         }
-        return (a | b) >>> ID_BITS == 0 ? (int) hashed[indexOf(a << ID_BITS | b)] : ABSENT;
+        return (a | b) >>> ID_BITS == 0 ? (int) hashTable[indexOf(a << ID_BITS | b)] : ABSENT;
     }
 
     /// Returns the id of an entry's row.
@@ -68,11 +68,11 @@ final class RowCache {
         if (b < DENSE && a < MAX_WORDS / 4) {
             denseEntries(a, b)[b] = entry;
         } else if (b >= DENSE && (a | b) >>> ID_BITS == 0) {
-            if (2 * ++hashedCount >= hashed.length) {
+            if (2 * ++hashedCount >= hashTable.length) {
                 rehash();
             }
             int key = a << ID_BITS | b;
-            hashed[indexOf(key)] = (long) key << Integer.SIZE | Integer.toUnsignedLong(entry);
+            hashTable[indexOf(key)] = (long) key << Integer.SIZE | Integer.toUnsignedLong(entry);
         }
         return entry;
     }
@@ -92,23 +92,23 @@ final class RowCache {
     }
 
     private int[] denseEntries(int a, int b) {
-        int oldLength = dense.length;
+        int oldLength = denseTable.length;
         if (a >= oldLength) {
-            dense = Arrays.copyOf(dense, Math.max(2 * oldLength, a + 1));
-            Arrays.fill(dense, oldLength, dense.length, NONE);
-            words += dense.length - oldLength;
+            denseTable = Arrays.copyOf(denseTable, Math.max(2 * oldLength, a + 1));
+            Arrays.fill(denseTable, oldLength, denseTable.length, NONE);
+            words += denseTable.length - oldLength;
         }
-        if (b >= dense[a].length) {
+        if (b >= denseTable[a].length) {
             int length = (b | 3) + 1;
-            words += length - dense[a].length;
-            dense[a] = Arrays.copyOf(dense[a], length);
+            words += length - denseTable[a].length;
+            denseTable[a] = Arrays.copyOf(denseTable[a], length);
         }
-        return dense[a];
+        return denseTable[a];
     }
 
     /// Returns the hash-table index of a key, or the free index at which to insert it.
     private int indexOf(int key) {
-        var table = hashed;
+        var table = hashTable;
         int mask = table.length - 1;
         int index = (int) (key * 0x9E3779B97F4A7C15L >>> 40) & mask;
         while (table[index] != 0 && (int) (table[index] >>> Integer.SIZE) != key) {
@@ -118,19 +118,19 @@ final class RowCache {
     }
 
     private void rehash() {
-        var old = hashed;
-        hashed = new long[2 * old.length];
-        words += 2 * old.length;
-        for (long each : old) {
-            if (each != 0) {
-                hashed[indexOf((int) (each >>> Integer.SIZE))] = each;
+        var oldTable = hashTable;
+        hashTable = new long[2 * oldTable.length];
+        words += 2 * oldTable.length;
+        for (long storedEntry : oldTable) {
+            if (storedEntry != 0) {
+                hashTable[indexOf((int) (storedEntry >>> Integer.SIZE))] = storedEntry;
             }
         }
     }
 
     void clear() {
-        dense = new int[0][];
-        hashed = new long[2];
+        denseTable = new int[0][];
+        hashTable = new long[2];
         hashedCount = 0;
         bundles = new Bundle[4];
         rowIds = new int[4];

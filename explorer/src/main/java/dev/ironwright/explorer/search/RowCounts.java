@@ -44,11 +44,11 @@ public final class RowCounts {
         visit(id, 1);
     }
 
-    void visit(int id, long times) {
+    void visit(int id, long visitCount) {
         if (id >= visits.length) {
             visits = Arrays.copyOf(visits, Math.max(2 * visits.length, id + 1));
         }
-        visits[id] += times;
+        visits[id] += visitCount;
     }
 
     /// Registers rows that share one visit counter.

@@ -68,10 +68,10 @@ final class RowIndex {
 
         int key(Chunk chunk, int index) {
             int key = (int) Long.compress(chunk.word(index, word), mask);
-            for (var each : others) {
+            for (var keyWord : others) {
                 key |=
-                        (int) Long.compress(chunk.word(index, each.wordIndex), each.mask)
-                                << each.shift;
+                        (int) Long.compress(chunk.word(index, keyWord.wordIndex), keyWord.mask)
+                                << keyWord.shift;
             }
             return key;
         }
@@ -96,16 +96,17 @@ final class RowIndex {
         this.deliveries = deliveries;
         this.forBits = forBits;
         maxKeyBits = tables.optimizations().isEager() ? MIN_KEY_BITS : MAX_KEY_BITS;
-        var wide = Stream.of(sources).filter(this::isWide).toList();
+        var wideSources = Stream.of(sources).filter(this::isWide).toList();
         usesMasks =
                 deliveries != null
-                        && wide.stream().anyMatch(it -> it.delivery() != null || it.readsInbox());
+                        && wideSources.stream()
+                                .anyMatch(it -> it.delivery() != null || it.readsInbox());
         parts = parts(sources);
     }
 
     /// Returns true if this index is valid for the layout and the representation of packets.
-    boolean supports(PackedLayout other, @Nullable DeliveryMasks masks) {
-        return layout.alike(other) && Objects.equals(masks, deliveries);
+    boolean supports(PackedLayout otherLayout, @Nullable DeliveryMasks masks) {
+        return layout.hasSameWidths(otherLayout) && Objects.equals(masks, deliveries);
     }
 
     /// Must be called before each chunk, whose states may have new packets.
@@ -122,36 +123,37 @@ final class RowIndex {
         return !needsIds;
     }
 
-    /// Groups consecutive row sources into parts whose combined key fits the maximum width. If
-    /// packet masks are used, all deliveries form one part, represented by their first source.
+    /// Splits the transition lookups into groups that each share one cache. Consecutive
+    /// lookups are grouped while the state bits that they read fit in `maxKeyBits`. If packet
+    /// bit masks are used, all packet deliveries form a single group.
     private Part[] parts(RowLookup[] sources) {
-        var all = new ArrayList<Part>();
+        var partList = new ArrayList<Part>();
         var group = new ArrayList<RowLookup>();
         var keySlots = new BitSet();
         boolean afterDelivery = false;
         for (var source : sources) {
             var delivery = usesMasks ? source.delivery() : null;
-            boolean wide = delivery != null || isWide(source);
-            if (wide || bits(keySlots) + additionalBits(source, keySlots) > maxKeyBits) {
-                addPart(group, keySlots, all);
+            boolean needsOwnPart = delivery != null || isWide(source);
+            if (needsOwnPart || bits(keySlots) + additionalBits(source, keySlots) > maxKeyBits) {
+                addPart(group, keySlots, partList);
             }
             if (delivery != null) {
                 Objects.requireNonNull(deliveries).register(delivery);
             }
-            if (!wide) {
+            if (!needsOwnPart) {
                 group.add(source);
                 slots(source).forEach(keySlots::set);
             } else if (delivery == null || !afterDelivery) {
-                all.add(new Part(List.of(source), List.of(), -1));
+                partList.add(new Part(List.of(source), List.of(), -1));
             }
             afterDelivery = delivery != null;
         }
-        addPart(group, keySlots, all);
-        return all.toArray(Part[]::new);
+        addPart(group, keySlots, partList);
+        return partList.toArray(Part[]::new);
     }
 
-    /// Adds a part for the collected sources, if there are any, and then clears `sources` and
-    /// `keySlots` for the next part.
+    /// Finishes the current group of transition lookups: adds it to `into` unless it is empty,
+    /// and clears `sources` and `keySlots` for the next group.
     private void addPart(List<RowLookup> sources, BitSet keySlots, List<Part> into) {
         if (!sources.isEmpty()) {
             into.add(new Part(sources, words(keySlots), bits(keySlots)));
@@ -169,7 +171,10 @@ final class RowIndex {
         return keySlots.stream().map(layout::bits).sum();
     }
 
-    /// Returns the number of key bits that a source needs in addition to the given slots.
+    /// Returns how many bits the cache key would grow by if it also covered the state-vector
+    /// entries that `source` reads.
+    ///
+    /// @param keySlots the entries that the key already covers
     private int additionalBits(RowLookup source, BitSet keySlots) {
         return slots(source).filter(slot -> !keySlots.get(slot)).map(layout::bits).sum();
     }
@@ -187,9 +192,9 @@ final class RowIndex {
                         slot -> masks.merge(layout.word(slot), layout.mask(slot), (a, b) -> a | b));
         var words = new ArrayList<Word>();
         int shift = 0;
-        for (var each : masks.entrySet()) {
-            words.add(new Word(each.getKey(), each.getValue(), shift));
-            shift += Long.bitCount(each.getValue());
+        for (var entry : masks.entrySet()) {
+            words.add(new Word(entry.getKey(), entry.getValue(), shift));
+            shift += Long.bitCount(entry.getValue());
         }
         return words;
     }
@@ -230,11 +235,11 @@ final class RowIndex {
     }
 
     private Counted newBundle(Part part, int key, int[] state) {
-        var all = new ArrayList<Row>();
+        var nonEmptyRows = new ArrayList<Row>();
         for (var source : part.sources) {
-            source.collect(state, all);
+            source.collect(state, nonEmptyRows);
         }
-        var bundle = rowCounts.newBundle(all);
+        var bundle = rowCounts.newBundle(nonEmptyRows);
         part.bundles[key] = bundle;
         return bundle;
     }

@@ -58,27 +58,28 @@ final class RowInputs {
                 .allMatch(inputs::matches);
     }
 
-    private boolean matches(LocalCell cell) {
-        var key = cell.key();
+    private boolean matches(LocalCell stepResult) {
+        var key = stepResult.key();
         if (state[key.host() < 0 ? tables.sharedSlot() : key.host()] != key.state()) {
             return false;
         }
-        return switch (cell.action().action()) {
+        return switch (stepResult.action().action()) {
             case HostAction<?> _, SharedAction<?> _ -> true;
             case HostSharedAction<?, ?> _ -> state[tables.sharedSlot()] == (int) key.read();
             case PairAction<?, ?> _ ->
                     state[(int) (key.read() >> Integer.SIZE)] == (int) key.read();
-            case Receive<?, ?> _ -> inFlight.contains(cell.read());
-            case ReadInbox<?, ?> _ -> inFlight.containsAll(((Inbox<?>) cell.read()).packets());
-            case ReadHosts<?, ?> _ -> matchesHosts((Hosts<?>) cell.read());
+            case Receive<?, ?> _ -> inFlight.contains(stepResult.read());
+            case ReadInbox<?, ?> _ ->
+                    inFlight.containsAll(((Inbox<?>) stepResult.read()).packets());
+            case ReadHosts<?, ?> _ -> matchesHosts((Hosts<?>) stepResult.read());
         };
     }
 
     @SuppressWarnings("ReferenceEquality") // The values are interned.
     private boolean matchesHosts(Hosts<?> hosts) {
-        for (var at : hosts.all()) {
-            int host = tables.instance().indexOf(at.id());
-            if (at.state() != tables.state(host, state[host])) {
+        for (var hostState : hosts.all()) {
+            int host = tables.instance().indexOf(hostState.id());
+            if (hostState.state() != tables.state(host, state[host])) {
                 return false;
             }
         }

@@ -119,9 +119,10 @@ final class RowLookup {
         }
     }
 
-    /// Handles a cache miss by looking up the row in the tables. The row is cached only if it
-    /// has been reused, because the tables may evict other rows. Inbox rows that are keyed by
-    /// a packet mask are always cached, because there are few of them.
+    /// Handles a miss in this worker's cache by fetching the transitions from the shared
+    /// tables. The result is cached only if it has been used before, because the shared tables
+    /// may evict results that were used once. Results keyed by a packet bit mask are always
+    /// cached, because there are few of them.
     @SuppressWarnings("ReferenceEquality")
     private void addUncached(RowCache cache, int[] state, int key, EnabledMoves into) {
         var row =

@@ -16,8 +16,8 @@ public record SearchContext(
         Tables tables, Monitor monitor, Plan plan, Control control, Progress.Listener listener) {
 
     /// Returns the context for another search of the same model.
-    public SearchContext withPlan(Plan other) {
-        return new SearchContext(tables, monitor, other, control, listener);
+    public SearchContext withPlan(Plan newPlan) {
+        return new SearchContext(tables, monitor, newPlan, control, listener);
     }
 
     /// Returns an empty collector for the findings of a search.

@@ -24,7 +24,7 @@ final class TableSuccessors implements SuccessorFinder {
     private @Nullable RowIndex index;
     private final DeliveryMasks deliveries;
     private final PacketSet inFlight = new PacketSet();
-    private boolean indexed;
+    private boolean usesRowIndex;
 
     /// Whether chunks may contain states in bit form.
     private boolean mayHaveBits;
@@ -57,23 +57,28 @@ final class TableSuccessors implements SuccessorFinder {
 
     @Override
     public void begin(Chunk chunk) {
-        var all = lookups();
+        var rowLookups = lookups();
         var masks = hasPacketBits() ? deliveries : null;
-        var reusable = index != null && index.supports(chunk.layout(), masks) ? index : null;
-        indexed =
+        var reusableIndex = index != null && index.supports(chunk.layout(), masks) ? index : null;
+        usesRowIndex =
                 chunk.values() == null
-                        && (reusable != null
+                        && (reusableIndex != null
                                 || mayHaveBits
                                 || chunk.size()
                                         >= tables.optimizations().threshold(MIN_INDEXED_CHUNK, 1));
-        if (indexed) {
+        if (usesRowIndex) {
             index =
-                    reusable != null
-                            ? reusable
+                    reusableIndex != null
+                            ? reusableIndex
                             : new RowIndex(
-                                    tables, all, chunk.layout(), rowCounts, masks, mayHaveBits);
+                                    tables,
+                                    rowLookups,
+                                    chunk.layout(),
+                                    rowCounts,
+                                    masks,
+                                    mayHaveBits);
         }
-        asBits = indexed && Objects.requireNonNull(index).refresh();
+        asBits = usesRowIndex && Objects.requireNonNull(index).refresh();
     }
 
     /// Expands states in bit form from now on, while that is possible.
@@ -100,17 +105,18 @@ final class TableSuccessors implements SuccessorFinder {
             tables.packetBits().load(state, inFlight);
             tables.packetBits().toBits(state, inFlight);
         }
-        if (indexed) {
+        if (usesRowIndex) {
             Objects.requireNonNull(index).find(chunk, stateIndex, state, into);
             if (asBits && !tables.packetNumbers().allHaveBits()) {
                 tables.toIds(state); // A transition may send a packet that has no bit.
             }
             return true;
         }
-        var stored = chunk.values();
-        for (int i = 0; stored != null && i < stored.slots(); i++) {
-            state[stored.slot(i)] =
-                    DirectValues.intern(tables, stored.slot(i), stored.value(stateIndex, i));
+        var storedValues = chunk.values();
+        for (int i = 0; storedValues != null && i < storedValues.slots(); i++) {
+            state[storedValues.slot(i)] =
+                    DirectValues.intern(
+                            tables, storedValues.slot(i), storedValues.value(stateIndex, i));
         }
         find(state, into);
         return true;

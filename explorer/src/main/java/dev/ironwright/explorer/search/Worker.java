@@ -113,8 +113,8 @@ public class Worker {
         tableSuccessors.allowBits();
     }
 
-    /// Returns the number of state-vector slots in use, whether packets are stored as channel
-    /// ids or as bits.
+    /// Returns the number of state-vector entries in use. If the network may be encoded either
+    /// as channel ids or as packet bits, returns the larger of the two lengths.
     private int slots() {
         return mayHaveBits ? Math.max(tables.slots(), bits.slots()) : tables.slots();
     }
@@ -139,12 +139,14 @@ public class Worker {
     /// @param level supplies the chunks, then null
     /// @return a layout for the next level
     public PackedLayout expand(
-            Supplier<@Nullable Chunk> level, Frontier.Writer writer, BooleanSupplier proceed) {
+            Supplier<@Nullable Chunk> level,
+            Frontier.Writer writer,
+            BooleanSupplier shouldContinue) {
         sink = successors.sink(writer);
         for (var chunk = level.get(); chunk != null; chunk = level.get()) {
             expand(chunk);
             writer.recycle(chunk);
-            if (!proceed.getAsBoolean()) {
+            if (!shouldContinue.getAsBoolean()) {
                 break;
             }
         }
@@ -208,7 +210,8 @@ public class Worker {
         generated.setPlain(generated.getPlain() + enabled.transitions());
     }
 
-    /// Returns true if the cached rows of the most recently expanded state belong to that state.
+    /// Returns true if the cached transitions used for the last expanded state were computed
+    /// from that state's values.
     private boolean lastRowsMatch() {
         return RowInputs.match(tables, parents[parentCount - 1], enabled);
     }
@@ -248,8 +251,8 @@ public class Worker {
     /// Called before the successors of a state are generated.
     protected void beforeExpansion(int[] state) {}
 
-    /// Adds the successor fingerprints of a group of moves to the batch of candidates,
-    /// skipping moves in the sleep set and moves that change nothing.
+    /// Adds the fingerprint of each move's successor to the batch of candidate states. Skips
+    /// moves that are in the sleep set or leave the state unchanged.
     private void collect(
             int parent, Moves rows, int ordinal, long fingerprint, long sleepingHosts) {
         int moves = rows.moves();
@@ -320,14 +323,15 @@ public class Worker {
     private void checkMove(
             int parent, int context, boolean stutteringAllowed, Moves moves, int move, int first) {
         tables.apply(parents[parent], moves, move, next);
-        boolean passed = checkStep(parent, first + moves.ordinalAt(move), stutteringAllowed);
-        if (passed && context != Monitor.NONE && moves.event(move) >= 0) {
+        boolean stepClaimsHold =
+                checkStep(parent, first + moves.ordinalAt(move), stutteringAllowed);
+        if (stepClaimsHold && context != Monitor.NONE && moves.event(move) >= 0) {
             monitor.right(context, moves.event(move));
         }
     }
 
-    /// Checks the step claims on the transition to [#next]. Returns false if it violates a
-    /// claim or the evaluation fails.
+    /// Checks the step claims on the transition to the successor state [#next]. Returns false
+    /// if the transition violates a claim or a claim throws.
     private boolean checkStep(int parent, int ordinal, boolean stutteringAllowed) {
         try {
             int claim =
@@ -346,7 +350,8 @@ public class Worker {
         findings.failed(new Findings.Failure(thrown.mistake(), numbers[parent], ordinal));
     }
 
-    /// Adds the batch of candidates to the visited set, and stores and checks the new ones.
+    /// Adds the batch of successor states to the visited set, and stores and checks those that
+    /// are new.
     private void flush() {
         var batch = candidates.batch();
         try {
@@ -385,8 +390,8 @@ public class Worker {
         checkInvariants(store(candidate));
     }
 
-    /// Checks claims in a state that a constraint prunes. It is neither stored nor counted as
-    /// distinct.
+    /// Checks the claims in a state that violates a state constraint. Such a state is neither
+    /// stored nor counted as distinct.
     private void checkPrunedState(int candidate) {
         countPruned(candidate);
         int claim = monitor.violation(next);

@@ -24,7 +24,7 @@ public final class WorkerPool implements AutoCloseable {
     private final Runnable onTermination;
 
     /// The number of unfinished tasks, plus one until the pool is closed.
-    private final AtomicInteger unfinished = new AtomicInteger(1);
+    private final AtomicInteger unfinishedCount = new AtomicInteger(1);
 
     /// @param onTermination runs once the pool is closed and all tasks have finished; never runs if a
     ///   step hangs
@@ -39,45 +39,46 @@ public final class WorkerPool implements AutoCloseable {
     }
 
     public <T> CompletableFuture<T> start(Callable<T> task) {
-        var done = new CompletableFuture<T>();
-        unfinished.incrementAndGet();
+        var resultFuture = new CompletableFuture<T>();
+        unfinishedCount.incrementAndGet();
         threads.execute(() -> {
             try {
-                done.complete(task.call());
+                resultFuture.complete(task.call());
             } catch (Throwable thrown) {
-                done.completeExceptionally(thrown);
+                resultFuture.completeExceptionally(thrown);
             } finally {
                 taskFinished();
             }
         });
-        return done;
+        return resultFuture;
     }
 
     /// Runs all tasks and returns their results in order.
     ///
     /// @throws MistakeException if a step exceeds the plan's step timeout
     public <T> List<T> all(List<Callable<T>> tasks) {
-        var started = tasks.stream().map(this::start).toList();
-        var ended = CompletableFuture.allOf(started.toArray(CompletableFuture<?>[]::new));
-        await(ended.handle((_, _) -> true), () -> {});
-        return started.stream().map(task -> await(task, () -> {})).toList();
+        var taskFutures = tasks.stream().map(this::start).toList();
+        var allTasksDone =
+                CompletableFuture.allOf(taskFutures.toArray(CompletableFuture<?>[]::new));
+        await(allTasksDone.handle((_, _) -> true), () -> {});
+        return taskFutures.stream().map(task -> await(task, () -> {})).toList();
     }
 
     /// Runs a task on the calling thread, which must belong to this pool, and on all others.
     public void share(Runnable task) {
-        var others =
+        var backgroundTasks =
                 IntStream.range(1, plan.workers())
                         .mapToObj(_ -> start(Executors.callable(task)))
                         .toList();
         try {
             task.run();
         } finally {
-            others.forEach(other -> await(other, () -> {}));
+            backgroundTasks.forEach(other -> await(other, () -> {}));
         }
     }
 
     private void taskFinished() {
-        if (unfinished.decrementAndGet() == 0) {
+        if (unfinishedCount.decrementAndGet() == 0) {
             onTermination.run();
         }
     }
@@ -105,9 +106,9 @@ public final class WorkerPool implements AutoCloseable {
         }
     }
 
-    /// Runs the periodic task, and returns true unless model code hangs.
+    /// Runs the periodic task and checks for hung model code. Always returns true.
     ///
-    /// @throws MistakeException if a step exceeds the plan's step timeout
+    /// @throws MistakeException if a step of the model exceeds the step timeout
     private boolean poll(Runnable tick) {
         tick.run();
         var hang = tables.hanging(plan.stepTime().toNanos());

@@ -53,39 +53,44 @@ public record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers)
         var types = tables.instance().model().actions();
         var actions = tables.instance().actions();
         var enabled = new long[types.size()];
-        var skipped = new ArrayList<Map<String, Long>>();
-        types.forEach(_ -> skipped.add(new TreeMap<>()));
+        var skipCounts = new ArrayList<Map<String, Long>>();
+        types.forEach(_ -> skipCounts.add(new TreeMap<>()));
         for (int id = 0; id < tables.rowCount(); id++) {
-            var use = tables.useOfRow(id);
+            var rowUse = tables.useOfRow(id);
             int rowId = id;
             long visits = workers.stream().mapToLong(w -> w.counts().visits(rowId)).sum();
-            use.enabled().forEach(action -> enabled[action] += visits);
-            for (int i = 0; i < use.skipped().length(); i += 2) {
-                int action = use.skipped().get(i);
-                skipped.get(types.indexOf(actions.get(action).type()))
-                        .merge(tables.reason(use.skipped().get(i + 1)), visits, Long::sum);
+            rowUse.enabled().forEach(action -> enabled[action] += visits);
+            for (int i = 0; i < rowUse.skipped().length(); i += 2) {
+                int action = rowUse.skipped().get(i);
+                skipCounts
+                        .get(types.indexOf(actions.get(action).type()))
+                        .merge(tables.reason(rowUse.skipped().get(i + 1)), visits, Long::sum);
             }
         }
         for (var counts : direct()) {
             enabled[counts.type()] += counts.transitions();
             counts.skips()
                     .forEach((reason, times) ->
-                            skipped.get(counts.type()).merge(reason, times, Long::sum));
+                            skipCounts.get(counts.type()).merge(reason, times, Long::sum));
         }
         var coverage = new ArrayList<Coverage.ActionCoverage>();
         for (int action = 0; action < types.size(); action++) {
             int actionIndex = action;
-            long fresh = workers.stream().mapToLong(w -> w.counts().fresh(actionIndex)).sum();
+            long newStateCount =
+                    workers.stream().mapToLong(w -> w.counts().fresh(actionIndex)).sum();
             coverage.add(
                     new Coverage.ActionCoverage(
-                            types.get(action).name(), enabled[action], fresh, skipped.get(action)));
+                            types.get(action).name(),
+                            enabled[action],
+                            newStateCount,
+                            skipCounts.get(action)));
         }
         return coverage;
     }
 
     private List<Coverage.ClaimCoverage> claimCoverage() {
         var claims = tables.instance().model().claims();
-        var tuples = evaluatedTuples();
+        var evaluationCounts = evaluatedTuples();
         var premises = monitor.premises();
         // Checkpoints do not store premise counts.
         boolean neverResumed = workers.getFirst().counts().evaluatedTuples().isEmpty();
@@ -94,7 +99,7 @@ public record WorkerTotals(Tables tables, Monitor monitor, List<Worker> workers)
             coverage.add(
                     new Coverage.ClaimCoverage(
                             claims.get(claim).name(),
-                            tuples.get(claim),
+                            evaluationCounts.get(claim),
                             neverResumed ? premises.get(claim) : Map.of(),
                             claims.get(claim).components().stream().anyMatch(this::hidesCopies)));
         }

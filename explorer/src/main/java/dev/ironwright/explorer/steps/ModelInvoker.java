@@ -27,14 +27,14 @@ public final class ModelInvoker {
     private final Class<?> model;
     private final Labels labels;
     private final StepRunner runner;
-    private final boolean constrained;
+    private final boolean hasStepConstraints;
     private final Watchdog watchdog = new Watchdog();
 
     public ModelInvoker(Instance instance) {
         model = instance.model().type();
         labels = new Labels(instance.bounds().getClass());
         runner = new StepRunner(instance);
-        constrained = !instance.model().limits().isEmpty();
+        hasStepConstraints = !instance.model().limits().isEmpty();
     }
 
     /// Returns the watch of the current thread.
@@ -45,16 +45,18 @@ public final class ModelInvoker {
     /// Evaluates an action, without applying step constraints.
     ///
     /// @throws MistakeException if the step throws or returns null
-    public Outcome<?> invoke(Action<?> action, Object state, Object read, Local at) {
+    public Outcome<?> invoke(
+            Action<?> action, Object state, Object actionInput, Local localContext) {
         var watch = watch();
-        watch.enter(new Watch.StepCall(false, action, state, at));
+        watch.enter(new Watch.StepCall(false, action, state, localContext));
         try {
             return Objects.requireNonNull(
-                    StepRunner.evaluate(action, state, read, at), "the step returned null");
+                    StepRunner.evaluate(action, state, actionInput, localContext),
+                    "the step returned null");
         } catch (MistakeException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
-            throw new MistakeException(stepError(action, site(action, state, at), e), e);
+            throw new MistakeException(stepError(action, site(action, state, localContext), e), e);
         } finally {
             watch.leave();
         }
@@ -62,9 +64,13 @@ public final class ModelInvoker {
 
     /// Applies the step constraints to the result of an action.
     public Outcome<?> applyStepConstraints(
-            Action<?> action, Object state, Object read, Local at, Outcome<?> outcome) {
-        return constrained
-                ? applyStepConstraints(runner, action, state, read, at, outcome)
+            Action<?> action,
+            Object state,
+            Object actionInput,
+            Local localContext,
+            Outcome<?> outcome) {
+        return hasStepConstraints
+                ? applyStepConstraints(runner, action, state, actionInput, localContext, outcome)
                 : outcome;
     }
 
@@ -73,15 +79,17 @@ public final class ModelInvoker {
             StepRunner constraints,
             Action<?> action,
             Object state,
-            Object read,
-            Local at,
+            Object actionInput,
+            Local localContext,
             Outcome<?> outcome) {
         var watch = watch();
-        watch.enter(new Watch.StepCall(true, action, state, at));
+        watch.enter(new Watch.StepCall(true, action, state, localContext));
         return run(
                 watch,
-                () -> constraints.applyStepConstraints(action, state, read, at, outcome),
-                thrown -> stepError(action, site(action, state, at), thrown));
+                () ->
+                        constraints.applyStepConstraints(
+                                action, state, actionInput, localContext, outcome),
+                thrown -> stepError(action, site(action, state, localContext), thrown));
     }
 
     /// Runs model code other than a step, with the same timeout.
@@ -100,8 +108,8 @@ public final class ModelInvoker {
     /// @deprecated use [#invoke(Action, Object, Object, Local)]
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
-    public Outcome<?> ask(Action<?> action, Object state, Object read, Local at) {
-        return invoke(action, state, read, at);
+    public Outcome<?> ask(Action<?> action, Object state, Object actionInput, Local localContext) {
+        return invoke(action, state, actionInput, localContext);
     }
 
     /// @deprecated use [#invoke(Class, String, Supplier, Function)]
@@ -119,8 +127,12 @@ public final class ModelInvoker {
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
     public Outcome<?> taken(
-            Action<?> action, Object state, Object read, Local at, Outcome<?> outcome) {
-        return applyStepConstraints(action, state, read, at, outcome);
+            Action<?> action,
+            Object state,
+            Object actionInput,
+            Local localContext,
+            Outcome<?> outcome) {
+        return applyStepConstraints(action, state, actionInput, localContext, outcome);
     }
 
     private static <T> T run(
@@ -178,9 +190,9 @@ public final class ModelInvoker {
 
     /// Returns the error for an exception from an action, located at the innermost stack frame
     /// that belongs to the model.
-    private Mistake stepError(Action<?> action, Mistake.Site at, Throwable thrown) {
+    private Mistake stepError(Action<?> action, Mistake.Site errorSite, Throwable thrown) {
         int line = 0;
-        var type = at.type();
+        var type = errorSite.type();
         for (var frame : thrown.getStackTrace()) {
             if (frame.getClassName().startsWith(model.getName())) {
                 line = frame.getLineNumber();
@@ -197,7 +209,8 @@ public final class ModelInvoker {
                                         + " where the action does not apply.");
         return new Mistake(
                 Mistake.Kind.STEP_THREW,
-                new Mistake.Site(type, at.member(), line, at.action(), at.state()),
+                new Mistake.Site(
+                        type, errorSite.member(), line, errorSite.action(), errorSite.state()),
                 "a step threw %s in the action %s%s"
                         .formatted(
                                 thrown.getClass().getSimpleName(),
@@ -240,8 +253,11 @@ public final class ModelInvoker {
     }
 
     /// Returns the site of an error in a step of this action.
-    public Mistake.Site site(Action<?> action, Object state, Local at) {
-        var actor = ActionType.isOfNoHost(action.getClass()) ? "shared" : at.self().toString();
+    public Mistake.Site site(Action<?> action, Object state, Local localContext) {
+        var actor =
+                ActionType.isOfNoHost(action.getClass())
+                        ? "shared"
+                        : localContext.self().toString();
         return site(action, state, actor);
     }
 
@@ -263,10 +279,10 @@ public final class ModelInvoker {
 
     private Mistake hangError(Watch.Call call, long nanos) {
         return switch (call) {
-            case Watch.StepCall(boolean constraints, var action, var state, var at) ->
+            case Watch.StepCall(boolean constraints, var action, var state, var localContext) ->
                     hangError(
                             constraints ? "a step constraint" : "a step",
-                            site(action, state, at),
+                            site(action, state, localContext),
                             nanos);
             case Watch.MethodCall(var type, var method) ->
                     hangError(

@@ -17,7 +17,7 @@ final class StepTimer {
     private static final long MAX_POLL_INTERVAL = 1_000_000_000;
 
     private final LongSupplier nanoTime;
-    private final Predicate<Thread> suspended;
+    private final Predicate<Thread> isSuspended;
     private @Nullable Object currentCall;
     private long lastPollNanos;
     private long elapsedNanos;
@@ -26,10 +26,10 @@ final class StepTimer {
         this(System::nanoTime, StepTimer::isSuspended);
     }
 
-    /// @param suspended tests whether a debugger has suspended a thread
-    StepTimer(LongSupplier nanoTime, Predicate<Thread> suspended) {
+    /// @param isSuspended tests whether a debugger has suspended a thread
+    StepTimer(LongSupplier nanoTime, Predicate<Thread> isSuspended) {
         this.nanoTime = nanoTime;
-        this.suspended = suspended;
+        this.isSuspended = isSuspended;
     }
 
     private static boolean isSuspended(Thread thread) {
@@ -51,7 +51,7 @@ final class StepTimer {
             elapsedNanos = 0;
         }
         lastPollNanos = now;
-        if (elapsedNanos >= nanos && suspended.test(thread)) {
+        if (elapsedNanos >= nanos && isSuspended.test(thread)) {
             elapsedNanos = 0;
         }
         return elapsedNanos >= nanos;

@@ -32,7 +32,7 @@ public final class Watch {
     private final Thread thread = Thread.currentThread();
 
     /// Only the middle element is used, so that threads do not write to the same cache line.
-    private final AtomicReferenceArray<@Nullable Call> running =
+    private final AtomicReferenceArray<@Nullable Call> runningCalls =
             new AtomicReferenceArray<>(2 * MIDDLE);
 
     private final StepTimer timer = new StepTimer();
@@ -41,16 +41,16 @@ public final class Watch {
 
     /// Records that a method of a claim or of other model code starts.
     public void enter(Class<?> type, String method) {
-        running.setRelease(MIDDLE, new MethodCall(type, method));
+        runningCalls.setRelease(MIDDLE, new MethodCall(type, method));
     }
 
     void enter(Call call) {
-        running.setRelease(MIDDLE, call);
+        runningCalls.setRelease(MIDDLE, call);
     }
 
     /// Records that the call has ended.
     public void leave() {
-        running.setRelease(MIDDLE, null);
+        runningCalls.setRelease(MIDDLE, null);
     }
 
     Thread thread() {
@@ -59,7 +59,7 @@ public final class Watch {
 
     /// Returns the call that has been running for longer than this, if any.
     Optional<Call> hanging(long nanos) {
-        return Optional.ofNullable(running.get(MIDDLE))
+        return Optional.ofNullable(runningCalls.get(MIDDLE))
                 .filter(it -> timer.hasExceeded(it, thread, nanos));
     }
 }

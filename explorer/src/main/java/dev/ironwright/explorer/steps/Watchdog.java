@@ -39,8 +39,8 @@ public final class Watchdog {
 
     private synchronized Watch newWatch() {
         var watch = new Watch();
-        var alive = Stream.of(watches).filter(each -> each.thread().isAlive());
-        watches = Stream.concat(alive, Stream.of(watch)).toArray(Watch[]::new);
+        var liveWatches = Stream.of(watches).filter(each -> each.thread().isAlive());
+        watches = Stream.concat(liveWatches, Stream.of(watch)).toArray(Watch[]::new);
         return watch;
     }
 

@@ -19,7 +19,7 @@ public final class Chunk {
     private final PackedLayout layout;
     private final int stride;
     private final long[] predecessors;
-    private long[] packed;
+    private long[] packedStates;
     private int size;
     private @Nullable ChunkValues values;
 
@@ -33,31 +33,33 @@ public final class Chunk {
         this(number, layout, new long[CAPACITY], buffer, 0);
     }
 
-    private Chunk(int number, PackedLayout layout, long[] predecessors, long[] packed, int size) {
+    private Chunk(
+            int number, PackedLayout layout, long[] predecessors, long[] packedStates, int size) {
         this.number = number;
         this.layout = layout;
         this.predecessors = predecessors;
-        this.packed = packed;
+        this.packedStates = packedStates;
         this.size = size;
         stride = STATE_OFFSET + layout.words();
     }
 
     /// Creates a chunk from states that are already packed.
-    static Chunk of(int number, PackedLayout layout, long[] predecessors, long[] packed) {
-        return new Chunk(number, layout, predecessors, packed, predecessors.length);
+    static Chunk of(int number, PackedLayout layout, long[] predecessors, long[] packedStates) {
+        return new Chunk(number, layout, predecessors, packedStates, predecessors.length);
     }
 
     /// Deserializes a chunk.
     ///
     /// @throws DamageException if the bytes are not a valid result of [#toBytes]
     public static Chunk of(byte[] bytes) {
-        var all = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        var byteBuffer = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         if (bytes.length < ChunkRecord.HEADER_BYTES
-                || ChunkRecord.bodyBytes(all) != bytes.length - ChunkRecord.HEADER_BYTES) {
+                || ChunkRecord.bodyBytes(byteBuffer) != bytes.length - ChunkRecord.HEADER_BYTES) {
             throw new DamageException("a block of states has an invalid header or length");
         }
-        var header = all.slice(0, ChunkRecord.HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        var body = all.slice(ChunkRecord.HEADER_BYTES, bytes.length - ChunkRecord.HEADER_BYTES);
+        var header = byteBuffer.slice(0, ChunkRecord.HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        var body =
+                byteBuffer.slice(ChunkRecord.HEADER_BYTES, bytes.length - ChunkRecord.HEADER_BYTES);
         return ChunkRecord.verified(header, body, "a block of states").chunk();
     }
 
@@ -72,13 +74,14 @@ public final class Chunk {
             return false;
         }
         int offset = size * stride;
-        if (offset + stride > packed.length) {
-            packed = Arrays.copyOf(packed, Math.clamp(8L * size, 16, CAPACITY) * stride);
+        if (offset + stride > packedStates.length) {
+            packedStates =
+                    Arrays.copyOf(packedStates, Math.clamp(8L * size, 16, CAPACITY) * stride);
         }
-        if (!layout.pack(state, slotsInUse, sleepSet, packed, offset + STATE_OFFSET)) {
+        if (!layout.pack(state, slotsInUse, sleepSet, packedStates, offset + STATE_OFFSET)) {
             return false;
         }
-        packed[offset] = fingerprint;
+        packedStates[offset] = fingerprint;
         size++;
         return true;
     }
@@ -98,8 +101,8 @@ public final class Chunk {
     }
 
     /// Restores the values of a chunk that was read from disk.
-    void attach(@Nullable ChunkValues all) {
-        values = all;
+    void attach(@Nullable ChunkValues chunkValues) {
+        values = chunkValues;
     }
 
     /// Returns the values that are not interned, or null if the packed states are complete.
@@ -109,21 +112,21 @@ public final class Chunk {
 
     /// Reads a state into a vector that holds 0 beyond the slots in use.
     public void get(int index, int[] state, int slotsInUse) {
-        layout.unpack(packed, index * stride + STATE_OFFSET, state, slotsInUse);
+        layout.unpack(packedStates, index * stride + STATE_OFFSET, state, slotsInUse);
     }
 
     /// A word of a packed state, see [PackedLayout#word].
     public long word(int index, int word) {
-        return packed[index * stride + STATE_OFFSET + word];
+        return packedStates[index * stride + STATE_OFFSET + word];
     }
 
     public long fingerprint(int index) {
-        return packed[index * stride];
+        return packedStates[index * stride];
     }
 
     /// Returns a state's sleep set, as a bit set of hosts.
     public long asleep(int index) {
-        return layout.asleep(packed, index * stride + STATE_OFFSET);
+        return layout.asleep(packedStates, index * stride + STATE_OFFSET);
     }
 
     /// Returns a state's [Predecessor] link.
@@ -150,12 +153,12 @@ public final class Chunk {
 
     /// Returns the approximate heap size in bytes.
     long bytes() {
-        return 64 + Long.BYTES * ((long) predecessors.length + packed.length);
+        return 64 + Long.BYTES * ((long) predecessors.length + packedStates.length);
     }
 
     /// The words of the states in use; the array may be longer.
     long[] packed() {
-        return packed;
+        return packedStates;
     }
 
     /// Returns the predecessor links. The array may have unused elements.

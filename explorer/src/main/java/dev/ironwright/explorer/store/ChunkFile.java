@@ -118,9 +118,9 @@ final class ChunkFile implements AutoCloseable {
     void forEach(Visitor visitor, Consumer<Long> progress) {
         long offset = 0;
         while (offset < end.get()) {
-            var read = read(offset);
-            visitor.visit(offset, read);
-            offset += ChunkRecord.HEADER_BYTES + read.body().capacity();
+            var chunkRecord = read(offset);
+            visitor.visit(offset, chunkRecord);
+            offset += ChunkRecord.HEADER_BYTES + chunkRecord.body().capacity();
             progress.accept(offset);
         }
     }
@@ -128,7 +128,7 @@ final class ChunkFile implements AutoCloseable {
     /// A callback that receives each record of the file and its offset.
     @FunctionalInterface
     interface Visitor {
-        void visit(long offset, ChunkRecord read);
+        void visit(long offset, ChunkRecord chunkRecord);
     }
 
     /// Syncs the file to disk.

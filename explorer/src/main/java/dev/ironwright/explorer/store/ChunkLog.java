@@ -160,9 +160,9 @@ public final class ChunkLog implements AutoCloseable {
             if (offset == NOT_WRITTEN) {
                 return null;
             }
-            var spilled = requireFile().read(offset).chunk();
-            spilled.attach(valuesOfSpilled.remove(number));
-            return spilled;
+            var spilledChunk = requireFile().read(offset).chunk();
+            spilledChunk.attach(valuesOfSpilled.remove(number));
+            return spilledChunk;
         }
         if (offsetOf(number) == NOT_WRITTEN) {
             storePredecessors(
@@ -187,8 +187,9 @@ public final class ChunkLog implements AutoCloseable {
         return offsets[number];
     }
 
-    /// Stores a chunk's predecessor links in memory, or on disk if memory use would exceed
-    /// half of the budget. The other half is reserved for unexpanded states.
+    /// Stores the predecessor links of a block of states. They stay in memory unless that
+    /// would use more than half of the memory budget, in which case they go to disk. The other
+    /// half is reserved for unexpanded states.
     private void storePredecessors(int number, long[] links) {
         if (tryKeepPredecessorsInMemory(number, links)) {
             return;
@@ -213,9 +214,9 @@ public final class ChunkLog implements AutoCloseable {
         int number = (int) (state / Chunk.CAPACITY);
         int index = (int) (state % Chunk.CAPACITY);
         synchronized (this) {
-            var known = predecessors[number];
-            if (known != null) {
-                return known[index];
+            var cachedPredecessors = predecessors[number];
+            if (cachedPredecessors != null) {
+                return cachedPredecessors[index];
             }
             var chunk = chunks[number];
             if (chunk != null) {

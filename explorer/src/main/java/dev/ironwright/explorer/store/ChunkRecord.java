@@ -24,18 +24,18 @@ record ChunkRecord(int number, int size, int fieldCount, ByteBuffer body) {
     static ByteBuffer of(Chunk chunk) {
         var layout = chunk.layout();
         int fieldCount = layout.slotCount() + 1;
-        int words = chunk.size() * chunk.stride();
+        int wordCount = chunk.size() * chunk.stride();
         var bytes =
                 allocateWithHeader(
                         chunk.number(),
                         chunk.size(),
                         fieldCount,
-                        widthTableBytes(fieldCount) + 8 * words);
+                        widthTableBytes(fieldCount) + 8 * wordCount);
         for (int field = 0; field < fieldCount; field++) {
             bytes.put((byte) layout.width(field));
         }
         bytes.position(HEADER_BYTES + widthTableBytes(fieldCount));
-        putAll(bytes, chunk.packed(), words);
+        putAll(bytes, chunk.packed(), wordCount);
         putAll(bytes, chunk.predecessors(), chunk.size());
         return withChecksum(bytes);
     }
@@ -88,8 +88,8 @@ record ChunkRecord(int number, int size, int fieldCount, ByteBuffer body) {
     static int bodyBytes(ByteBuffer header) {
         int size = header.getInt(8);
         int body = header.getInt(16);
-        boolean plausible = size > 0 && size <= Chunk.CAPACITY && body >= 8 * size;
-        return header.getInt(0) == MAGIC && plausible ? body : -1;
+        boolean sizeIsPlausible = size > 0 && size <= Chunk.CAPACITY && body >= 8 * size;
+        return header.getInt(0) == MAGIC && sizeIsPlausible ? body : -1;
     }
 
     /// Decodes a record and verifies its checksum.

@@ -34,10 +34,10 @@ public final class FingerprintBatch {
         size = 0;
     }
 
-    /// Ensures capacity for `more` entries, since [#add] does not grow the arrays.
-    public void reserve(int more) {
-        if (size + more > fingerprints.length) {
-            int length = 2 * (size + more);
+    /// Ensures capacity for `additionalCount` entries, since [#add] does not grow the arrays.
+    public void reserve(int additionalCount) {
+        if (size + additionalCount > fingerprints.length) {
+            int length = 2 * (size + additionalCount);
             fingerprints = Arrays.copyOf(fingerprints, length);
             isNew = Arrays.copyOf(isNew, length);
             nextIndexes = Arrays.copyOf(nextIndexes, length);

@@ -166,7 +166,8 @@ public final class FingerprintSet implements VisitedSet {
         return (int) (entry >>> Long.SIZE - SEGMENT_BITS);
     }
 
-    /// Returns an entry's home slot in a segment of `count` slots.
+    /// Returns the slot at which probing for an entry starts, in a hash-table segment of
+    /// `count` slots.
     private static long homeSlot(long entry, long count) {
         return Math.unsignedMultiplyHigh(entry << SEGMENT_BITS, count);
     }
@@ -179,16 +180,16 @@ public final class FingerprintSet implements VisitedSet {
         WORDS.setRelease(ADDRESS_SPACE, base + segment * stride + (slot << 3), entry);
     }
 
-    /// Returns an entry's slot, or the complement of its insertion point. The scan terminates
-    /// because the last slot is always empty.
+    /// Returns the slot that holds an entry, or `~slot` of its insertion point if it is
+    /// absent. The scan terminates because the last slot is always empty.
     private long find(int segment, long entry, long from) {
         long slot = from;
         while (true) {
-            long found = get(segment, slot);
-            if (found == entry) {
+            long storedEntry = get(segment, slot);
+            if (storedEntry == entry) {
                 return slot;
             }
-            if (found == EMPTY || Long.compareUnsigned(found, entry) > 0) {
+            if (storedEntry == EMPTY || Long.compareUnsigned(storedEntry, entry) > 0) {
                 return ~slot;
             }
             slot++;
@@ -215,14 +216,14 @@ public final class FingerprintSet implements VisitedSet {
 
     /// Shifts entries forward to free a slot. Returns false if the segment has no room.
     private boolean shiftForward(int segment, long slot, long count) {
-        long empty = slot;
-        while (get(segment, empty) != EMPTY) {
-            empty++;
+        long emptySlot = slot;
+        while (get(segment, emptySlot) != EMPTY) {
+            emptySlot++;
         }
-        if (empty >= lastSlot(count)) {
+        if (emptySlot >= lastSlot(count)) {
             return false;
         }
-        for (long to = empty; to > slot; to--) {
+        for (long to = emptySlot; to > slot; to--) {
             set(segment, to, get(segment, to - 1));
         }
         return true;
@@ -251,7 +252,8 @@ public final class FingerprintSet implements VisitedSet {
                 : count <= SMALL_SEGMENT_SLOTS ? count / 5 * 4 : count / 25 * 23;
     }
 
-    /// Returns the last slot of a segment with `count` home slots.
+    /// Returns the index of a segment's last slot. A segment has `count` slots that entries
+    /// hash to, followed by a few overflow slots.
     private static long lastSlot(long count) {
         return count + Math.min(MAX_OVERFLOW, count / 8) - 1;
     }
@@ -283,7 +285,8 @@ public final class FingerprintSet implements VisitedSet {
         slots.set(segment, newCount);
     }
 
-    /// Returns true if all entries fit after resizing to `newCount` home slots.
+    /// Returns true if all entries of a segment would fit after resizing it to `newCount`
+    /// slots.
     private boolean fits(int segment, long count, long newCount) {
         long nextFree = 0;
         for (long slot = 0; slot < lastSlot(count); slot++) {
@@ -295,21 +298,23 @@ public final class FingerprintSet implements VisitedSet {
         return nextFree <= lastSlot(newCount);
     }
 
-    /// Moves a segment to huge pages, which requires emptying it first.
+    /// Moves a segment to huge memory pages. The switch requires an empty segment, so the
+    /// entries are copied out and then written back.
     private void useHugePages(int segment, long count) {
-        var all = new long[(int) lastSlot(count)];
-        for (int slot = 0; slot < all.length; slot++) {
-            all[slot] = get(segment, slot);
+        var savedEntries = new long[(int) lastSlot(count)];
+        for (int slot = 0; slot < savedEntries.length; slot++) {
+            savedEntries[slot] = get(segment, slot);
             set(segment, slot, EMPTY);
         }
         reservation.useHugePages(segment * stride, stride);
-        for (int slot = 0; slot < all.length; slot++) {
-            set(segment, slot, all[slot]);
+        for (int slot = 0; slot < savedEntries.length; slot++) {
+            set(segment, slot, savedEntries[slot]);
         }
     }
 
-    /// Rehashes in place: compacts all entries at the end, then moves each to its new slot in
-    /// ascending order. No entry moves past its compacted position.
+    /// Rehashes a segment in place. First packs all entries at the end of the segment, and
+    /// then moves each back to its new slot, in ascending order. In that second pass entries
+    /// only move towards the start, so none is overwritten.
     private void rehash(int segment, long count, long newCount) {
         long end = lastSlot(newCount);
         long first = end;

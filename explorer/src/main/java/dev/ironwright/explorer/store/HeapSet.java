@@ -60,13 +60,13 @@ public final class HeapSet implements VisitedSet {
         if (table.length == 1 << 30) {
             throw new OutOfMemoryError("too many fingerprints for one array: " + size);
         }
-        var larger = new long[2 * table.length];
-        for (long each : table) {
-            if (each != EMPTY) {
-                larger[find(larger, each)] = each;
+        var grownTable = new long[2 * table.length];
+        for (long storedFingerprint : table) {
+            if (storedFingerprint != EMPTY) {
+                grownTable[find(grownTable, storedFingerprint)] = storedFingerprint;
             }
         }
-        slots = larger;
+        slots = grownTable;
     }
 
     /// Visits every fingerprint in unspecified order. Must not run concurrently with
@@ -75,9 +75,9 @@ public final class HeapSet implements VisitedSet {
         if (containsZero) {
             action.accept(EMPTY);
         }
-        for (long each : slots) {
-            if (each != EMPTY) {
-                action.accept(each);
+        for (long storedFingerprint : slots) {
+            if (storedFingerprint != EMPTY) {
+                action.accept(storedFingerprint);
             }
         }
     }

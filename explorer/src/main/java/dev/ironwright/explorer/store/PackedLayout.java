@@ -8,12 +8,12 @@ import java.util.Arrays;
 /// bits, and no field crosses a word boundary.
 public final class PackedLayout {
 
-    private final int[] word;
+    private final int[] wordOfSlot;
     private final int[] shift;
     private final int[] bits;
     private final long[] mask;
     private final int slotCount;
-    private final int words;
+    private final int wordCount;
 
     /// Creates a layout for states with empty sleep sets.
     ///
@@ -28,7 +28,7 @@ public final class PackedLayout {
         slotCount = bits.length;
         this.bits = Arrays.copyOf(bits, slotCount + 1);
         this.bits[slotCount] = sleepSetBits;
-        word = new int[slotCount + 1];
+        wordOfSlot = new int[slotCount + 1];
         shift = new int[slotCount + 1];
         mask = new long[slotCount + 1];
         int offset = 0;
@@ -39,17 +39,17 @@ public final class PackedLayout {
                 offset++;
                 freeBits = Long.SIZE;
             }
-            word[field] = offset;
+            wordOfSlot[field] = offset;
             shift[field] = Long.SIZE - freeBits & Long.SIZE - 1;
             mask[field] = width == 0 ? 0 : -1L >>> Long.SIZE - width;
             freeBits -= width;
         }
-        words = offset + 1;
+        wordCount = offset + 1;
     }
 
     /// Returns the number of words per state.
     public int words() {
-        return words;
+        return wordCount;
     }
 
     /// Returns the number of slots that may be non-zero.
@@ -69,7 +69,7 @@ public final class PackedLayout {
 
     /// Returns the index of the word that contains a slot.
     public int word(int slot) {
-        return word[slot];
+        return wordOfSlot[slot];
     }
 
     /// Returns the mask of a slot within its word.
@@ -78,21 +78,21 @@ public final class PackedLayout {
     }
 
     /// Returns true if both layouts have the same field widths.
-    public boolean alike(PackedLayout other) {
+    public boolean hasSameWidths(PackedLayout other) {
         return this == other || Arrays.equals(bits, other.bits);
     }
 
     /// Returns a layout that also fits this state. A wide slot that grows gets one spare bit.
     public PackedLayout widenedFor(int[] state, int slotsInUse, long sleepSet) {
-        var wider = Arrays.copyOf(bits, Math.max(slotCount, slotsInUse));
-        Arrays.fill(wider, slotCount, wider.length, 0);
+        var newWidths = Arrays.copyOf(bits, Math.max(slotCount, slotsInUse));
+        Arrays.fill(newWidths, slotCount, newWidths.length, 0);
         for (int slot = 0; slot < slotsInUse; slot++) {
-            int needed = Integer.SIZE - Integer.numberOfLeadingZeros(state[slot]);
-            if (needed > wider[slot]) {
-                wider[slot] = Math.min(31, needed + (needed > 3 ? 1 : 0));
+            int bitsNeeded = Integer.SIZE - Integer.numberOfLeadingZeros(state[slot]);
+            if (bitsNeeded > newWidths[slot]) {
+                newWidths[slot] = Math.min(31, bitsNeeded + (bitsNeeded > 3 ? 1 : 0));
             }
         }
-        return new PackedLayout(wider, Math.max(sleepSetBits(), bitsOf(sleepSet)));
+        return new PackedLayout(newWidths, Math.max(sleepSetBits(), bitsOf(sleepSet)));
     }
 
     private int sleepSetBits() {
@@ -105,11 +105,11 @@ public final class PackedLayout {
 
     /// Returns the narrowest layout that is at least as wide as both.
     public PackedLayout or(PackedLayout other) {
-        var wider = new int[Math.max(slotCount, other.slotCount)];
-        for (int slot = 0; slot < wider.length; slot++) {
-            wider[slot] = Math.max(widthOf(slot), other.widthOf(slot));
+        var newWidths = new int[Math.max(slotCount, other.slotCount)];
+        for (int slot = 0; slot < newWidths.length; slot++) {
+            newWidths[slot] = Math.max(widthOf(slot), other.widthOf(slot));
         }
-        return new PackedLayout(wider, Math.max(sleepSetBits(), other.sleepSetBits()));
+        return new PackedLayout(newWidths, Math.max(sleepSetBits(), other.sleepSetBits()));
     }
 
     private int widthOf(int slot) {
@@ -122,31 +122,31 @@ public final class PackedLayout {
         for (int slot = slotCount; slot < slotsInUse; slot++) {
             overflow |= state[slot];
         }
-        long packed = 0;
+        long packedWord = 0;
         int current = 0;
         for (int slot = 0; slot < slotCount; slot++) {
             long id = state[slot];
             overflow |= (int) (id >>> bits[slot]);
-            if (word[slot] != current) {
-                into[offset + current] = packed;
-                packed = 0;
-                current = word[slot];
+            if (wordOfSlot[slot] != current) {
+                into[offset + current] = packedWord;
+                packedWord = 0;
+                current = wordOfSlot[slot];
             }
-            packed |= id << shift[slot];
+            packedWord |= id << shift[slot];
         }
-        if (word[slotCount] != current) {
-            into[offset + current] = packed;
-            packed = 0;
-            current = word[slotCount];
+        if (wordOfSlot[slotCount] != current) {
+            into[offset + current] = packedWord;
+            packedWord = 0;
+            current = wordOfSlot[slotCount];
         }
-        into[offset + current] = packed | (sleepSet & mask[slotCount]) << shift[slotCount];
+        into[offset + current] = packedWord | (sleepSet & mask[slotCount]) << shift[slotCount];
         return overflow == 0 && (sleepSet & ~mask[slotCount]) == 0;
     }
 
     /// Unpacks a state into a vector that holds 0 beyond the slots in use.
     void unpack(long[] from, int offset, int[] state, int slotsInUse) {
         for (int slot = 0; slot < slotCount; slot++) {
-            state[slot] = (int) (from[offset + word[slot]] >>> shift[slot] & mask[slot]);
+            state[slot] = (int) (from[offset + wordOfSlot[slot]] >>> shift[slot] & mask[slot]);
         }
         if (slotCount < slotsInUse) {
             Arrays.fill(state, slotCount, slotsInUse, 0);
@@ -155,6 +155,6 @@ public final class PackedLayout {
 
     /// The hosts that sleep in a state, as a set of bits.
     long asleep(long[] from, int offset) {
-        return from[offset + word[slotCount]] >>> shift[slotCount] & mask[slotCount];
+        return from[offset + wordOfSlot[slotCount]] >>> shift[slotCount] & mask[slotCount];
     }
 }

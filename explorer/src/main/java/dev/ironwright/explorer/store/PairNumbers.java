@@ -37,11 +37,11 @@ final class PairNumbers {
         /// The pair's number, or 0.
         int find(long key, long hash) {
             for (int index = homeSlot(hash); ; index = index + 1 == keys.length ? 0 : index + 1) {
-                long found = (long) KEYS.getAcquire(keys, index);
-                if (found == key) {
+                long storedKey = (long) KEYS.getAcquire(keys, index);
+                if (storedKey == key) {
                     return numbers[index];
                 }
-                if (found == 0) {
+                if (storedKey == 0) {
                     return 0;
                 }
             }
@@ -66,14 +66,14 @@ final class PairNumbers {
         private int size;
 
         int number(long key, long hash) {
-            int known = slots.find(key, hash);
-            return known != 0 ? known : add(key, hash);
+            int existingNumber = slots.find(key, hash);
+            return existingNumber != 0 ? existingNumber : add(key, hash);
         }
 
         private synchronized int add(long key, long hash) {
-            int known = slots.find(key, hash);
-            if (known != 0) {
-                return known;
+            int existingNumber = slots.find(key, hash);
+            if (existingNumber != 0) {
+                return existingNumber;
             }
             if (size == slots.keys.length / 4 * 3) {
                 grow();
@@ -88,15 +88,20 @@ final class PairNumbers {
         }
 
         private void grow() {
-            var old = slots;
-            var larger =
-                    new Slots(old.keys.length + Math.max(INITIAL_CAPACITY, old.keys.length / 2));
-            for (int index = 0; index < old.keys.length; index++) {
-                if (old.keys[index] != 0) {
-                    larger.put(old.keys[index], mix(old.keys[index]), old.numbers[index]);
+            var oldSlots = slots;
+            var grownSlots =
+                    new Slots(
+                            oldSlots.keys.length
+                                    + Math.max(INITIAL_CAPACITY, oldSlots.keys.length / 2));
+            for (int index = 0; index < oldSlots.keys.length; index++) {
+                if (oldSlots.keys[index] != 0) {
+                    grownSlots.put(
+                            oldSlots.keys[index],
+                            mix(oldSlots.keys[index]),
+                            oldSlots.numbers[index]);
                 }
             }
-            slots = larger;
+            slots = grownSlots;
         }
 
         long bytes() {

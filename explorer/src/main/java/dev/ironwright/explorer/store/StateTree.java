@@ -95,9 +95,9 @@ public final class StateTree {
 
         /// Returns the key of the loaded state, including changes.
         public long word() {
-            int done = 0;
-            while (done < changeCount) {
-                int parent = changedNodes[done++] >>> 1;
+            int processedCount = 0;
+            while (processedCount < changeCount) {
+                int parent = changedNodes[processedCount++] >>> 1;
                 if (parent > 1 && !isChanged(parent)) {
                     write(parent, parentNumber(parent, nodes[2 * parent], nodes[2 * parent + 1]));
                 }
@@ -105,9 +105,8 @@ public final class StateTree {
             return PairNumbers.mix((long) nodes[2] << Integer.SIZE | nodes[3] & 0xFFFFFFFFL);
         }
 
-        /// Returns true if a node has already been recomputed for the current changes. Nodes
-        /// are updated bottom-up, so the search can stop at the first node that is deeper than
-        /// its children.
+        /// Returns true if a tree node is in the list of changed nodes. The list is filled
+        /// bottom-up, so the backward scan stops once it has passed this node's children.
         private boolean isChanged(int node) {
             for (int i = changeCount - 1; i >= 0 && changedNodes[i] <= 2 * node + 1; i--) {
                 if (changedNodes[i] == node) {

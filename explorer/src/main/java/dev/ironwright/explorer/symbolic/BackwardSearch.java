@@ -70,8 +70,8 @@ final class BackwardSearch {
             }
             visited.add(key);
             int layer = layers.get(Math.min(link.layer, layers.size() - 1));
-            for (var changed : changedLevels) {
-                addCandidates(link, changed, layer, 0, link.state.clone());
+            for (var levelSet : changedLevels) {
+                addCandidates(link, levelSet, layer, 0, link.state.clone());
             }
         }
     }
@@ -99,8 +99,9 @@ final class BackwardSearch {
         return tuple;
     }
 
-    /// Returns the first edge of the node's tuple with the smallest total depth, and stores
-    /// that depth in `depths`.
+    /// Finds the state in a decision diagram whose values were discovered earliest, measured
+    /// by the sum of their discovery depths. Returns the edge from `node` towards that state,
+    /// and stores the sum in `depths`.
     private static long shallowestEdge(
             TransitionRelation relation, int node, int level, Map<Integer, Long> depths) {
         long best = 0;
@@ -122,9 +123,10 @@ final class BackwardSearch {
         return best;
     }
 
-    /// Queues the candidate predecessors of `next`: the states in `node` from which known
-    /// moves of the `changed` levels lead to it.
-    private void addCandidates(Link next, BitSet changed, int node, int level, int[] state) {
+    /// Queues the possible predecessors of the state `next`. These are the states in the
+    /// decision diagram `node` that differ from `next` only at `changedLevels`, and there only
+    /// by a known transition.
+    private void addCandidates(Link next, BitSet changedLevels, int node, int level, int[] state) {
         if (node == EMPTY) {
             return;
         }
@@ -136,11 +138,11 @@ final class BackwardSearch {
         }
         int value = next.state[level];
         for (int origin :
-                changed.get(level)
+                changedLevels.get(level)
                         ? relation.levels.get(level).origins(value)
                         : new int[] {value}) {
             state[level] = origin;
-            addCandidates(next, changed, diagrams.follow(node, origin), level + 1, state);
+            addCandidates(next, changedLevels, diagrams.follow(node, origin), level + 1, state);
         }
     }
 

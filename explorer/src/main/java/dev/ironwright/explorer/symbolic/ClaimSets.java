@@ -45,16 +45,16 @@ final class ClaimSets {
         }
 
         Result on(int set) {
-            int failing = EMPTY;
+            int failingStates = EMPTY;
             for (var query : queries) {
                 query.evaluate(set);
                 int throwing = query.throwing(set);
                 if (throwing != EMPTY) {
-                    return new Result(failing, throwing, query.error());
+                    return new Result(failingStates, throwing, query.error());
                 }
-                failing = diagrams.union(failing, query.failing(set));
+                failingStates = diagrams.union(failingStates, query.failing(set));
             }
-            return new Result(failing, EMPTY, Optional.empty());
+            return new Result(failingStates, EMPTY, Optional.empty());
         }
     }
 
@@ -100,8 +100,8 @@ final class ClaimSets {
             return true;
         }
         if (admitted[level].getOrZero(value >> 1) == 0) {
-            boolean holds = constraints.stream().allMatch(it -> it.holds(level, value));
-            admitted[level].set(value >> 1, holds ? ADMITTED : PRUNED);
+            boolean constraintsHold = constraints.stream().allMatch(it -> it.holds(level, value));
+            admitted[level].set(value >> 1, constraintsHold ? ADMITTED : PRUNED);
         }
         return admitted[level].get(value >> 1) == ADMITTED;
     }

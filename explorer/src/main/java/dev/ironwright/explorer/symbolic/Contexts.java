@@ -20,13 +20,13 @@ final class Contexts {
     /// Lists of inputs.
     private final Sequences lists = new Sequences();
 
-    private final int unread = lists.id(StepInputs.UNREAD);
+    private final int unreadInputsId = lists.id(StepInputs.UNREAD);
 
     /// A context has the id of a list for each group.
     private final Sequences contexts = new Sequences();
 
     /// The part of each value that is read from below, plus 1, by level.
-    private final IntList[] visible;
+    private final IntList[] visibleInputIds;
 
     private final Sequences visibleParts = new Sequences();
     private final PairMap[] extensions;
@@ -41,7 +41,7 @@ final class Contexts {
                         Stream.of(groups)
                                 .filter(group -> level < group.pivot && group.inputs.reads(level))
                                 .toArray(StepGroup[]::new));
-        visible = Stream.generate(IntList::new).limit(levels).toArray(IntList[]::new);
+        visibleInputIds = Stream.generate(IntList::new).limit(levels).toArray(IntList[]::new);
         extensions = Stream.generate(PairMap::new).limit(levels).toArray(PairMap[]::new);
     }
 
@@ -52,17 +52,17 @@ final class Contexts {
 
     /// Returns the context of the child of an edge.
     int below(int context, int level, int value) {
-        int part = visible[level].getOrZero(value >> 1) - 1;
-        if (part < 0) {
-            part = visiblePart(level, value);
-            visible[level].set(value >> 1, part + 1);
+        int visibleInputId = visibleInputIds[level].getOrZero(value >> 1) - 1;
+        if (visibleInputId < 0) {
+            visibleInputId = visiblePart(level, value);
+            visibleInputIds[level].set(value >> 1, visibleInputId + 1);
         }
-        int extended = extensions[level].get(context, part);
-        if (extended == PairMap.ABSENT) {
-            extended = extend(context, level, value);
-            extensions[level].put(context, part, extended);
+        int extendedContext = extensions[level].get(context, visibleInputId);
+        if (extendedContext == PairMap.ABSENT) {
+            extendedContext = extend(context, level, value);
+            extensions[level].put(context, visibleInputId, extendedContext);
         }
-        return extended;
+        return extendedContext;
     }
 
     private int visiblePart(int level, int value) {
@@ -74,22 +74,22 @@ final class Contexts {
 
     private int extend(int context, int level, int value) {
         diagrams.spend(2 * groups.length);
-        var extended = new int[groups.length];
+        var extendedInputs = new int[groups.length];
         for (var group : groups) {
-            extended[group.index] =
+            extendedInputs[group.index] =
                     context == 0 || group.pivot <= level
-                            ? unread
+                            ? unreadInputsId
                             : contexts.get(context)[group.index];
         }
         for (var group : readers[level]) {
-            var joined = new IntList();
-            for (int upper : inputs(context, group)) {
+            var joinedInputs = new IntList();
+            for (int upperInput : inputs(context, group)) {
                 for (int input : group.inputs.of(level, value)) {
-                    joined.add(group.inputs.join(upper, input));
+                    joinedInputs.add(group.inputs.join(upperInput, input));
                 }
             }
-            extended[group.index] = lists.id(joined.toArray());
+            extendedInputs[group.index] = lists.id(joinedInputs.toArray());
         }
-        return contexts.id(extended);
+        return contexts.id(extendedInputs);
     }
 }

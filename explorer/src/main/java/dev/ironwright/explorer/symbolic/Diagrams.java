@@ -37,7 +37,7 @@ final class Diagrams {
     /// The edges of the nodes that the active operations are building.
     private long[] stack = new long[1 << 10];
 
-    private int top;
+    private int stackTop;
     private long cachedResults;
     private long work;
     private long nextPoll;
@@ -105,12 +105,12 @@ final class Diagrams {
             if (label >= children.length) {
                 children = Arrays.copyOf(children, Math.max(2 * children.length, label + 1));
             }
-            int known = children[label];
-            if (known == EMPTY) {
+            int existingChild = children[label];
+            if (existingChild == EMPTY) {
                 labels.add(label);
                 children[label] = child;
-            } else if (known != child) {
-                children[label] = union(known, child);
+            } else if (existingChild != child) {
+                children[label] = union(existingChild, child);
             }
         }
 
@@ -137,7 +137,7 @@ final class Diagrams {
                 stack[from + i] = edge(label, children[label]);
                 children[label] = EMPTY;
             }
-            top = from;
+            stackTop = from;
             int node = nodes.node(stack, from, from + labels.size());
             labels.clear();
             idleBuilders.add(this);
@@ -150,10 +150,10 @@ final class Diagrams {
     }
 
     private int reserve(int edges) {
-        int from = top;
-        top += edges;
-        if (top > stack.length) {
-            stack = Arrays.copyOf(stack, Math.max(2 * stack.length, top));
+        int from = stackTop;
+        stackTop += edges;
+        if (stackTop > stack.length) {
+            stack = Arrays.copyOf(stack, Math.max(2 * stack.length, stackTop));
         }
         return from;
     }
@@ -208,9 +208,9 @@ final class Diagrams {
     @SuppressWarnings("EnumOrdinal")
     private int combine(Operation operation, int a, int b) {
         var cache = results[operation.ordinal()];
-        int known = cache.get(a, b);
-        return known != PairMap.ABSENT
-                ? known
+        int cachedResult = cache.get(a, b);
+        return cachedResult != PairMap.ABSENT
+                ? cachedResult
                 : cache.put(a, b, merge(operation, edges(a), edges(b)));
     }
 
@@ -234,7 +234,7 @@ final class Diagrams {
                 stack[to++] = edge(Math.min(leftLabel, rightLabel), child);
             }
         }
-        top = from;
+        stackTop = from;
         return nodes.node(stack, from, to);
     }
 
@@ -243,9 +243,9 @@ final class Diagrams {
         if (levels == 0 || node <= END) {
             return Math.min(node, END);
         }
-        int known = prefixes.get(levels, node);
-        if (known != PairMap.ABSENT) {
-            return known;
+        int cachedResult = prefixes.get(levels, node);
+        if (cachedResult != PairMap.ABSENT) {
+            return cachedResult;
         }
         var edges = edges(node);
         int from = reserve(edges.length);
@@ -253,7 +253,7 @@ final class Diagrams {
             int child = above(child(edges[i]), levels - 1);
             stack[from + i] = edge(label(edges[i]), child);
         }
-        top = from;
+        stackTop = from;
         return prefixes.put(levels, node, nodes.node(stack, from, from + edges.length));
     }
 
@@ -262,9 +262,9 @@ final class Diagrams {
         if (levels == 0) {
             return node;
         }
-        int known = descendants.get(levels, node);
-        return known != PairMap.ABSENT
-                ? known
+        int cachedResult = descendants.get(levels, node);
+        return cachedResult != PairMap.ABSENT
+                ? cachedResult
                 : descendants.put(levels, node, unionOf(descendants(node, levels)));
     }
 
@@ -272,8 +272,8 @@ final class Diagrams {
         int[] current = {node};
         for (int level = 0; level < levels; level++) {
             var next = new BitSet();
-            for (int each : current) {
-                for (long edge : edges(each)) {
+            for (int currentNode : current) {
+                for (long edge : edges(currentNode)) {
                     next.set(child(edge));
                 }
             }
@@ -284,12 +284,12 @@ final class Diagrams {
 
     /// Returns the union of several diagrams. Merging them in one pass avoids an intermediate
     /// diagram for each.
-    private int unionOf(int[] all) {
-        if (all.length == 1) {
-            return all[0];
+    private int unionOf(int[] operands) {
+        if (operands.length == 1) {
+            return operands[0];
         }
         var result = builder();
-        for (int node : all) {
+        for (int node : operands) {
             for (long edge : edges(node)) {
                 result.add(label(edge), child(edge));
             }
@@ -365,8 +365,8 @@ final class Diagrams {
             Arrays.sort(children);
             for (int i = 0, first = 0; i < children.length; i++) {
                 if (i + 1 == children.length || children[i + 1] != children[i]) {
-                    var times = BigInteger.valueOf(i + 1L - first);
-                    sum = sum.add(count(children[i], counts).multiply(times));
+                    var multiplicity = BigInteger.valueOf(i + 1L - first);
+                    sum = sum.add(count(children[i], counts).multiply(multiplicity));
                     first = i + 1;
                 }
             }
@@ -377,9 +377,9 @@ final class Diagrams {
 
     /// Returns the number of nodes in the diagram of a set.
     int nodesOf(int set) {
-        var marked = new BitSet();
-        nodes.mark(set, marked);
-        return marked.cardinality();
+        var markedNodes = new BitSet();
+        nodes.mark(set, markedNodes);
+        return markedNodes.cardinality();
     }
 
     /// Returns the approximate memory of all nodes and cached results.
@@ -392,10 +392,10 @@ final class Diagrams {
     ///
     /// @return the remaining nodes
     BitSet collect(Consumer<IntConsumer> roots) {
-        var marked = new BitSet();
-        roots.accept(root -> nodes.mark(root, marked));
-        nodes.retain(marked);
+        var markedNodes = new BitSet();
+        roots.accept(root -> nodes.mark(root, markedNodes));
+        nodes.retain(markedNodes);
         caches.forEach(Cache::clear);
-        return marked;
+        return markedNodes;
     }
 }

@@ -19,8 +19,8 @@ final class Firing {
     private final Diagrams diagrams;
     private final Labelling labelling;
     private final boolean keepsStuttering;
-    private final Diagrams.Cache applied;
-    private final Map<StepGroup, Diagrams.Cache> delivered = new HashMap<>();
+    private final Diagrams.Cache effectCache;
+    private final Map<StepGroup, Diagrams.Cache> deliveryCaches = new HashMap<>();
 
     /// Converts a move to the label that it has in the result.
     @FunctionalInterface
@@ -40,13 +40,13 @@ final class Firing {
         this.labelling = labelling;
         this.keepsStuttering = keepsStuttering;
         diagrams = relation.diagrams;
-        applied = diagrams.newCache();
+        effectCache = diagrams.newCache();
     }
 
     /// Discards the cached results, after the labelling has changed.
     void reset() {
-        applied.clear();
-        delivered.values().forEach(Diagrams.Cache::clear);
+        effectCache.clear();
+        deliveryCaches.values().forEach(Diagrams.Cache::clear);
     }
 
     /// Fires the groups whose pivot is the level of an edge.
@@ -94,21 +94,22 @@ final class Firing {
     private void emit(StepGroup group, int value, int[] moves, int child, Sink sink) {
         for (int i = 0; i < moves.length; i += 2) {
             int label = labelling.of(relation.levels.get(group.actor), moves[i]);
-            int below = label == OMITTED ? EMPTY : apply(moves[i + 1], child, group.actor + 1);
-            boolean stutters = label == value && below == child && group.pivot == group.actor;
-            if (below != EMPTY && (keepsStuttering || !stutters)) {
-                sink.add(label, below);
+            int newChild = label == OMITTED ? EMPTY : apply(moves[i + 1], child, group.actor + 1);
+            boolean stutters = label == value && newChild == child && group.pivot == group.actor;
+            if (newChild != EMPTY && (keepsStuttering || !stutters)) {
+                sink.add(label, newChild);
             }
         }
     }
 
-    /// Returns the diagram that results from delivering a packet in all tuples of a node. The
-    /// packet is stored in a higher level, from which the caller removes it.
+    /// Delivers a packet in every state of the decision diagram `node`, and returns the
+    /// resulting diagram. The caller removes the packet from its channel, which is stored at a
+    /// higher level of the diagram.
     private int deliver(StepGroup group, int packet, int node, int level) {
-        var cache = delivered.computeIfAbsent(group, _ -> diagrams.newCache());
-        int known = cache.get(packet, node);
-        if (known != PairMap.ABSENT) {
-            return known;
+        var cache = deliveryCaches.computeIfAbsent(group, _ -> diagrams.newCache());
+        int cachedResult = cache.get(packet, node);
+        if (cachedResult != PairMap.ABSENT) {
+            return cachedResult;
         }
         var result = diagrams.builder();
         int[] upperInputs = {packet};
@@ -123,19 +124,21 @@ final class Firing {
         return cache.put(packet, node, result.build());
     }
 
-    /// Applies an effect to all tuples of a node.
+    /// Applies a transition's effect to every state of the decision diagram `node`, and
+    /// returns the resulting diagram.
     private int apply(int effect, int node, int level) {
         if (effect == Effects.NONE || preservesConstantGhost(effect)) {
             return node;
         }
-        int known = applied.get(effect, node);
-        return known != PairMap.ABSENT
-                ? known
-                : applied.put(effect, node, computeApplied(effect, node, level));
+        int cachedResult = effectCache.get(effect, node);
+        return cachedResult != PairMap.ABSENT
+                ? cachedResult
+                : effectCache.put(effect, node, computeApplied(effect, node, level));
     }
 
-    /// Returns true if the effect touches only the ghost variables and preserves their only
-    /// known value. This shortcut avoids a cache lookup for each node.
+    /// Returns true if the effect changes nothing: it writes only the ghost variables, they
+    /// have had just one value so far, and it keeps that value. Testing this avoids a cache
+    /// lookup for each diagram node.
     private boolean preservesConstantGhost(int effect) {
         return relation.effects.level(effect) == relation.ghostLevel
                 && relation.levels.get(relation.ghostLevel).size() == 1

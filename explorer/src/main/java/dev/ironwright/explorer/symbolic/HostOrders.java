@@ -47,16 +47,19 @@ public final class HostOrders {
     /// Returns an order that is clearly cheaper than the declared one, if there is any.
     ///
     /// @param depth the bound on the depth of values in the trials
-    public Optional<List<Integer>> better(int depth) {
-        var declared = declared(context.tables());
-        var others =
-                candidates(declared).filter(order -> !order.equals(declared)).distinct().toList();
-        if (others.isEmpty()) {
+    public Optional<List<Integer>> findCheaperOrder(int depth) {
+        var declaredOrder = declared(context.tables());
+        var alternativeOrders =
+                candidates(declaredOrder)
+                        .filter(order -> !order.equals(declaredOrder))
+                        .distinct()
+                        .toList();
+        if (alternativeOrders.isEmpty()) {
             return Optional.empty();
         }
-        maxWork = (long) (MAX_COST * cost(declared, depth));
+        maxWork = (long) (MAX_COST * cost(declaredOrder, depth));
         Optional<List<Integer>> best = Optional.empty();
-        for (var order : others) {
+        for (var order : alternativeOrders) {
             long cost = cost(order, depth);
 
             if (cost < maxWork) {

@@ -115,12 +115,12 @@ final class Level {
 
     /// Returns a value and those with a known move to it.
     int[] origins(int value) {
-        var found = IntStream.builder().add(value);
+        var originValues = IntStream.builder().add(value);
         for (int entry = lastMoveInto.getOrZero(value / 2);
                 entry != 0;
                 entry = previousMove.get(entry - 1)) {
-            found.add(sources.get(entry - 1));
+            originValues.add(sources.get(entry - 1));
         }
-        return found.build().distinct().toArray();
+        return originValues.build().distinct().toArray();
     }
 }

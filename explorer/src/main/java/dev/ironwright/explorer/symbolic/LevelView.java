@@ -20,7 +20,7 @@ final class LevelView {
     private final Tables tables;
     private final Level level;
     private final List<Input> inputs;
-    private final List<Input.EachPacket> quantified;
+    private final List<Input.EachPacket> packetParameters;
     private final List<Channel> outgoing;
     private final int[] before;
     private final int[] after;
@@ -45,7 +45,7 @@ final class LevelView {
         this.tables = tables;
         this.level = level;
         this.inputs = inputs.stream().filter(it -> !(it instanceof Input.EachPacket)).toList();
-        quantified = ImmutableList.copyOf(Iterables.filter(inputs, Input.EachPacket.class));
+        packetParameters = ImmutableList.copyOf(Iterables.filter(inputs, Input.EachPacket.class));
         outgoing =
                 level.slots()
                         .filter(slot -> slot >= tables.firstChannelSlot())
@@ -62,7 +62,7 @@ final class LevelView {
     /// Returns true if no label so far yields a view.
     boolean isEmpty() {
         synchronized (tables) {
-            return quantified.stream()
+            return packetParameters.stream()
                     .anyMatch(each -> outgoing.stream().noneMatch(it -> it.carries(each.type())));
         }
     }
@@ -85,7 +85,7 @@ final class LevelView {
             key = append(key, input);
         }
         int withChannels = key;
-        for (int i = 0; !quantified.isEmpty() && i < outgoing.size(); i++) {
+        for (int i = 0; !packetParameters.isEmpty() && i < outgoing.size(); i++) {
             withChannels = extendKey(withChannels, after[outgoing.get(i).slot()]);
         }
         if (viewListOfKey.getOrZero(withChannels) == 0) {
@@ -98,20 +98,21 @@ final class LevelView {
 
     private int append(int key, Input input) {
         return switch (input) {
-            case Input.Value(int slot, boolean earlier, var keyOf) ->
-                    extendKey(key, keyOf.applyAsInt((earlier ? before : after)[slot]));
+            case Input.Value(int slot, boolean readsStateBefore, var keyOf) ->
+                    extendKey(key, keyOf.applyAsInt((readsStateBefore ? before : after)[slot]));
             case Input.Equality(int slot) -> extendKey(key, isEqual(slot) ? 1 : 0);
-            case Input.AllPackets(var reader, boolean earlier) -> {
-                int extended = key;
+            case Input.AllPackets(var reader, boolean readsStateBefore) -> {
+                int extendedKey = key;
                 for (var channel : outgoing) {
-                    int content = (earlier ? before : after)[channel.slot()];
+                    int content = (readsStateBefore ? before : after)[channel.slot()];
                     if (reader.covers(channel)) {
-                        extended =
+                        extendedKey =
                                 extendKey(
-                                        extended, content == 0 ? 0 : reader.view(channel, content));
+                                        extendedKey,
+                                        content == 0 ? 0 : reader.view(channel, content));
                     }
                 }
-                yield extended;
+                yield extendedKey;
             }
             case Input.EachPacket _ -> key;
         };
@@ -122,47 +123,51 @@ final class LevelView {
                 || tables.value(slot, before[slot]).equals(tables.value(slot, after[slot]));
     }
 
-    /// Recursively chooses a packet for each remaining packet parameter of the claim, and adds
-    /// the view of each combination to `views`.
-    private void addViews(int label, int key, List<Packet<?>> chosen, IntList views) {
-        if (chosen.size() == quantified.size()) {
+    /// Enumerates the ways to bind the claim's remaining packet parameters to packets in
+    /// flight. For each complete binding, adds to `views` an id for the inputs that the claim
+    /// then reads.
+    private void addViews(int label, int key, List<Packet<?>> chosenPackets, IntList views) {
+        if (chosenPackets.size() == packetParameters.size()) {
             if (viewOfKey.getOrZero(key) == 0) {
-                examples.add(new Example(label, List.copyOf(chosen)));
+                examples.add(new Example(label, List.copyOf(chosenPackets)));
                 viewOfKey.set(key, examples.size());
             }
             views.add(viewOfKey.get(key) - 1);
             return;
         }
-        var type = quantified.get(chosen.size()).type();
+        var type = packetParameters.get(chosenPackets.size()).type();
         for (var channel : outgoing) {
             for (int message :
                     channel.content(after[channel.slot()]).stream().distinct().toArray()) {
                 if (type.isInstance(channel.packet(message).message())) {
-                    chosen.add(channel.packet(message));
+                    chosenPackets.add(channel.packet(message));
                     addViews(
-                            label, extendKey(extendKey(key, channel.to()), message), chosen, views);
-                    chosen.removeLast();
+                            label,
+                            extendKey(extendKey(key, channel.to()), message),
+                            chosenPackets,
+                            views);
+                    chosenPackets.removeLast();
                 }
             }
         }
     }
 
     private int extendKey(int prefix, int key) {
-        int extended = keyIds.get(prefix, key);
-        if (extended == PairMap.ABSENT) {
-            extended = keyIds.size() + 1;
-            keyIds.put(prefix, key, extended);
+        int extendedKey = keyIds.get(prefix, key);
+        if (extendedKey == PairMap.ABSENT) {
+            extendedKey = keyIds.size() + 1;
+            keyIds.put(prefix, key, extendedKey);
         }
-        return extended;
+        return extendedKey;
     }
 
     /// Writes a part of a step that yields a view to the arguments of a claim.
-    void load(int view, int[] earlier, int[] later, List<Packet<?>> packets) {
+    void load(int view, int[] stateBefore, int[] stateAfter, List<Packet<?>> packets) {
         var example = examples.get(view);
-        level.load(level.before(example.label), earlier);
-        level.load(level.after(example.label), later);
-        for (int i = 0; i < quantified.size(); i++) {
-            int position = quantified.get(i).position();
+        level.load(level.before(example.label), stateBefore);
+        level.load(level.after(example.label), stateAfter);
+        for (int i = 0; i < packetParameters.size(); i++) {
+            int position = packetParameters.get(i).position();
             while (packets.size() <= position) {
                 packets.add(example.packets.get(i));
             }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// changes no other level. The shared variables, the environment and the ghost variables follow.
 final class Levels {
     private final int width;
-    private final Level[] all;
+    private final Level[] levels;
     private final int[] ofSlot;
 
     /// Creates all channels, so that the slots do not change during the search.
@@ -33,11 +33,11 @@ final class Levels {
         if (tables.hasGhost()) {
             groups.add(new int[] {tables.ghostSlot()});
         }
-        all = new Level[groups.size()];
+        levels = new Level[groups.size()];
         ofSlot = new int[width];
         Arrays.fill(ofSlot, -1);
-        for (int index = 0; index < all.length; index++) {
-            all[index] = new Level(index, groups.get(index));
+        for (int index = 0; index < levels.length; index++) {
+            levels[index] = new Level(index, groups.get(index));
 
             for (int slot : groups.get(index)) {
                 ofSlot[slot] = index;
@@ -54,11 +54,11 @@ final class Levels {
     }
 
     int size() {
-        return all.length;
+        return levels.length;
     }
 
     Level get(int index) {
-        return all[index];
+        return levels[index];
     }
 
     /// Returns the index of the level that contains a slot, or -1 if the model does not use it.
@@ -68,13 +68,13 @@ final class Levels {
 
     /// Converts an initial state vector to one value for each level.
     int[] encodeInitial(int[] state) {
-        return Stream.of(all).mapToInt(level -> level.value(state, 0)).toArray();
+        return Stream.of(levels).mapToInt(level -> level.value(state, 0)).toArray();
     }
 
     /// Converts one value for each level to a state vector.
     int[] decode(int[] tuple) {
         var state = new int[width];
-        for (var level : all) {
+        for (var level : levels) {
             level.load(tuple[level.index()], state);
         }
         return state;

@@ -20,8 +20,8 @@ final class NodeTable {
     private long[][] edges = {NO_EDGES, NO_EDGES};
     private int[] hashes = new int[2];
     private int[] table = new int[16];
-    private final IntList free = new IntList();
-    private int allocated = 2;
+    private final IntList freeNodeIds = new IntList();
+    private int allocatedCount = 2;
     private long edgeCount;
 
     static long edge(int label, int child) {
@@ -67,18 +67,18 @@ final class NodeTable {
     private static int hash(long[] buffer, int from, int to) {
         long hash = 0;
         for (int i = from; i < to; i++) {
-            long mixed = buffer[i] * 0x9E3779B97F4A7C15L;
-            hash += (mixed ^ mixed >>> 29) * 0xBF58476D1CE4E5B9L;
+            long mixedHash = buffer[i] * 0x9E3779B97F4A7C15L;
+            hash += (mixedHash ^ mixedHash >>> 29) * 0xBF58476D1CE4E5B9L;
         }
         return (int) (hash >>> Integer.SIZE);
     }
 
     private int allocate(long[] content, int hash) {
-        if (free.size() == 0 && allocated == edges.length) {
-            edges = Arrays.copyOf(edges, 2 * allocated);
-            hashes = Arrays.copyOf(hashes, 2 * allocated);
+        if (freeNodeIds.size() == 0 && allocatedCount == edges.length) {
+            edges = Arrays.copyOf(edges, 2 * allocatedCount);
+            hashes = Arrays.copyOf(hashes, 2 * allocatedCount);
         }
-        int node = free.size() > 0 ? free.removeLast() : allocated++;
+        int node = freeNodeIds.size() > 0 ? freeNodeIds.removeLast() : allocatedCount++;
         edges[node] = content;
         hashes[node] = hash;
         edgeCount += content.length;
@@ -87,7 +87,7 @@ final class NodeTable {
 
     private void rehash(int capacity) {
         table = new int[capacity];
-        for (int node = END + 1; node < allocated; node++) {
+        for (int node = END + 1; node < allocatedCount; node++) {
             if (edges[node].length > 0) {
                 int slot = hashes[node] & capacity - 1;
                 while (table[slot] != EMPTY) {
@@ -99,22 +99,22 @@ final class NodeTable {
     }
 
     /// Adds a node and its descendants to a set.
-    void mark(int node, BitSet marked) {
-        if (!marked.get(node)) {
-            marked.set(node);
+    void mark(int node, BitSet markedNodes) {
+        if (!markedNodes.get(node)) {
+            markedNodes.set(node);
             for (long edge : edges[node]) {
-                mark(child(edge), marked);
+                mark(child(edge), markedNodes);
             }
         }
     }
 
     /// Frees all other nodes. Their ids are reused.
-    void retain(BitSet marked) {
-        for (int node = END + 1; node < allocated; node++) {
-            if (!marked.get(node) && edges[node].length > 0) {
+    void retain(BitSet markedNodes) {
+        for (int node = END + 1; node < allocatedCount; node++) {
+            if (!markedNodes.get(node) && edges[node].length > 0) {
                 edgeCount -= edges[node].length;
                 edges[node] = NO_EDGES;
-                free.add(node);
+                freeNodeIds.add(node);
             }
         }
         rehash(table.length);
@@ -122,7 +122,7 @@ final class NodeTable {
 
     /// Returns the number of stored nodes.
     int size() {
-        return allocated - free.size();
+        return allocatedCount - freeNodeIds.size();
     }
 
     /// Returns the approximate memory of the stored nodes.

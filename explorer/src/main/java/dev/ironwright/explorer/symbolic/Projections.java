@@ -25,7 +25,7 @@ final class Projections {
     private final Tables tables;
     private final Levels levels;
     private final Diagrams diagrams;
-    private final Diagrams.Cache projected;
+    private final Diagrams.Cache projectionCache;
     private final Map<ViewKey, LevelView> views = new HashMap<>();
     private final Map<List<LevelView>, Projection> projections = new HashMap<>();
 
@@ -38,7 +38,7 @@ final class Projections {
         this.tables = tables;
         levels = relation.levels;
         diagrams = relation.diagrams;
-        projected = diagrams.newCache();
+        projectionCache = diagrams.newCache();
     }
 
     /// Returns the projection onto some inputs, or null if they read no level.
@@ -72,14 +72,16 @@ final class Projections {
     }
 
     int project(@Nullable Projection projection, int set) {
-        int used = 0;
-        for (var each = projection; each != null; each = each.rest) {
-            if (each.view.isEmpty()) {
+        int levelsRead = 0;
+        for (var remainingProjection = projection;
+                remainingProjection != null;
+                remainingProjection = remainingProjection.rest) {
+            if (remainingProjection.view.isEmpty()) {
                 return EMPTY;
             }
-            used = each.view.level() + 1;
+            levelsRead = remainingProjection.view.level() + 1;
         }
-        return set == EMPTY ? EMPTY : project(projection, diagrams.above(set, used), 0);
+        return set == EMPTY ? EMPTY : project(projection, diagrams.above(set, levelsRead), 0);
     }
 
     private int project(@Nullable Projection projection, int set, int level) {
@@ -88,9 +90,9 @@ final class Projections {
         }
         var view = projection.view;
         int node = diagrams.below(set, view.level() - level);
-        int known = projected.get(projection.id, node);
-        if (known != PairMap.ABSENT) {
-            return known;
+        int cachedResult = projectionCache.get(projection.id, node);
+        if (cachedResult != PairMap.ABSENT) {
+            return cachedResult;
         }
         var result = diagrams.builder();
         int child = EMPTY;
@@ -101,43 +103,49 @@ final class Projections {
                 child = child(edge);
                 rest = project(projection.rest, child, view.level() + 1);
             }
-            for (int each : views) {
-                result.add(each, rest);
+            for (int viewId : views) {
+                result.add(viewId, rest);
             }
         }
-        return projected.put(projection.id, node, result.build());
+        return projectionCache.put(projection.id, node, result.build());
     }
 
     /// Returns the tuples of a set whose projections include one of the wanted tuples.
-    int select(@Nullable Projection projection, int set, int wanted) {
-        int present =
-                wanted == EMPTY ? EMPTY : diagrams.intersection(project(projection, set), wanted);
-        return select(projection, set, 0, present, new PairMap());
+    int select(@Nullable Projection projection, int set, int wantedTuples) {
+        int presentTuples =
+                wantedTuples == EMPTY
+                        ? EMPTY
+                        : diagrams.intersection(project(projection, set), wantedTuples);
+        return select(projection, set, 0, presentTuples, new PairMap());
     }
 
     private int select(
-            @Nullable Projection projection, int node, int level, int wanted, PairMap results) {
-        if (wanted == EMPTY || projection == null) {
-            return wanted == EMPTY ? EMPTY : node;
+            @Nullable Projection projection,
+            int node,
+            int level,
+            int wantedTuples,
+            PairMap results) {
+        if (wantedTuples == EMPTY || projection == null) {
+            return wantedTuples == EMPTY ? EMPTY : node;
         }
-        int known = results.get(wanted, node);
-        if (known != PairMap.ABSENT) {
-            return known;
+        int cachedResult = results.get(wantedTuples, node);
+        if (cachedResult != PairMap.ABSENT) {
+            return cachedResult;
         }
         var result = diagrams.builder();
-        boolean read = projection.view.level() == level;
+        boolean readsLevel = projection.view.level() == level;
         for (long edge : diagrams.edges(node)) {
-            int rest = read ? EMPTY : wanted;
-            if (read) {
+            int rest = readsLevel ? EMPTY : wantedTuples;
+            if (readsLevel) {
                 for (int view : projection.view.of(label(edge))) {
-                    rest = diagrams.union(rest, diagrams.follow(wanted, view));
+                    rest = diagrams.union(rest, diagrams.follow(wantedTuples, view));
                 }
             }
-            var below = read ? projection.rest : projection;
-            result.add(label(edge), select(below, child(edge), level + 1, rest, results));
+            var lowerProjection = readsLevel ? projection.rest : projection;
+            result.add(label(edge), select(lowerProjection, child(edge), level + 1, rest, results));
         }
-        int selected = result.build();
-        results.put(wanted, node, selected);
-        return selected;
+        int selectedNode = result.build();
+        results.put(wantedTuples, node, selectedNode);
+        return selectedNode;
     }
 }

@@ -36,7 +36,7 @@ final class QueryCheck {
     private @Nullable Projection projection;
 
     /// The projected tuples that have been evaluated, and those for which the claim is false.
-    private int evaluated;
+    private int evaluatedTuples;
 
     private int failingTuples;
 
@@ -59,8 +59,8 @@ final class QueryCheck {
         var _ = refresh();
     }
 
-    /// Discards the cached results and recomputes the projection if the query's inputs have
-    /// changed. Returns true in that case.
+    /// Discards the cached results if the claim now reads different parts of the state, and
+    /// recomputes the projection onto those parts. Returns true if it did so.
     private boolean refresh() {
         if (query.version() == version) {
             return false;
@@ -68,7 +68,7 @@ final class QueryCheck {
         version = query.version();
         inputs = query.inputs();
         projection = projections.of(inputs);
-        evaluated = EMPTY;
+        evaluatedTuples = EMPTY;
         failingTuples = EMPTY;
         throwingTuples = EMPTY;
         error = Optional.empty();
@@ -79,36 +79,41 @@ final class QueryCheck {
     void evaluate(int set) {
         var _ = refresh();
         do {
-            int all = projections.project(projection, set);
-            int unevaluated = diagrams.difference(all, evaluated);
-            if (unevaluated != EMPTY && !adjustReadTracking(set, unevaluated)) {
+            int projectedTuples = projections.project(projection, set);
+            int newTuples = diagrams.difference(projectedTuples, evaluatedTuples);
+            if (newTuples != EMPTY && !adjustReadTracking(set, newTuples)) {
                 var results = new TupleEvaluation(query, projection, resources);
-                results.add(unevaluated);
+                results.add(newTuples);
                 failingTuples = diagrams.union(failingTuples, results.failed());
-                throwingTuples = diagrams.union(throwingTuples, results.threw());
+                throwingTuples = diagrams.union(throwingTuples, results.throwingTuples());
                 error = error.or(results::error);
-                evaluated = diagrams.union(evaluated, unevaluated);
+                evaluatedTuples = diagrams.union(evaluatedTuples, newTuples);
             }
         } while (refresh());
     }
 
-    /// Turns the tracking of field reads on if there are many new tuples, or off if it saves
-    /// too few evaluations. Returns true if this changed the query's inputs.
-    private boolean adjustReadTracking(int set, int unevaluated) {
-        var tuples = diagrams.count(unevaluated);
+    /// Decides whether to track which fields the claim reads, so that states that agree on
+    /// those fields share one evaluation. Tracking starts when many evaluations are pending,
+    /// and stops if it saves too few. Returns true if the claim's inputs changed as a result.
+    private boolean adjustReadTracking(int set, int newTuples) {
+        var newTupleCount = diagrams.count(newTuples);
         int threshold = optimizations.threshold(MANY_TUPLES, 1);
-        if (!optimizations.enabled() || tuples.compareTo(BigInteger.valueOf(threshold)) < 0) {
+        if (!optimizations.enabled()
+                || newTupleCount.compareTo(BigInteger.valueOf(threshold)) < 0) {
             return false;
         }
         if (query.narrow()) {
             return true;
         }
-        var complete = query.completeInputs();
-        if (complete.equals(inputs) || tuples.compareTo(BigInteger.valueOf(MANY_TUPLES)) < 0) {
+        var completeInputs = query.completeInputs();
+        if (completeInputs.equals(inputs)
+                || newTupleCount.compareTo(BigInteger.valueOf(MANY_TUPLES)) < 0) {
             return false;
         }
-        var untracked = diagrams.count(projections.project(projections.of(complete), set));
-        boolean trackingTooCostly = tuples.multiply(TRACKING_COST).compareTo(untracked) > 0;
+        var countWithoutTracking =
+                diagrams.count(projections.project(projections.of(completeInputs), set));
+        boolean trackingTooCostly =
+                newTupleCount.multiply(TRACKING_COST).compareTo(countWithoutTracking) > 0;
         if (trackingTooCostly) {
             query.widen();
         }
@@ -146,11 +151,11 @@ final class QueryCheck {
         var results = new TupleEvaluation(query, projection, resources);
         results.add(views.build());
         // An error is reported when the state is found as a successor.
-        return results.failed() == EMPTY && results.threw() == EMPTY;
+        return results.failed() == EMPTY && results.throwingTuples() == EMPTY;
     }
 
     void roots(IntConsumer into) {
-        into.accept(evaluated);
+        into.accept(evaluatedTuples);
         into.accept(failingTuples);
         into.accept(throwingTuples);
     }

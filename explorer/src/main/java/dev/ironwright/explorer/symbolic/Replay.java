@@ -100,7 +100,7 @@ final class Replay implements StateSink {
     }
 
     @Override
-    public long add(long fingerprint, long asleep, int[] state, int slotsInUse) {
+    public long add(long fingerprint, long sleepSet, int[] state, int slotsInUse) {
         int number = numbers.size();
         numbers.put(key(state), number);
         return number;

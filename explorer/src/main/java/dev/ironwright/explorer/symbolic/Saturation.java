@@ -21,7 +21,7 @@ final class Saturation {
     private final Constraints constraints;
     private final Runnable safePoint;
     private final Firing firing;
-    private final Diagrams.Cache saturated;
+    private final Diagrams.Cache saturationCache;
     private final int passiveLevel;
 
     /// The nodes that are being saturated, from the root down.
@@ -51,9 +51,9 @@ final class Saturation {
 
         @Override
         public void add(int value, int child) {
-            int known = result.get(value);
+            int existingChild = result.get(value);
             result.add(value, child);
-            if (result.get(value) != known) {
+            if (result.get(value) != existingChild) {
                 pending.set(value >> 1);
             }
         }
@@ -78,7 +78,7 @@ final class Saturation {
         this.safePoint = safePoint;
         diagrams = relation.diagrams;
         firing = new Firing(relation, this::admittedTarget, false);
-        saturated = diagrams.newCache();
+        saturationCache = diagrams.newCache();
         passiveLevel = relation.passiveLevel();
     }
 
@@ -99,7 +99,7 @@ final class Saturation {
             return saturate(states, 0, 0);
         } finally {
             frames.clear();
-            saturated.clear();
+            saturationCache.clear();
             firing.reset();
         }
     }
@@ -108,8 +108,10 @@ final class Saturation {
         if (level >= passiveLevel) {
             return node;
         }
-        int known = saturated.get(context, node);
-        return known != PairMap.ABSENT ? known : computeSaturated(node, level, context);
+        int cachedResult = saturationCache.get(context, node);
+        return cachedResult != PairMap.ABSENT
+                ? cachedResult
+                : computeSaturated(node, level, context);
     }
 
     private int computeSaturated(int node, int level, int context) {
@@ -120,17 +122,17 @@ final class Saturation {
             frame.add(label(edge), child(edge));
         }
         for (int value = frame.next(); value >= 0; value = frame.next()) {
-            int below =
+            int childContext =
                     level + 1 < passiveLevel ? relation.contexts.below(context, level, value) : 0;
-            int child = saturate(frame.result.get(value), level + 1, below);
+            int child = saturate(frame.result.get(value), level + 1, childContext);
             frame.result.replace(value, child);
 
             firing.fire(level, context, value, child, frame);
         }
         frames.removeLast();
         int result = frame.result.build();
-        saturated.put(context, result, result);
-        return saturated.put(context, node, result);
+        saturationCache.put(context, result, result);
+        return saturationCache.put(context, node, result);
     }
 
     /// Reports the nodes that a run in progress uses.
@@ -143,11 +145,11 @@ final class Saturation {
 
     /// Runs a collection, and keeps the cached results whose nodes survive it.
     void preserveAcross(Supplier<BitSet> collection) {
-        var entries = saturated.entries();
-        var live = collection.get();
+        var entries = saturationCache.entries();
+        var liveNodes = collection.get();
         entries.forEach((context, node, result) -> {
-            if (live.get(node) && live.get(result)) {
-                saturated.put(context, node, result);
+            if (liveNodes.get(node) && liveNodes.get(result)) {
+                saturationCache.put(context, node, result);
             }
         });
     }

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /// Assigns consecutive ids to distinct sequences of ints. The empty sequence has id 0.
 final class Sequences {
-    private final List<int[]> all = new ArrayList<>();
+    private final List<int[]> sequencesById = new ArrayList<>();
     private final Map<Key, Integer> ids = new HashMap<>();
 
     @SuppressWarnings("ArrayRecordComponent")
@@ -35,20 +35,20 @@ final class Sequences {
 
     /// Returns the id of a sequence, which must not be modified afterwards.
     int id(int... elements) {
-        var known = ids.putIfAbsent(new Key(elements), all.size());
-        if (known != null) {
-            return known;
+        var existingId = ids.putIfAbsent(new Key(elements), sequencesById.size());
+        if (existingId != null) {
+            return existingId;
         }
-        all.add(elements);
-        return all.size() - 1;
+        sequencesById.add(elements);
+        return sequencesById.size() - 1;
     }
 
     /// Returns the sequence with this id, which must not be modified.
     int[] get(int id) {
-        return all.get(id);
+        return sequencesById.get(id);
     }
 
     int size() {
-        return all.size();
+        return sequencesById.size();
     }
 }

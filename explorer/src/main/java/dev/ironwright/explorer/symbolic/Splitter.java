@@ -37,22 +37,22 @@ final class Splitter {
     /// Returns pairs of an input and the subset that yields it. The subsets overlap if a tuple
     /// has several deliverable packets. The array must not be modified.
     int[] split(StepGroup group, int node, int level) {
-        int known = results.get(group.index, node);
-        if (known != PairMap.ABSENT) {
-            return parts.get(known);
+        int cachedResult = results.get(group.index, node);
+        if (cachedResult != PairMap.ABSENT) {
+            return parts.get(cachedResult);
         }
-        var split = level > group.last ? new int[] {0, node} : compute(group, node, level);
+        var nodesByInput = level > group.last ? new int[] {0, node} : compute(group, node, level);
         if (results.isEmpty()) {
             parts.clear();
         }
-        parts.add(split);
+        parts.add(nodesByInput);
         results.put(group.index, node, parts.size() - 1);
-        return split;
+        return nodesByInput;
     }
 
     private int[] compute(StepGroup group, int node, int level) {
         var byInput = buffers.get(level);
-        var used = new IntList();
+        var usedInputs = new IntList();
         try {
             for (long edge : diagrams.edges(node)) {
                 int value = NodeTable.label(edge);
@@ -63,30 +63,30 @@ final class Splitter {
                                 : split(group, NodeTable.child(edge), level + 1);
                 for (int input : levelInputs) {
                     for (int i = 0; i < below.length; i += 2) {
-                        buffer(byInput, group.inputs.join(input, below[i]), used)
+                        buffer(byInput, group.inputs.join(input, below[i]), usedInputs)
                                 .add(NodeTable.edge(value, below[i + 1]));
                     }
                 }
             }
-            var pairs = new int[2 * used.size()];
-            for (int i = 0; i < used.size(); i++) {
-                var buffer = byInput.get(used.get(i));
-                pairs[2 * i] = used.get(i);
+            var pairs = new int[2 * usedInputs.size()];
+            for (int i = 0; i < usedInputs.size(); i++) {
+                var buffer = byInput.get(usedInputs.get(i));
+                pairs[2 * i] = usedInputs.get(i);
                 pairs[2 * i + 1] = diagrams.node(buffer.edges, buffer.size);
             }
             return pairs;
         } finally {
-            used.forEach(input -> byInput.get(input).size = 0);
+            usedInputs.forEach(input -> byInput.get(input).size = 0);
         }
     }
 
-    private static Edges buffer(List<Edges> byInput, int input, IntList used) {
+    private static Edges buffer(List<Edges> byInput, int input, IntList usedInputs) {
         while (byInput.size() <= input) {
             byInput.add(new Edges());
         }
         var buffer = byInput.get(input);
         if (buffer.size == 0) {
-            used.add(input);
+            usedInputs.add(input);
         }
         return buffer;
     }

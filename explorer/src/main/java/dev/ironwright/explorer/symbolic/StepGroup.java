@@ -39,7 +39,7 @@ final class StepGroup {
 
     private final Learning learning;
     private final Level level;
-    private final BitSet changed = new BitSet();
+    private final BitSet changedLevels = new BitSet();
     private final @Nullable Channel channel;
 
     /// The index in [#lists] of the effects for two inputs, and of the moves of a value.
@@ -65,28 +65,28 @@ final class StepGroup {
         this.learning = learning;
         var levels = learning.levels;
         channel = source.input() instanceof StepInput.Delivery it ? it.channel() : null;
-        var read = IntStream.range(0, levels.size()).filter(inputs::reads).toArray();
-        last = read[read.length - 1];
+        var readLevels = IntStream.range(0, levels.size()).filter(inputs::reads).toArray();
+        last = readLevels[readLevels.length - 1];
         switch (source.input()) {
             case StepInput.Delivery _, StepInput.Inbox _ ->
-                    changed.set(levels.indexOf(source.host()));
-            case StepInput.AllHosts _ -> changed.set(levels.indexOf(tables.sharedSlot()));
-            case null, default -> IntStream.of(read).forEach(changed::set);
+                    changedLevels.set(levels.indexOf(source.host()));
+            case StepInput.AllHosts _ -> changedLevels.set(levels.indexOf(tables.sharedSlot()));
+            case null, default -> IntStream.of(readLevels).forEach(changedLevels::set);
         }
-        actor = changed.nextSetBit(0);
+        actor = changedLevels.nextSetBit(0);
         level = levels.get(actor);
         if (channel != null && tables.instance().setup().network().consumes()) {
-            changed.set(levels.indexOf(channel.slot()));
+            changedLevels.set(levels.indexOf(channel.slot()));
         }
-        pivot = changed.nextSetBit(0);
+        pivot = changedLevels.nextSetBit(0);
         if (tables.hasGhost()) {
-            changed.set(levels.indexOf(tables.ghostSlot()));
+            changedLevels.set(levels.indexOf(tables.ghostSlot()));
         }
     }
 
     /// Returns the levels that a transition may change. The set must not be modified.
     BitSet changed() {
-        return changed;
+        return changedLevels;
     }
 
     /// Returns true if this group delivers packets of a channel that has not carried any.
@@ -117,10 +117,10 @@ final class StepGroup {
         var effects = learning.effects;
         var pairs = new IntList();
         for (int actorInput : inputs.of(actor, value)) {
-            var all = outcomes(actorInput, input);
-            for (int i = 0; i < all.length; i += 2) {
-                int effect = all[i];
-                var kind = Level.Kind.of(all[i + 1]);
+            var effectsAndKinds = outcomes(actorInput, input);
+            for (int i = 0; i < effectsAndKinds.length; i += 2) {
+                int effect = effectsAndKinds[i];
+                var kind = Level.Kind.of(effectsAndKinds[i + 1]);
                 boolean changesActor = effects.level(effect) == actor;
                 pairs.add(
                         changesActor
@@ -132,8 +132,9 @@ final class StepGroup {
         return store(pairs);
     }
 
-    /// Returns the cached transitions for two inputs, as pairs of an effect id and the ordinal
-    /// of its [Level.Kind].
+    /// Returns the transitions that are enabled for the given inputs, computing them on first
+    /// use. Each transition takes two array elements: the id of its effect, and the ordinal of
+    /// its [Level.Kind].
     private int[] outcomes(int actorInput, int input) {
         int list = outcomes.get(input, actorInput);
         if (list == PairMap.ABSENT) {

@@ -70,43 +70,44 @@ final class StepInputs {
 
     /// Returns the inputs that a value yields. The array must not be modified.
     int[] of(int level, int value) {
-        var known = byValue[level];
-        if (known == null) {
+        var cachedInputs = byValue[level];
+        if (cachedInputs == null) {
             return UNREAD;
         }
-        int list = known.getOrZero(value >> 1) - 1;
+        int list = cachedInputs.getOrZero(value >> 1) - 1;
         if (list < 0) {
             list = lists.id(extract(level, value));
-            known.set(value >> 1, list + 1);
+            cachedInputs.set(value >> 1, list + 1);
         }
         return lists.get(list);
     }
 
     private int[] extract(int level, int value) {
         levels.get(level).load(value, state);
-        var assigned = new IntList();
-        Channel delivering = null;
+        var slotAssignments = new IntList();
+        Channel deliveryChannel = null;
         for (int slot : Objects.requireNonNull(slots.get(level))) {
             if (source.input() instanceof StepInput.Delivery delivery
                     && delivery.channel().slot() == slot) {
-                delivering = delivery.channel();
+                deliveryChannel = delivery.channel();
             } else if (representative(slot, state[slot]) != 0) {
-                assigned.add(slot);
-                assigned.add(representative(slot, state[slot]));
+                slotAssignments.add(slot);
+                slotAssignments.add(representative(slot, state[slot]));
             }
         }
-        int rest = assignments.id(assigned.toArray());
-        if (delivering == null) {
+        int rest = assignments.id(slotAssignments.toArray());
+        if (deliveryChannel == null) {
             return new int[] {rest};
         }
-        int slot = delivering.slot();
-        return IntStream.of(delivering.deliverable(state[slot]))
+        int slot = deliveryChannel.slot();
+        return IntStream.of(deliveryChannel.deliverable(state[slot]))
                 .map(message -> join(rest, assignments.id(slot, message)))
                 .toArray();
     }
 
-    /// Returns one representative id for all channel contents that an inbox action cannot
-    /// distinguish. Other ids are returned unchanged.
+    /// Maps channel contents that look the same to an inbox-reading action to one
+    /// representative id. Returns `id` unchanged if the slot is not a channel, or if the
+    /// action does not read an inbox.
     private int representative(int slot, int id) {
         if (id == 0
                 || slot < tables.firstChannelSlot()
@@ -127,33 +128,35 @@ final class StepInputs {
     }
 
     /// Returns the combination of two inputs that assign different slots.
-    int join(int upper, int lower) {
-        if (upper == 0 || lower == 0) {
-            return upper + lower;
+    int join(int upperInput, int lowerInput) {
+        if (upperInput == 0 || lowerInput == 0) {
+            return upperInput + lowerInput;
         }
-        int joined = joins.get(upper, lower);
-        if (joined == PairMap.ABSENT) {
-            joined = assignments.id(Ints.concat(assignments.get(upper), assignments.get(lower)));
-            joins.put(upper, lower, joined);
+        int joinedInput = joins.get(upperInput, lowerInput);
+        if (joinedInput == PairMap.ABSENT) {
+            joinedInput =
+                    assignments.id(
+                            Ints.concat(assignments.get(upperInput), assignments.get(lowerInput)));
+            joins.put(upperInput, lowerInput, joinedInput);
         }
-        return joined;
+        return joinedInput;
     }
 
     /// Returns the id in the last slot that an input assigns.
     int last(int input) {
-        var assigned = assignments.get(input);
-        return assigned[assigned.length - 1];
+        var slotAssignments = assignments.get(input);
+        return slotAssignments[slotAssignments.length - 1];
     }
 
     /// Looks up the transitions for two inputs that together cover all levels.
     ///
     /// @throws MistakeException if the model fails
-    @Nullable Row row(int one, int other) {
+    @Nullable Row row(int firstInput, int secondInput) {
         for (int i = 0; i < source.slots(); i++) {
             state[source.slot(i)] = 0;
         }
-        load(one);
-        load(other);
+        load(firstInput);
+        load(secondInput);
         if (source.input() instanceof StepInput.Delivery(var _, var channel, var rows)) {
             return source.applies(state)
                     ? rows.row(state[channel.to()], state[channel.slot()])
@@ -163,9 +166,9 @@ final class StepInputs {
     }
 
     private void load(int input) {
-        var assigned = assignments.get(input);
-        for (int i = 0; i < assigned.length; i += 2) {
-            state[assigned[i]] = assigned[i + 1];
+        var slotAssignments = assignments.get(input);
+        for (int i = 0; i < slotAssignments.length; i += 2) {
+            state[slotAssignments[i]] = slotAssignments[i + 1];
         }
     }
 }

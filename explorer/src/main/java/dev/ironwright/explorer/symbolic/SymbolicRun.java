@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 public final class SymbolicRun {
     private final SymbolicEngine engine;
     private final Diagrams diagrams;
-    private final boolean saturates;
+    private final boolean usesSaturation;
     private final Replay replay;
     private final Findings findings;
     private final List<int[]> initial = new ArrayList<>();
@@ -55,9 +55,9 @@ public final class SymbolicRun {
             BigInteger states, int nodes, int depth, List<Long> pruned, long clockBlocked) {}
 
     /// @param knownGoals the names of the goals that need not be searched for
-    public SymbolicRun(SymbolicEngine engine, boolean saturates, Set<String> knownGoals) {
+    public SymbolicRun(SymbolicEngine engine, boolean usesSaturation, Set<String> knownGoals) {
         this.engine = engine;
-        this.saturates = saturates;
+        this.usesSaturation = usesSaturation;
         this.knownGoals = knownGoals;
         diagrams = engine.diagrams;
         replay = new Replay(engine.context, initial);
@@ -65,7 +65,7 @@ public final class SymbolicRun {
     }
 
     public boolean saturates() {
-        return saturates;
+        return usesSaturation;
     }
 
     /// Returns the coverage, and the pruning statistics after the last complete round.
@@ -107,10 +107,10 @@ public final class SymbolicRun {
         engine.protect(this::roots);
         initial.addAll(states);
         var admitted = new ArrayList<int[]>();
-        var excluded = new ArrayList<int[]>();
-        replay.enter(admitted::add, excluded::add);
+        var prunedStates = new ArrayList<int[]>();
+        replay.enter(admitted::add, prunedStates::add);
         reached = engine.initialSet(admitted);
-        pruned = engine.initialSet(excluded);
+        pruned = engine.initialSet(prunedStates);
         if (!findings.any()) {
             var _ = violatingConstraints(pruned);
         }
@@ -124,23 +124,23 @@ public final class SymbolicRun {
         engine.collectIfDue();
         int steps = engine.transitions.from(frontier);
         var error = engine.relation.firstError();
-        int failing = error.isEmpty() ? EMPTY : engine.transitions.sourcesOfErrors(steps);
-        if (failing != EMPTY) {
-            confirmError(replay(failing, true), error);
+        int failingStates = error.isEmpty() ? EMPTY : engine.transitions.sourcesOfErrors(steps);
+        if (failingStates != EMPTY) {
+            confirmError(replay(failingStates, true), error);
             return;
         }
         checkDeadlock(steps);
         check(Kind.STEP, steps);
-        if (saturates && findings.any()) {
+        if (usesSaturation && findings.any()) {
             return;
         }
         int newStates =
                 diagrams.difference(
                         engine.transitions.targets(steps), diagrams.union(reached, pruned));
-        int excluded = violatingConstraints(newStates);
-        pruned = diagrams.union(pruned, excluded);
-        check(Kind.INVARIANT, excluded);
-        frontier = diagrams.difference(newStates, excluded);
+        int prunedStates = violatingConstraints(newStates);
+        pruned = diagrams.union(pruned, prunedStates);
+        check(Kind.INVARIANT, prunedStates);
+        frontier = diagrams.difference(newStates, prunedStates);
         if (frontier != EMPTY && findings.failure().isEmpty()) {
             addFrontier();
             check(Kind.INVARIANT, frontier);
@@ -151,7 +151,7 @@ public final class SymbolicRun {
 
     private void addFrontier() {
         reached = diagrams.union(reached, frontier);
-        if (saturates) {
+        if (usesSaturation) {
             maxDepth += Math.max(1, maxDepth / 2);
             long before = engine.work();
             reached = engine.saturation.close(reached, maxDepth);
@@ -180,7 +180,7 @@ public final class SymbolicRun {
     private void check(Kind kind, int set) {
         boolean onSteps = kind == Kind.STEP;
         for (var claim : engine.claims.of(kind)) {
-            if (set == EMPTY || saturates && findings.any()) {
+            if (set == EMPTY || usesSaturation && findings.any()) {
                 return;
             }
             var result = claim.on(set);
@@ -199,7 +199,7 @@ public final class SymbolicRun {
 
     private int violatingConstraints(int states) {
         var constraints = engine.claims.of(Kind.CONSTRAINT);
-        int violating = EMPTY;
+        int violatingStates = EMPTY;
         for (int i = 0; i < constraints.size(); i++) {
             var result = constraints.get(i).on(states);
             if (result.throwing() != EMPTY) {
@@ -207,25 +207,25 @@ public final class SymbolicRun {
                 return states;
             }
             prunedBy.set(i, diagrams.union(prunedBy.getOrZero(i), result.failing()));
-            violating = diagrams.union(violating, result.failing());
+            violatingStates = diagrams.union(violatingStates, result.failing());
         }
-        return violating;
+        return violatingStates;
     }
 
     private void checkGoals() {
         var goals = engine.claims.of(Kind.GOAL);
         var names = engine.context.monitor().goalNames();
         for (int goal = 0; goal < goals.size() && !findings.any(); goal++) {
-            if (findings.met(goal) || knownGoals.contains(names.get(goal))) {
+            if (findings.isGoalReached(goal) || knownGoals.contains(names.get(goal))) {
                 continue;
             }
             var result = goals.get(goal).on(frontier);
             if (result.failing() != EMPTY) {
                 var _ = replay(result.failing(), false);
-                requireReproduced(findings.met(goal) || findings.any());
+                requireReproduced(findings.isGoalReached(goal) || findings.any());
             } else if (result.throwing() != EMPTY) {
                 long state = replay(result.throwing(), false);
-                if (!findings.met(goal)) {
+                if (!findings.isGoalReached(goal)) {
                     confirmError(state, result.error());
                 }
             }
@@ -247,43 +247,48 @@ public final class SymbolicRun {
             withoutSuccessors = result.failing();
         }
         withoutSuccessors = diagrams.difference(withoutSuccessors, clockBlocked);
-        int blocked = blockedByClocks(withoutSuccessors);
-        clockBlocked = diagrams.union(clockBlocked, blocked);
-        int deadlocked = diagrams.difference(withoutSuccessors, blocked);
-        if (deadlocked != EMPTY) {
-            var _ = replay(deadlocked, true);
+        int clockBlockedStates = blockedByClocks(withoutSuccessors);
+        clockBlocked = diagrams.union(clockBlocked, clockBlockedStates);
+        int deadlockedStates = diagrams.difference(withoutSuccessors, clockBlockedStates);
+        if (deadlockedStates != EMPTY) {
+            var _ = replay(deadlockedStates, true);
             requireReproduced(findings.any());
         }
     }
 
-    /// Returns the states in which a later clock tick would enable an action.
+    /// Returns those states without successors that are only waiting for time to pass: a later
+    /// clock tick would enable an action.
     private int blockedByClocks(int withoutSuccessors) {
         var tables = engine.context.tables();
-        var blocked = new ArrayList<int[]>();
+        var clockBlockedStates = new ArrayList<int[]>();
         if (tables.instance().setup().faults().clocks().isPresent()) {
             diagrams.forEach(
                     withoutSuccessors,
                     state -> {
                         diagrams.spend(StepGroup.EVALUATION);
                         if (tables.waitsForClocks(engine.relation.levels.decode(state))) {
-                            blocked.add(state);
+                            clockBlockedStates.add(state);
                         }
                     });
         }
-        return diagrams.setOf(blocked);
+        return diagrams.setOf(clockBlockedStates);
     }
 
-    /// Replays a path to one of the states, and returns the number of the last state expanded.
+    /// Replays a path to one of the given states with the explicit-state engine. Returns the
+    /// number that identifies the last expanded state.
     ///
-    /// @param expandsLast whether the finding is in the steps from that state
+    /// @param expandsLast whether to expand the path's final state too, because the violation
+    /// or error is in one of its outgoing steps
     private long replay(int states, boolean expandsLast) {
         var path = new BackwardSearch(engine.relation, engine.transitions, layers).pathInto(states);
         // In a breadth-first round, the findings of all claims compete as in the explicit search.
-        return replay.follow(expandsLast ? path : path.subList(0, path.size() - 1), !saturates);
+        return replay.follow(
+                expandsLast ? path : path.subList(0, path.size() - 1), !usesSaturation);
     }
 
-    /// Records a model error from the symbolic step if the explicit replay did not reproduce
-    /// it, as happens with an impure step.
+    /// Records a model error that the symbolic search found, unless the explicit-state replay
+    /// already reported a finding. The replay can miss the error if an action is
+    /// nondeterministic.
     private void confirmError(long state, Optional<Mistake> error) {
         if (!findings.any()) {
             findings.failed(new Findings.Failure(error.orElseThrow(), state, -1));

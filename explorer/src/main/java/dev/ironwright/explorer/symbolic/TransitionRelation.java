@@ -37,19 +37,22 @@ final class TransitionRelation {
         ghostLevel = levels.indexOf(tables.ghostSlot());
         var learning = new StepGroup.Learning(levels, diagrams, effects, onRow, this::record);
         var buffer = new int[tables.width()];
-        var all = new ArrayList<StepGroup>();
+        var stepGroups = new ArrayList<StepGroup>();
         for (var source : tables.rowSources()) {
             if (source.input() instanceof StepInput.Delivery it && it.actions().length == 0) {
                 continue;
             }
             var inputs = new StepInputs(tables, levels, source, buffer);
-            all.add(new StepGroup(all.size(), tables, source, inputs, learning));
+            stepGroups.add(new StepGroup(stepGroups.size(), tables, source, inputs, learning));
         }
-        groups = all.toArray(StepGroup[]::new);
+        groups = stepGroups.toArray(StepGroup[]::new);
         byPivot = new StepGroup[levels.size()][];
         Arrays.setAll(
                 byPivot,
-                level -> all.stream().filter(it -> it.pivot == level).toArray(StepGroup[]::new));
+                level ->
+                        stepGroups.stream()
+                                .filter(it -> it.pivot == level)
+                                .toArray(StepGroup[]::new));
         contexts = new Contexts(groups, levels.size(), diagrams);
         splitter = new Splitter(diagrams, levels.size());
     }

@@ -12,7 +12,7 @@ final class TransitionSets {
     private final Diagrams diagrams;
     private final Firing firing;
     private final Diagrams.Cache transitions;
-    private final Diagrams.Cache relabelled;
+    private final Diagrams.Cache relabelCache;
 
     private enum Relabelling {
         SOURCE,
@@ -37,7 +37,7 @@ final class TransitionSets {
         diagrams = relation.diagrams;
         firing = new Firing(relation, (_, move) -> move, true);
         transitions = diagrams.newCache();
-        relabelled = diagrams.newCache();
+        relabelCache = diagrams.newCache();
     }
 
     /// Returns all transitions from the given states, including those that change nothing.
@@ -49,16 +49,16 @@ final class TransitionSets {
         if (level == relation.levels.size()) {
             return EMPTY;
         }
-        int known = transitions.get(context, node);
-        if (known != PairMap.ABSENT) {
-            return known;
+        int cachedResult = transitions.get(context, node);
+        if (cachedResult != PairMap.ABSENT) {
+            return cachedResult;
         }
         var result = diagrams.builder();
         Firing.Sink sink = result::add;
         for (long edge : diagrams.edges(node)) {
             int value = label(edge);
-            int below = relation.contexts.below(context, level, value);
-            result.add(value, from(child(edge), level + 1, below));
+            int childContext = relation.contexts.below(context, level, value);
+            result.add(value, from(child(edge), level + 1, childContext));
             firing.fire(level, context, value, child(edge), sink);
         }
         return transitions.put(context, node, result.build());
@@ -87,9 +87,9 @@ final class TransitionSets {
         if (level == relation.levels.size()) {
             return node;
         }
-        int known = relabelled.get(relabelling.ordinal(), node);
-        if (known != PairMap.ABSENT) {
-            return known;
+        int cachedResult = relabelCache.get(relabelling.ordinal(), node);
+        if (cachedResult != PairMap.ABSENT) {
+            return cachedResult;
         }
         var result = diagrams.builder();
         for (long edge : diagrams.edges(node)) {
@@ -98,6 +98,6 @@ final class TransitionSets {
                 result.add(label, relabel(relabelling, child(edge), level + 1));
             }
         }
-        return relabelled.put(relabelling.ordinal(), node, result.build());
+        return relabelCache.put(relabelling.ordinal(), node, result.build());
     }
 }

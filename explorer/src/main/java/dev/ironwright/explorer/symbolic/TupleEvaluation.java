@@ -36,8 +36,8 @@ final class TupleEvaluation {
     private final Resources resources;
     private final List<int[]> batch = new ArrayList<>();
     private int batchSize = MIN_BATCH;
-    private int failed;
-    private int threw;
+    private int failingTuples;
+    private int throwingTuples;
     private Optional<Mistake> error = Optional.empty();
 
     /// The services that all evaluations share.
@@ -69,12 +69,12 @@ final class TupleEvaluation {
 
     /// Returns the tuples for which the claim is false.
     int failed() {
-        return failed;
+        return failingTuples;
     }
 
     /// Returns the tuples for which the claim throws.
-    int threw() {
-        return threw;
+    int throwingTuples() {
+        return throwingTuples;
     }
 
     /// Returns the error of the first of those tuples.
@@ -84,17 +84,20 @@ final class TupleEvaluation {
 
     private void flush() {
         long startNanos = System.nanoTime();
-        var fails = new boolean[batch.size()];
+        var failureFlags = new boolean[batch.size()];
         var errors = new ConcurrentSkipListMap<Integer, Mistake>();
         var next = new AtomicInteger();
-        Runnable task = () -> evaluate(next, fails, errors);
+        Runnable task = () -> evaluate(next, failureFlags, errors);
         if (batch.size() > MIN_BATCH) {
             resources.onAllWorkers.accept(task);
         } else {
             task.run();
         }
-        failed = addTuples(failed, IntStream.range(0, fails.length).filter(i -> fails[i]));
-        threw = addTuples(threw, errors.keySet().stream().mapToInt(i -> i));
+        failingTuples =
+                addTuples(
+                        failingTuples,
+                        IntStream.range(0, failureFlags.length).filter(i -> failureFlags[i]));
+        throwingTuples = addTuples(throwingTuples, errors.keySet().stream().mapToInt(i -> i));
         error = error.or(() -> errors.values().stream().findFirst());
         resources.diagrams.spend(EVALUATION_WORK * batch.size());
         batch.clear();
@@ -108,20 +111,21 @@ final class TupleEvaluation {
         return diagrams.union(set, diagrams.setOf(indexes.mapToObj(batch::get).toList()));
     }
 
-    private void evaluate(AtomicInteger next, boolean[] fails, Map<Integer, Mistake> errors) {
+    private void evaluate(
+            AtomicInteger next, boolean[] failureFlags, Map<Integer, Mistake> errors) {
         var before = new int[resources.width];
         var state = new int[resources.width];
         var packets = new ArrayList<Packet<?>>();
         for (int from = next.getAndAdd(TUPLES_PER_TAKE);
-                from < fails.length;
+                from < failureFlags.length;
                 from = next.getAndAdd(TUPLES_PER_TAKE)) {
-            for (int i = from; i < Math.min(from + TUPLES_PER_TAKE, fails.length); i++) {
+            for (int i = from; i < Math.min(from + TUPLES_PER_TAKE, failureFlags.length); i++) {
                 var tuple = batch.get(i);
                 for (int level = 0; level < tuple.length; level++) {
                     views.get(level).load(tuple[level], before, state, packets);
                 }
                 try {
-                    fails[i] = query.fails(before, state, packets);
+                    failureFlags[i] = query.fails(before, state, packets);
                 } catch (MistakeException e) {
                     errors.put(i, e.mistake());
                 }

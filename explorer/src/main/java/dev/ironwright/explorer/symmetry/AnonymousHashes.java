@@ -52,24 +52,25 @@ final class AnonymousHashes {
     private Signature compute(int slot, int id) {
         synchronized (tables) {
             var signature = signatureOf(slot, id);
-            var all = signatures;
-            if (slot >= all.length) {
-                int cached = all.length;
-                all = Arrays.copyOf(all, tables.slots());
-                Arrays.fill(all, cached, all.length, new Signature[0]);
+            var cachedSignatures = signatures;
+            if (slot >= cachedSignatures.length) {
+                int cached = cachedSignatures.length;
+                cachedSignatures = Arrays.copyOf(cachedSignatures, tables.slots());
+                Arrays.fill(cachedSignatures, cached, cachedSignatures.length, new Signature[0]);
             }
-            if (id >= all[slot].length) {
-                all = all.clone();
-                all[slot] = Arrays.copyOf(all[slot], Math.max(16, 2 * (id + 1)));
+            if (id >= cachedSignatures[slot].length) {
+                cachedSignatures = cachedSignatures.clone();
+                cachedSignatures[slot] =
+                        Arrays.copyOf(cachedSignatures[slot], Math.max(16, 2 * (id + 1)));
             }
-            SIGNATURES.setRelease(all[slot], id, signature);
-            signatures = all;
+            SIGNATURES.setRelease(cachedSignatures[slot], id, signature);
+            signatures = cachedSignatures;
             return signature;
         }
     }
 
-    /// Computes the signature of the value in a slot. A host state is hashed together with its
-    /// host id, and a packet with its source and destination.
+    /// Computes the permutation-invariant signature of one state-vector entry. A host state is
+    /// hashed together with its host id, and a packet with its source and destination.
     private Signature signatureOf(int slot, int id) {
         if (slot < tables.hosts()) {
             var host = tables.instance().hosts().get(slot);
@@ -87,42 +88,45 @@ final class AnonymousHashes {
     }
 
     private Signature signatureOf(Collection<?> values) {
-        var mentioned = new BitSet();
-        long hash = hash(values, value -> maskedHash(value, mentioned));
-        var all = mentioned.stream().toArray();
-        var marks = new long[all.length];
-        for (int i = 0; i < all.length; i++) {
-            int marked = all[i];
-            marks[i] = hash(values, value -> marked(value, marked));
+        var mentionedPoints = new BitSet();
+        long hash = hash(values, value -> maskedHash(value, mentionedPoints));
+        var pointArray = mentionedPoints.stream().toArray();
+        var marks = new long[pointArray.length];
+        for (int i = 0; i < pointArray.length; i++) {
+            int markedPoint = pointArray[i];
+            marks[i] = hash(values, value -> marked(value, markedPoint));
         }
-        return new Signature(hash, all, marks);
+        return new Signature(hash, pointArray, marks);
     }
 
     private long hash(Collection<?> values, StableHash.Names names) {
         boolean ordered = tables.instance().setup().network().ordered();
         long hash = 0;
         for (var value : values) {
-            long each = StableHash.of(value, names);
-            hash = ordered ? StableHash.mix(hash * 3 + each) : hash + StableHash.mix(each);
+            long valueHash = StableHash.of(value, names);
+            hash =
+                    ordered
+                            ? StableHash.mix(hash * 3 + valueHash)
+                            : hash + StableHash.mix(valueHash);
         }
         return hash;
     }
 
-    private long maskedHash(Object value, BitSet mentioned) {
+    private long maskedHash(Object value, BitSet mentionedPoints) {
         int point = interchangeable.number(value);
         if (point < 0) {
             return 0;
         }
-        mentioned.set(point);
+        mentionedPoints.set(point);
         return StableHash.mix(BLANK + interchangeable.blocks().get(point));
     }
 
-    private long marked(Object value, int marked) {
+    private long marked(Object value, int markedPoint) {
         int point = interchangeable.number(value);
         if (point < 0) {
             return 0;
         }
         return StableHash.mix(
-                (point == marked ? MARKED : BLANK) + interchangeable.blocks().get(point));
+                (point == markedPoint ? MARKED : BLANK) + interchangeable.blocks().get(point));
     }
 }

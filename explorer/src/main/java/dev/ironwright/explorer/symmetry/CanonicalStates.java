@@ -26,7 +26,7 @@ public final class CanonicalStates {
     private final Permutation bestPermutation = new Permutation();
     private final int[] best;
     private long bestFingerprint;
-    private boolean found;
+    private boolean hasBest;
 
     CanonicalStates(Symmetry symmetry) {
         this.symmetry = symmetry;
@@ -44,7 +44,7 @@ public final class CanonicalStates {
         System.arraycopy(state, 0, states[0], 0, tables.slots());
         colours.begin(coloursOf[0]);
         permutation.truncate(0);
-        found = false;
+        hasBest = false;
         var _ = explore(0, Set.of());
         return bestFingerprint;
     }
@@ -59,11 +59,11 @@ public final class CanonicalStates {
         return bestPermutation;
     }
 
-    /// Searches all refinements of the coloured state at this depth for the smallest
-    /// fingerprint. Returns the signature of the first leaf of this subtree.
+    /// Searches one subtree of the individualisation-refinement tree for the permuted state
+    /// with the smallest fingerprint. Returns the hash of the subtree's first leaf.
     ///
-    /// @param searchedHashes the leaf signatures of sibling subtrees. If the first leaf has one of
-    ///   them, the whole subtree is a permutation of a searched one and is skipped.
+    /// @param searchedHashes the first-leaf hashes of the sibling subtrees. A subtree with one
+    /// of these hashes is symmetric to a searched sibling, and is skipped.
     private long explore(int depth, Set<Long> searchedHashes) {
         colours.refine(states[depth], coloursOf[depth]);
         sort(depth);
@@ -94,8 +94,8 @@ public final class CanonicalStates {
         return first;
     }
 
-    /// Sorts the interchangeable hosts and values of each group by colour, permuting the state
-    /// accordingly.
+    /// Sorts each group of interchangeable hosts or values by colour (a permutation-invariant
+    /// hash), and permutes the state accordingly.
     private void sort(int depth) {
         var colour = coloursOf[depth];
         for (int point = 1; point < colour.length; point++) {
@@ -115,14 +115,14 @@ public final class CanonicalStates {
         states[depth] = scratch;
         scratch = before;
         var colour = coloursOf[depth];
-        long moved = colour[point];
+        long swappedColour = colour[point];
         colour[point] = colour[point + 1];
-        colour[point + 1] = moved;
+        colour[point + 1] = swappedColour;
         permutation.add(point);
     }
 
-    /// Returns the first point of the first colour class in which some swap changes the state,
-    /// or -1 if there is none.
+    /// Finds the first run of equally coloured hosts or values in which swapping two members
+    /// changes the state. Returns the index at which the run starts, or -1 if there is none.
     private int firstAmbiguousClass(int depth) {
         var colour = coloursOf[depth];
         for (int point = 0; point + 1 < colour.length; point++) {
@@ -149,8 +149,8 @@ public final class CanonicalStates {
         return last + 1;
     }
 
-    /// Copies the state and its colours to the next depth, and gives the point a unique colour
-    /// there.
+    /// Copies the state and its colouring to the next depth of the search tree. In the copy,
+    /// gives the host or value at index `point` a unique colour.
     private void distinguish(int depth, int point) {
         if (depth + 1 == states.length) {
             states = Arrays.copyOf(states, depth + 2);
@@ -163,13 +163,13 @@ public final class CanonicalStates {
         colours.distinguish(coloursOf[depth + 1], point);
     }
 
-    /// Makes the state at this leaf the representative if its fingerprint is the smallest so
-    /// far, and returns the leaf's signature.
+    /// Handles a leaf of the search tree: keeps its state as the canonical representative if
+    /// its fingerprint is the smallest so far. Returns a hash of the leaf.
     private long visitLeaf(int depth) {
         var state = states[depth];
         long fingerprint = tables.fingerprint(state);
-        if (!found || Long.compareUnsigned(fingerprint, bestFingerprint) < 0) {
-            found = true;
+        if (!hasBest || Long.compareUnsigned(fingerprint, bestFingerprint) < 0) {
+            hasBest = true;
             bestFingerprint = fingerprint;
             System.arraycopy(state, 0, best, 0, tables.slots());
             bestPermutation.copyFrom(permutation);

@@ -24,13 +24,13 @@ record CollectionOrder(Network network) {
                     .thenComparing(Packet::destination);
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    Object of(Object renamed) {
-        return switch (renamed) {
+    Object of(Object renamedValue) {
+        return switch (renamedValue) {
             case Inbox inbox -> new Inbox(inbox.host(), packets(inbox.packets()));
             case Packets packets -> new Packets(packets(packets.all()));
             case PacketCopies copies -> new PacketCopies(packets(copies.all()));
             case Hosts hosts -> new Hosts(hosts(hosts.all()));
-            default -> renamed;
+            default -> renamedValue;
         };
     }
 

@@ -57,8 +57,8 @@ final class Colours {
 
     private void collectSignatures(int[] state) {
         count = 0;
-        int used = tables.slots();
-        for (int slot = 0; slot < used; slot++) {
+        int slotsInUse = tables.slots();
+        for (int slot = 0; slot < slotsInUse; slot++) {
             int id = state[slot];
             if (id != 0 || slot < tables.firstChannelSlot()) {
                 var signature = signatures.signature(slot, id);
@@ -87,14 +87,14 @@ final class Colours {
     }
 
     private void accumulate(AnonymousHashes.Signature signature, long[] colours) {
-        var mentioned = signature.points();
+        var mentionedPoints = signature.points();
         var marks = signature.marks();
-        long all = signature.hash();
-        for (int i = 0; i < mentioned.length; i++) {
-            all += StableHash.mix(marks[i] + colours[mentioned[i]]);
+        long signatureHash = signature.hash();
+        for (int i = 0; i < mentionedPoints.length; i++) {
+            signatureHash += StableHash.mix(marks[i] + colours[mentionedPoints[i]]);
         }
-        for (int i = 0; i < mentioned.length; i++) {
-            sums[mentioned[i]] += StableHash.mix(marks[i] * 3 + all);
+        for (int i = 0; i < mentionedPoints.length; i++) {
+            sums[mentionedPoints[i]] += StableHash.mix(marks[i] * 3 + signatureHash);
         }
     }
 

@@ -72,10 +72,10 @@ record Renaming(
 
     /// Returns the renaming that swaps two hosts or values.
     static Renaming exchange(
-            Object one, Object other, Set<Class<?>> bounds, CollectionOrder order) {
+            Object firstValue, Object secondValue, Set<Class<?>> bounds, CollectionOrder order) {
         return new Renaming(
-                Map.of(one, other, other, one),
-                new HashSet<>(List.of(one.getClass(), other.getClass())),
+                Map.of(firstValue, secondValue, secondValue, firstValue),
+                new HashSet<>(List.of(firstValue.getClass(), secondValue.getClass())),
                 bounds,
                 order);
     }
@@ -149,8 +149,8 @@ record Renaming(
         return unchanged ? values : copyOfSameKind(values, images);
     }
 
-    /// Returns an immutable collection of `images` with the same kind and ordering as
-    /// `values`.
+    /// Copies `images` into an immutable collection of the same kind (such as set or list) and
+    /// with the same ordering as `values`.
     @SuppressWarnings({"unchecked", "rawtypes"})
     private static Object copyOfSameKind(Collection<?> values, List<Object> images) {
         return switch (values) {

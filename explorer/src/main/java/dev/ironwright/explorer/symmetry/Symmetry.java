@@ -101,13 +101,13 @@ public final class Symmetry {
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException if it is not
     public void checkClosed(List<int[]> initial) {
-        var all = new HashSet<ImmutableIntArray>();
-        initial.forEach(state -> all.add(ImmutableIntArray.copyOf(state)));
+        var permutations = new HashSet<ImmutableIntArray>();
+        initial.forEach(state -> permutations.add(ImmutableIntArray.copyOf(state)));
         var image = new int[tables.width()];
         for (var state : initial) {
             for (var exchange : exchanges()) {
                 exchange.images().of(state, image);
-                if (!all.contains(ImmutableIntArray.copyOf(image))) {
+                if (!permutations.contains(ImmutableIntArray.copyOf(image))) {
                     var values = new Values(tables);
                     throw AsymmetryMistake.differs(
                             tables.instance().model().type(),

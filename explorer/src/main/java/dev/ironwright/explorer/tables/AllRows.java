@@ -21,34 +21,34 @@ public final class AllRows {
 
     private final Tables tables;
     private final RowList rowList;
-    private final Rows untimed;
+    private final Rows untimedRows;
     private final List<Rows> byTick = new ArrayList<>();
     private final List<HostsReader> hostsReaders;
     private final @Nullable EnvironmentRows environment;
     private final @Nullable FullChannels fullChannels;
 
-    AllRows(Tables tables, Cells cells, int evictionInterval) {
+    AllRows(Tables tables, Cells stepCache, int evictionInterval) {
         this.tables = tables;
         var capacity = Capacity.of(tables.instance().setup());
         fullChannels = capacity.isPresent() ? new FullChannels(tables, capacity.getAsInt()) : null;
-        rowList = new RowList(cells, evictionInterval);
+        rowList = new RowList(stepCache, evictionInterval);
         var clocks = tables.instance().setup().faults().clocks();
         int ticks = clocks.map(each -> each.last() + 1).orElse(0);
         hostsReaders = HostsReader.of(tables);
-        untimed = new Rows(tables, cells, rowList, Ticks.ANY, hostsReaders);
-        byTick.add(untimed);
+        untimedRows = new Rows(tables, stepCache, rowList, Ticks.ANY, hostsReaders);
+        byTick.add(untimedRows);
         for (int tick = 0; tick < ticks; tick++) {
-            byTick.add(new Rows(tables, cells, rowList, tick, List.of()));
+            byTick.add(new Rows(tables, stepCache, rowList, tick, List.of()));
         }
         environment =
                 tables.hasEnvironment()
-                        ? new EnvironmentRows(tables, cells, rowList, byTick)
+                        ? new EnvironmentRows(tables, stepCache, rowList, byTick)
                         : null;
     }
 
     /// Returns the rows of actions that read no clock.
     Rows untimed() {
-        return untimed;
+        return untimedRows;
     }
 
     /// Returns the reader for a `ReadHosts` action.
@@ -71,12 +71,12 @@ public final class AllRows {
     }
 
     int maxRows() {
-        return environment == null ? untimed.maxRows() : environment.maxRows();
+        return environment == null ? untimedRows.maxRows() : environment.maxRows();
     }
 
     /// See [Tables#rowsOf].
     int of(int[] state, Row[] into) {
-        int count = environment == null ? untimed.of(state, into) : environment.of(state, into);
+        int count = environment == null ? untimedRows.of(state, into) : environment.of(state, into);
         if (fullChannels != null) {
             for (int r = 0; r < count; r++) {
                 into[r] = fullChannels.restrict(into[r], state);
@@ -87,8 +87,10 @@ public final class AllRows {
 
     /// See [Tables#rowSources].
     List<RowSource> sources() {
-        var all = environment == null ? untimed.sources() : environment.sources();
-        return fullChannels == null ? all : all.stream().map(fullChannels::restrict).toList();
+        var rowSources = environment == null ? untimedRows.sources() : environment.sources();
+        return fullChannels == null
+                ? rowSources
+                : rowSources.stream().map(fullChannels::restrict).toList();
     }
 
     /// Returns true if some action of the host can receive the message.

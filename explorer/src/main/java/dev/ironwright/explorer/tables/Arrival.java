@@ -16,7 +16,7 @@ public final class Arrival {
     public static final int NO_EVENT = -1;
 
     private final int[] state;
-    private final int[] changed;
+    private final int[] changedSlots;
     private final PacketSet packets = new PacketSet();
     private final PacketSet newPackets = new PacketSet();
     private boolean hasPackets;
@@ -52,7 +52,7 @@ public final class Arrival {
 
     private Arrival(int[] state) {
         this.state = state;
-        changed = new int[2 * state.length]; // a slot may be written twice
+        changedSlots = new int[2 * state.length]; // a slot may be written twice
     }
 
     /// Wraps a state that has no predecessor.
@@ -118,7 +118,7 @@ public final class Arrival {
 
     /// Records a change. In the bit form of a state, a channel changes elsewhere than in its slot.
     void markChanged(int slot) {
-        changed[changes++] = slot;
+        changedSlots[changes++] = slot;
         hasPackets = false;
         memo.function = null;
         event = NO_EVENT;
@@ -147,7 +147,7 @@ public final class Arrival {
 
     /// Returns the `i`-th slot that the step changed.
     public int changed(int i) {
-        return changed[i];
+        return changedSlots[i];
     }
 
     /// Returns the packets in flight. The set is overwritten when this buffer is reused.
@@ -169,7 +169,7 @@ public final class Arrival {
         }
         newPackets.clear();
         for (int i = 0; i < changes; i++) {
-            int slot = changed[i];
+            int slot = changedSlots[i];
             if (slot >= tables.firstChannelSlot()) {
                 var channel = tables.channelAt(slot);
                 newPackets.addDifference(channel, state[slot], predecessor[slot]);

@@ -46,8 +46,8 @@ final class Cells {
     /// The index in the model of each action's type.
     private final int[] actionTypes;
 
-    private final Map<LocalCell.Key, LocalCell> cells = new HashMap<>();
-    private final List<LocalCell> unverified = new ArrayList<>();
+    private final Map<LocalCell.Key, LocalCell> resultsByKey = new HashMap<>();
+    private final List<LocalCell> unverifiedResults = new ArrayList<>();
     private final Map<String, Integer> reasonIds = new HashMap<>();
     private final List<String> reasons = new ArrayList<>();
     private @Nullable Consumer<LocalCell> onReached;
@@ -68,11 +68,11 @@ final class Cells {
     /// Returns the cell for an input that occurs in a reached state.
     LocalCell reached(LocalCell.Key key, Object state, Object input) {
         assert Thread.holdsLock(tables);
-        var cell = cell(key, state, input);
+        var stepResult = cell(key, state, input);
         if (onReached != null) {
-            onReached.accept(cell);
+            onReached.accept(stepResult);
         }
-        return cell;
+        return stepResult;
     }
 
     /// Sets the listener for reached cells, which may see a cell more than once.
@@ -84,26 +84,27 @@ final class Cells {
     /// Returns the cell for a key, evaluating the action on a cache miss.
     LocalCell cell(LocalCell.Key key, Object state, Object input) {
         assert Thread.holdsLock(tables);
-        var cached = cells.get(key);
+        var cached = resultsByKey.get(key);
         if (cached != null) {
             return cached;
         }
         var action = tables.instance().actions().get(key.action());
-        var unconstrained = invoker.invoke(action.action(), state, input, local(key));
+        var unconstrainedOutcome = invoker.invoke(action.action(), state, input, local(key));
         var outcome =
                 invoker.applyStepConstraints(
-                        action.action(), state, input, local(key), unconstrained);
-        var cell = resolve(key, action, state, input, outcome).answering(unconstrained);
-        cells.put(key, cell);
-        size = cells.size() + evictedCount;
-        unverified.add(cell);
+                        action.action(), state, input, local(key), unconstrainedOutcome);
+        var stepResult =
+                resolve(key, action, state, input, outcome).answering(unconstrainedOutcome);
+        resultsByKey.put(key, stepResult);
+        size = resultsByKey.size() + evictedCount;
+        unverifiedResults.add(stepResult);
         if (tables.journal().isOn()) {
-            tables.journal().evaluated(cell, hashOutcomes(cell));
+            tables.journal().evaluated(stepResult, hashOutcomes(stepResult));
         }
-        if (unverified.size() >= VERIFY_BATCH_SIZE) {
+        if (unverifiedResults.size() >= VERIFY_BATCH_SIZE) {
             verify();
         }
-        return cell;
+        return stepResult;
     }
 
     /// Returns false if the symmetry check or the ghost variables depend on stable cells and
@@ -113,49 +114,54 @@ final class Cells {
     }
 
     /// Evicts a cell, unless it is a packet delivery, which several rows share.
-    void evict(LocalCell cell) {
+    void evict(LocalCell stepResult) {
         assert Thread.holdsLock(tables);
-        if (!(cell.action().action() instanceof Receive<?, ?>)) {
-            cells.remove(cell.key());
+        if (!(stepResult.action().action() instanceof Receive<?, ?>)) {
+            resultsByKey.remove(stepResult.key());
             evictedCount++;
         }
     }
 
     /// Corrects the cell count when an evicted row is rebuilt.
-    void restoreEvicted(LocalCell cell) {
+    void restoreEvicted(LocalCell stepResult) {
         assert Thread.holdsLock(tables);
-        if (!(cell.action().action() instanceof Receive<?, ?>)) {
+        if (!(stepResult.action().action() instanceof Receive<?, ?>)) {
             evictedCount--;
-            size = cells.size() + evictedCount;
+            size = resultsByKey.size() + evictedCount;
         }
     }
 
-    /// Returns a hash of a cell's outcomes.
-    private long hashOutcomes(LocalCell cell) {
-        long word = cell.moves().size();
-        int host = cell.key().host();
-        for (var move : cell.moves()) {
-            word =
+    /// Returns a hash of the outcomes of one action evaluation.
+    private long hashOutcomes(LocalCell stepResult) {
+        long outcomeHash = stepResult.moves().size();
+        int host = stepResult.key().host();
+        for (var move : stepResult.moves()) {
+            outcomeHash =
                     StableHash.sequence(
-                            word,
+                            outcomeHash,
                             host < 0
                                     ? tables.sharedValues().word(move.next())
                                     : tables.states(host).word(move.next()));
-            word =
+            outcomeHash =
                     StableHash.sequence(
-                            word, move.shared() < 0 ? 0 : otherWord(cell.key(), move.shared()));
+                            outcomeHash,
+                            move.shared() < 0 ? 0 : otherWord(stepResult.key(), move.shared()));
             for (int i = 0; i < move.sends().length(); i += 2) {
                 var channel = tables.channelAt(move.sends().get(i));
-                word = StableHash.sequence(word, channel.wordOfBundle(move.sends().get(i + 1)));
+                outcomeHash =
+                        StableHash.sequence(
+                                outcomeHash, channel.wordOfBundle(move.sends().get(i + 1)));
             }
         }
-        return word;
+        return outcomeHash;
     }
 
     /// Returns the hash of the shared variables, or of the partner's state in a pair action.
     long otherWord(LocalCell.Key key, int id) {
-        int other = otherHost(key);
-        return other < 0 ? tables.sharedValues().word(id) : tables.states(other).word(id);
+        int partnerHost = otherHost(key);
+        return partnerHost < 0
+                ? tables.sharedValues().word(id)
+                : tables.states(partnerHost).word(id);
     }
 
     /// Returns the index of the partner host, or -1.
@@ -165,24 +171,25 @@ final class Cells {
                 : -1;
     }
 
-    /// Interns the value that an action wrote to the shared variables or to its partner host.
-    private int otherId(LocalCell.Key key, Object written) {
-        int other = otherHost(key);
-        if (other < 0) {
-            return tables.sharedValues().id(written);
+    /// Returns the id of a value that an action wrote outside its own host: either new shared
+    /// variables, or the new state of the second host in a two-host action.
+    private int otherId(LocalCell.Key key, Object writtenValue) {
+        int partnerHost = otherHost(key);
+        if (partnerHost < 0) {
+            return tables.sharedValues().id(writtenValue);
         }
-        var role = tables.instance().role(other);
-        if (!role.state().isInstance(written)) {
+        var role = tables.instance().role(partnerHost);
+        if (!role.state().isInstance(writtenValue)) {
             throw Mistake.malformed(
                     tables.instance().actions().get(key.action()).action().getClass(),
                     "the state of %s must be a %s, but the action wrote %s"
                             .formatted(
-                                    tables.instance().hosts().get(other),
+                                    tables.instance().hosts().get(partnerHost),
                                     role.state().getSimpleName(),
-                                    written),
+                                    writtenValue),
                     "Pass the other host's next state to `write`.");
         }
-        return tables.states(other).id(written);
+        return tables.states(partnerHost).id(writtenValue);
     }
 
     private Local local(LocalCell.Key key) {
@@ -233,12 +240,12 @@ final class Cells {
             List<? extends Move<?>> moves) {
         var stateBefore = Optional.of(state);
         var received = input instanceof Packet<?> packet ? packet : null;
-        var resolved = new ArrayList<LocalMove>();
+        var resolvedMoves = new ArrayList<LocalMove>();
         for (var move : moves) {
-            resolved.add(resolve(key, action, stateBefore, received, move));
+            resolvedMoves.add(resolve(key, action, stateBefore, received, move));
         }
         return new LocalCell(
-                key, action, state, input, outcome, List.copyOf(resolved), -1, outcome);
+                key, action, state, input, outcome, List.copyOf(resolvedMoves), -1, outcome);
     }
 
     private LocalMove resolve(
@@ -266,14 +273,14 @@ final class Cells {
         }
         var sent = new TreeMap<Integer, List<Message>>();
         var packets = new ArrayList<Packet<?>>();
-        var self = tables.instance().hosts().get(key.host());
+        var hostId = tables.instance().hosts().get(key.host());
         for (var send : move.sent()) {
             int to = tables.instance().indexOf(send.to());
             if (to < 0) {
                 throw StepMistakes.noSuchHost(send, action, tables.instance().hosts());
             }
             sent.computeIfAbsent(to, _ -> new ArrayList<>()).add(send.message());
-            packets.add(new Packet<>(self, send.to(), send.message()));
+            packets.add(new Packet<>(hostId, send.to(), send.message()));
         }
         var sends = ImmutableIntArray.builder(2 * sent.size());
         for (var entry : sent.entrySet()) {
@@ -281,20 +288,20 @@ final class Cells {
             sends.add(channel.slot());
             sends.add(channel.bundle(entry.getValue()));
         }
-        var step = new Step.Taken(self, action.action(), Optional.ofNullable(received), packets);
+        var step = new Step.Taken(hostId, action.action(), Optional.ofNullable(received), packets);
         return new LocalMove(
                 tables.states(key.host()).id(move.next()),
-                move.shared().map(written -> otherId(key, written)).orElse(-1),
+                move.shared().map(writtenValue -> otherId(key, writtenValue)).orElse(-1),
                 sends.build(),
                 new Event(eventCount++, index, step, stateBefore));
     }
 
-    /// Returns a copy of an error whose site also names the action and the state.
+    /// Returns a copy of a model error, with the action and the state added to its location.
     private Mistake withStepSite(
-            Mistake mistake, LocalCell.Key key, BoundAction action, Object state) {
+            Mistake error, LocalCell.Key key, BoundAction action, Object state) {
         var host = key.host() < 0 ? "shared" : tables.instance().hosts().get(key.host()).toString();
         var step = invoker.site(action.action(), state, host);
-        var cached = mistake.site();
+        var cached = error.site();
         var site =
                 cached.member().isEmpty()
                         ? step
@@ -304,7 +311,7 @@ final class Cells {
                                 cached.line(),
                                 step.action(),
                                 step.state());
-        return new Mistake(mistake.kind(), site, mistake.what(), mistake.usualCause());
+        return new Mistake(error.kind(), site, error.what(), error.usualCause());
     }
 
     /// Evaluates all unverified cells a second time, newest first.
@@ -313,16 +320,19 @@ final class Cells {
     void verify() {
         assert Thread.holdsLock(tables);
         var values = new UnchangedValues(tables);
-        while (!unverified.isEmpty()) {
-            var cell = unverified.removeLast();
-            if (!values.of(cell)) {
-                throw StepMistakes.modifiedInput(site(cell));
+        while (!unverifiedResults.isEmpty()) {
+            var stepResult = unverifiedResults.removeLast();
+            if (!values.of(stepResult)) {
+                throw StepMistakes.modifiedInput(site(stepResult));
             }
-            var repeated =
+            var repeatedOutcome =
                     invoker.invoke(
-                            cell.action().action(), cell.state(), cell.read(), local(cell.key()));
-            if (!repeated.equals(cell.answer())) {
-                throw StepMistakes.unstable(site(cell), cell.answer(), repeated);
+                            stepResult.action().action(),
+                            stepResult.state(),
+                            stepResult.read(),
+                            local(stepResult.key()));
+            if (!repeatedOutcome.equals(stepResult.answer())) {
+                throw StepMistakes.unstable(site(stepResult), stepResult.answer(), repeatedOutcome);
             }
         }
     }
@@ -339,13 +349,14 @@ final class Cells {
     /// Evaluates the steps of these cells again, and fails if a result differs. Takes the lock.
     void repeat(List<LocalCell> cached) {
         synchronized (tables) {
-            unverified.addAll(cached);
+            unverifiedResults.addAll(cached);
             verify();
         }
     }
 
-    private Mistake.Site site(LocalCell cell) {
-        return invoker.site(cell.action().action(), cell.state(), local(cell.key()));
+    private Mistake.Site site(LocalCell stepResult) {
+        return invoker.site(
+                stepResult.action().action(), stepResult.state(), local(stepResult.key()));
     }
 
     private int reason(String reason) {
@@ -374,8 +385,8 @@ final class Cells {
     /// Returns every cached cell as model values.
     List<Cell> all() {
         assert Thread.holdsLock(tables);
-        return cells.values().stream()
-                .map(cell -> cell.asValue(tables.instance().hosts()))
+        return resultsByKey.values().stream()
+                .map(stepResult -> stepResult.asValue(tables.instance().hosts()))
                 .toList();
     }
 }

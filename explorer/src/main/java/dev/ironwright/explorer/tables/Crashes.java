@@ -28,8 +28,8 @@ final class Crashes {
     private final Instance instance;
     private final List<Optional<Faults.Crashes<?>>> byHost;
     private final PairMap indexes = new PairMap();
-    private final List<Crash> evaluated = new ArrayList<>();
-    private final Queue<Crash> unchecked = new ArrayDeque<>();
+    private final List<Crash> evaluatedCrashes = new ArrayList<>();
+    private final Queue<Crash> uncheckedCrashes = new ArrayDeque<>();
 
     /// The id of a host's state before a crash, and the ids of its possible states afterwards.
     private record Crash(int host, int before, List<Integer> after) {}
@@ -57,29 +57,30 @@ final class Crashes {
         assert Thread.holdsLock(tables);
         int index = indexes.get(host, state);
         if (index != PairMap.ABSENT) {
-            return evaluated.get(index).after;
+            return evaluatedCrashes.get(index).after;
         }
         var states = tables.states(host);
         var outcomes = outcomes(byHost.get(host).orElseThrow(), states.value(state));
         var crash = new Crash(host, state, outcomes.stream().map(states::id).toList());
-        indexes.put(host, state, evaluated.size());
-        evaluated.add(crash);
-        unchecked.add(crash);
+        indexes.put(host, state, evaluatedCrashes.size());
+        evaluatedCrashes.add(crash);
+        uncheckedCrashes.add(crash);
         return crash.after;
     }
 
     /// Returns every crash evaluated so far.
     List<HostCrash> all() {
         assert Thread.holdsLock(tables);
-        var all = new ArrayList<HostCrash>();
-        for (var crash : evaluated) {
+        var hostCrashes = new ArrayList<HostCrash>();
+        for (var crash : evaluatedCrashes) {
             var states = tables.states(crash.host);
             var host = instance.hosts().get(crash.host);
             for (int after : crash.after) {
-                all.add(new HostCrash(host, states.value(crash.before), states.value(after)));
+                hostCrashes.add(
+                        new HostCrash(host, states.value(crash.before), states.value(after)));
             }
         }
-        return all;
+        return hostCrashes;
     }
 
     /// Verifies that crashes treat interchangeable hosts and values alike.
@@ -87,16 +88,17 @@ final class Crashes {
     /// @throws dev.ironwright.protocols.model.MistakeException if a crash is not symmetric
     void checkSymmetry(List<Equivariance.Exchange> exchanges) {
         assert Thread.holdsLock(tables);
-        int limit = unchecked.size() + MAX_UNREACHED;
-        for (int i = 0; i < limit && !unchecked.isEmpty(); i++) {
-            var crash = unchecked.remove();
+        int limit = uncheckedCrashes.size() + MAX_UNREACHED;
+        for (int i = 0; i < limit && !uncheckedCrashes.isEmpty(); i++) {
+            var crash = uncheckedCrashes.remove();
             exchanges.forEach(exchange -> compare(crash, exchange));
         }
-        unchecked.clear();
+        uncheckedCrashes.clear();
     }
 
-    /// Verifies that permuting a crash's input permutes its outcomes. This also queues the
-    /// permuted crash for checking.
+    /// Checks that a host crash respects the declared symmetry: permuting the state before the
+    /// crash must permute the possible states after it. Also queues the permuted crash to be
+    /// checked in turn.
     private void compare(Crash crash, Equivariance.Exchange exchange) {
         var images = exchange.images();
         int host = images.host(crash.host);

@@ -19,16 +19,16 @@ import java.util.stream.IntStream;
 final class Deliveries {
 
     private final Tables tables;
-    private final Cells cells;
+    private final Cells stepCache;
     private final RowMoves moves;
     private final Instance instance;
     private final int[][] receiveActions;
 
     /// @param tick the clock value that the actions read, or [Ticks#ANY]
-    Deliveries(Tables tables, Cells cells, int tick) {
+    Deliveries(Tables tables, Cells stepCache, int tick) {
         this.tables = tables;
-        this.cells = cells;
-        moves = new RowMoves(tables, cells);
+        this.stepCache = stepCache;
+        moves = new RowMoves(tables, stepCache);
         instance = tables.instance();
         receiveActions = ActionsByHost.of(instance, Receive.class, tick);
     }
@@ -74,12 +74,12 @@ final class Deliveries {
     private void receive(Row.Builder row, Channel channel, int message, From from) {
         int host = channel.to();
         var packet = channel.packet(message);
-        var self = tables.states(host).value(from.state());
-        long read = (long) channel.slot() << 32 | message;
+        var ownState = tables.states(host).value(from.state());
+        long inputKey = (long) channel.slot() << 32 | message;
         for (int action : receiveActions[host]) {
             if (accepts(action, packet.message())) {
-                var key = new LocalCell.Key(action, host, from.state(), read);
-                moves.add(row, from, cells.reached(key, self, packet));
+                var key = new LocalCell.Key(action, host, from.state(), inputKey);
+                moves.add(row, from, stepCache.reached(key, ownState, packet));
             }
         }
     }
@@ -110,11 +110,11 @@ final class Deliveries {
             if (EnvironmentRows.isDistinct(packets, index, instance.setup().network())) {
                 int remaining = channel.without(content, index);
                 var packet = channel.packet(packets.get(index));
-                var lost = new Step.Drop(packet, ordered ? index : 0);
+                var dropStep = new Step.Drop(packet, ordered ? index : 0);
                 row.add(
                         Row.Target.of(-1, remaining, -1),
                         channel.word(remaining) - channel.word(content),
-                        new Event(cells.nextEvent(), -1, lost));
+                        new Event(stepCache.nextEvent(), -1, dropStep));
             }
         }
     }

@@ -32,7 +32,7 @@ final class EnvironmentRows {
     private final Tables tables;
     private final Environments environments;
     private final Instance instance;
-    private final Cells cells;
+    private final Cells stepCache;
     private final RowList rowList;
     private final List<Rows> hostRows;
     private final Crashes crashes;
@@ -48,10 +48,10 @@ final class EnvironmentRows {
     private record Sources(int channels, List<RowSource> all) {}
 
     /// @param hostRows the rows of actions that read no clock, and those for each tick
-    EnvironmentRows(Tables tables, Cells cells, RowList rowList, List<Rows> hostRows) {
+    EnvironmentRows(Tables tables, Cells stepCache, RowList rowList, List<Rows> hostRows) {
         this.tables = tables;
         this.environments = tables.environments();
-        this.cells = cells;
+        this.stepCache = stepCache;
         this.rowList = rowList;
         this.hostRows = List.copyOf(hostRows);
         instance = tables.instance();
@@ -94,22 +94,24 @@ final class EnvironmentRows {
     private List<RowSource> findSources() {
         synchronized (tables) {
             int slot = tables.environmentSlot();
-            var all = new ArrayList<RowSource>();
+            var rowSources = new ArrayList<RowSource>();
             for (var rows : hostRows) {
-                rows.sources().forEach(it -> all.add(it.within(environments, slot, rows.tick())));
+                rows.sources()
+                        .forEach(it -> rowSources.add(it.within(environments, slot, rows.tick())));
             }
-            all.add(new RowSource(new int[] {slot}, state -> environmentRow(state[slot])));
+            rowSources.add(new RowSource(new int[] {slot}, state -> environmentRow(state[slot])));
             for (int host : crashes.hosts()) {
                 int[] slots = {host, slot};
-                all.add(new RowSource(slots, state -> crashRow(host, state[host], state[slot])));
+                rowSources.add(
+                        new RowSource(slots, state -> crashRow(host, state[host], state[slot])));
             }
             if (hasChannelFaults) {
                 for (var channel : tables.channels()) {
                     int[] slots = {channel.slot(), slot};
-                    all.add(new RowSource(slots, state -> channelFaultRow(channel, state)));
+                    rowSources.add(new RowSource(slots, state -> channelFaultRow(channel, state)));
                 }
             }
-            sources = new Sources(tables.channels().length, List.copyOf(all));
+            sources = new Sources(tables.channels().length, List.copyOf(rowSources));
             return sources.all;
         }
     }
@@ -130,10 +132,11 @@ final class EnvironmentRows {
     private @Nullable Row channelFaultRow(Channel channel, int[] state) {
         int content = state[channel.slot()];
         int id = state[tables.environmentSlot()];
-        boolean free = losesFreely(channel, id);
+        boolean dropsAreFree = losesFreely(channel, id);
         boolean usesBudget =
-                remainingBudget(id).duplicates() > 0 || !free && remainingBudget(id).drops() > 0;
-        if (content == 0 || !free && !usesBudget) {
+                remainingBudget(id).duplicates() > 0
+                        || !dropsAreFree && remainingBudget(id).drops() > 0;
+        if (content == 0 || !dropsAreFree && !usesBudget) {
             return null;
         }
         int key = usesBudget ? id : FREE;
@@ -141,8 +144,8 @@ final class EnvironmentRows {
         return row != null ? row : buildChannelFaults(channel, content, key);
     }
 
-    /// Returns true if drops consume no budget, because the network is lossy or the channel is
-    /// partitioned.
+    /// Returns true if dropping a packet from this channel does not count against the fault
+    /// budget, because the network is lossy or a partition cuts the channel.
     private boolean losesFreely(Channel channel, int id) {
         return lossy || id == FREE || !environments.at(id).connects(channel.from(), channel.to());
     }
@@ -158,8 +161,8 @@ final class EnvironmentRows {
                 int after = environments.id(next.after());
                 row.add(Row.Target.of(-1, -1, after), change(id, after), event(next.step()));
             }
-            var built = rowList.put(environmentRows, id, 0, row);
-            return hostRows.getFirst().recordInJournal(EntryKind.ENVIRONMENT, id, 0, 0, built);
+            var storedRow = rowList.put(environmentRows, id, 0, row);
+            return hostRows.getFirst().recordInJournal(EntryKind.ENVIRONMENT, id, 0, 0, storedRow);
         }
     }
 
@@ -181,8 +184,8 @@ final class EnvironmentRows {
                         states.word(next) - states.word(state) + change(id, after),
                         event(new Step.Crash(name)));
             }
-            var built = rowList.put(crashRows.get(host), state, id, row);
-            return hostRows.getFirst().recordInJournal(EntryKind.CRASH, host, state, id, built);
+            var storedRow = rowList.put(crashRows.get(host), state, id, row);
+            return hostRows.getFirst().recordInJournal(EntryKind.CRASH, host, state, id, storedRow);
         }
     }
 
@@ -200,9 +203,10 @@ final class EnvironmentRows {
                     addFaults(row, channel, content, index, id);
                 }
             }
-            var built = rowList.put(channel.disturbed(), content, id + 1, row);
+            var storedRow = rowList.put(channel.disturbed(), content, id + 1, row);
             return hostRows.getFirst()
-                    .recordInJournal(EntryKind.CHANNEL_FAULTS, channel.slot(), content, id, built);
+                    .recordInJournal(
+                            EntryKind.CHANNEL_FAULTS, channel.slot(), content, id, storedRow);
         }
     }
 
@@ -214,14 +218,14 @@ final class EnvironmentRows {
     private void addFaults(Row.Builder row, Channel channel, int content, int index, int id) {
         var packet = channel.packet(channel.content(content).get(index));
         int position = instance.setup().network().ordered() ? index : 0;
-        boolean free = losesFreely(channel, id);
-        if (free || remainingBudget(id).drops() > 0) {
-            int after = free ? -1 : environments.id(Environments.dropped(environment(id)));
+        boolean dropsAreFree = losesFreely(channel, id);
+        if (dropsAreFree || remainingBudget(id).drops() > 0) {
+            int after = dropsAreFree ? -1 : environments.id(Environments.dropped(environment(id)));
             int remaining = channel.without(content, index);
             long change =
                     channel.word(remaining)
                             - channel.word(content)
-                            + (free ? 0 : change(id, after));
+                            + (dropsAreFree ? 0 : change(id, after));
             row.add(
                     Row.Target.of(-1, remaining, after),
                     change,
@@ -250,7 +254,7 @@ final class EnvironmentRows {
     }
 
     private Event event(Step.Environmental step) {
-        return new Event(cells.nextEvent(), -1, step);
+        return new Event(stepCache.nextEvent(), -1, step);
     }
 
     private Row.Builder builder(int host, int channel) {

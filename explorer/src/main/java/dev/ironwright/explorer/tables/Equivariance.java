@@ -42,7 +42,7 @@ public final class Equivariance {
     private final Queue<LocalCell> reached = new ArrayDeque<>();
     private final Queue<LocalCell> images = new ArrayDeque<>();
     private final Set<LocalCell.Key> queued = new HashSet<>();
-    private final Set<LocalCell.Key> compared = new HashSet<>();
+    private final Set<LocalCell.Key> comparedKeys = new HashSet<>();
     private final InboxFilters filters;
     private final GhostSymmetryCheck ghosts;
     private int unreachedChecked;
@@ -64,21 +64,24 @@ public final class Equivariance {
         }
     }
 
-    private void reached(LocalCell cell) {
-        if (!compared.contains(cell.key())) {
-            queued.add(cell.key());
-            reached.add(cell);
+    private void reached(LocalCell stepResult) {
+        if (!comparedKeys.contains(stepResult.key())) {
+            queued.add(stepResult.key());
+            reached.add(stepResult);
         }
     }
 
     /// Returns the number of cells that were compared with their images under each generator.
     public int compared() {
-        return compared.size();
+        return comparedKeys.size();
     }
 
     /// Returns the number of permuted cells that remain unchecked.
     public int left() {
-        return (int) images.stream().filter(cell -> !compared.contains(cell.key())).count();
+        return (int)
+                images.stream()
+                        .filter(stepResult -> !comparedKeys.contains(stepResult.key()))
+                        .count();
     }
 
     /// Checks the cells reached since the last call.
@@ -103,15 +106,15 @@ public final class Equivariance {
         tables.rowTable().checkCrashes(exchanges);
     }
 
-    private void compare(LocalCell cell) {
-        if (compared.add(cell.key())) {
+    private void compare(LocalCell stepResult) {
+        if (comparedKeys.add(stepResult.key())) {
             for (var exchange : exchanges) {
-                var image = image(cell, exchange);
-                if (!matchesImage(cell, image, exchange.images)) {
-                    throw differs(cell, exchange, describe(image));
+                var image = image(stepResult, exchange);
+                if (!matchesImage(stepResult, image, exchange.images)) {
+                    throw differs(stepResult, exchange, describe(image));
                 }
                 if (tables.hasGhost()) {
-                    ghosts.pair(exchange, events(cell, exchange.images), events(image));
+                    ghosts.pair(exchange, events(stepResult, exchange.images), events(image));
                 }
                 if (queued.add(image.key())) {
                     images.add(image);
@@ -120,39 +123,44 @@ public final class Equivariance {
         }
     }
 
-    private Map<ImmutableIntArray, Event> events(LocalCell cell) {
+    private Map<ImmutableIntArray, Event> events(LocalCell stepResult) {
         var events = new HashMap<ImmutableIntArray, Event>();
-        cell.moves().forEach(move -> events.put(effect(move), move.event()));
+        stepResult.moves().forEach(move -> events.put(effect(move), move.event()));
         return events;
     }
 
-    private Map<ImmutableIntArray, Event> events(LocalCell cell, Images images) {
+    private Map<ImmutableIntArray, Event> events(LocalCell stepResult, Images images) {
         var events = new HashMap<ImmutableIntArray, Event>();
-        cell.moves().forEach(m -> events.put(renamedEffect(cell, m, images), m.event()));
+        stepResult
+                .moves()
+                .forEach(m -> events.put(renamedEffect(stepResult, m, images), m.event()));
         return events;
     }
 
-    private LocalCell image(LocalCell cell, Exchange exchange) {
+    private LocalCell image(LocalCell stepResult, Exchange exchange) {
         var images = exchange.images;
-        int action = images.action(cell.key().action());
+        int action = images.action(stepResult.key().action());
         if (action < 0) {
             throw differs(
-                    cell, exchange, "there is no action " + images.of(cell.action().action()));
+                    stepResult,
+                    exchange,
+                    "there is no action " + images.of(stepResult.action().action()));
         }
         try {
-            return image(cell, images, action);
+            return image(stepResult, images, action);
         } catch (MistakeException e) {
-            throw differs(cell, exchange, e.mistake().what());
+            throw differs(stepResult, exchange, e.mistake().what());
         }
     }
 
-    private LocalCell image(LocalCell cell, Images images, int action) {
-        var key = cell.key();
+    private LocalCell image(LocalCell stepResult, Images images, int action) {
+        var key = stepResult.key();
         int host = key.host() < 0 ? -1 : images.host(key.host());
         int state = images.id(key.host() < 0 ? tables.sharedSlot() : key.host(), key.state());
-        var self = host < 0 ? tables.shared(state) : tables.state(host, state);
-        return switch (cell.action().action()) {
-            case HostAction<?> _, SharedAction<?> _ -> cell(action, host, state, -1, self, self);
+        var ownState = host < 0 ? tables.shared(state) : tables.state(host, state);
+        return switch (stepResult.action().action()) {
+            case HostAction<?> _, SharedAction<?> _ ->
+                    cell(action, host, state, -1, ownState, ownState);
             case ReadHosts<?, ?> _ -> {
                 int hostStates =
                         image(
@@ -165,72 +173,84 @@ public final class Equivariance {
                         -1,
                         state,
                         hostStates,
-                        self,
+                        ownState,
                         tables.rowTable().hostsReader(action).value(hostStates));
             }
             case HostSharedAction<?, ?> _ -> {
                 int shared = images.id(tables.sharedSlot(), (int) key.read());
-                yield cell(action, host, state, shared, self, tables.shared(shared));
+                yield cell(action, host, state, shared, ownState, tables.shared(shared));
             }
             case PairAction<?, ?> _ -> {
                 int partner = tables.cellTable().otherHost(key);
-                int other = images.host(partner);
+                int partnerImage = images.host(partner);
                 int id = images.id(partner, (int) key.read());
-                var read = new At<>(tables.instance().hosts().get(other), tables.state(other, id));
-                yield cell(action, host, state, HostPair.key(other, id), self, read);
+                var partnerInput =
+                        new At<>(
+                                tables.instance().hosts().get(partnerImage),
+                                tables.state(partnerImage, id));
+                yield cell(
+                        action,
+                        host,
+                        state,
+                        HostPair.key(partnerImage, id),
+                        ownState,
+                        partnerInput);
             }
             case Receive<?, ?> _ -> {
                 var channel = tables.channelAt((int) (key.read() >> Integer.SIZE));
-                var other = tables.channelAt(images.slot(channel.slot()));
+                var channelImage = tables.channelAt(images.slot(channel.slot()));
                 int message = images.message(channel, (int) key.read());
-                long read = (long) other.slot() << Integer.SIZE | message;
-                yield cell(action, host, state, read, self, other.packet(message));
+                long inputKey = (long) channelImage.slot() << Integer.SIZE | message;
+                yield cell(action, host, state, inputKey, ownState, channelImage.packet(message));
             }
             case ReadInbox<?, ?> _ -> {
-                var other = filters.reader(action, host);
+                var readerImage = filters.reader(action, host);
                 int inbox =
                         filters.reader(key.action(), key.host())
-                                .image((int) key.read(), images, other);
-                yield cell(action, host, state, inbox, self, other.value(inbox));
+                                .image((int) key.read(), images, readerImage);
+                yield cell(action, host, state, inbox, ownState, readerImage.value(inbox));
             }
         };
     }
 
-    private LocalCell cell(int action, int host, int state, long read, Object self, Object input) {
-        var key = new LocalCell.Key(action, host, state, read);
-        return tables.cellTable().cell(key, self, input);
+    private LocalCell cell(
+            int action, int host, int state, long inputKey, Object ownState, Object input) {
+        var key = new LocalCell.Key(action, host, state, inputKey);
+        return tables.cellTable().cell(key, ownState, input);
     }
 
-    /// Returns true if `image` has exactly the permuted outcomes of `cell`.
-    private boolean matchesImage(LocalCell cell, LocalCell image, Images images) {
-        if (cell.moves().size() != image.moves().size()) {
+    /// Returns true if permuting the outcomes of `stepResult` gives exactly the outcomes of
+    /// `image`, the result of the permuted action.
+    private boolean matchesImage(LocalCell stepResult, LocalCell image, Images images) {
+        if (stepResult.moves().size() != image.moves().size()) {
             return false;
         }
-        return switch (cell.moves().size()) {
+        return switch (stepResult.moves().size()) {
             case 0 -> true;
             case 1 ->
-                    renamedEffect(cell, cell.moves().getFirst(), images)
+                    renamedEffect(stepResult, stepResult.moves().getFirst(), images)
                             .equals(effect(image.moves().getFirst()));
-            default -> renamedEffects(cell, images).equals(effects(image));
+            default -> renamedEffects(stepResult, images).equals(effects(image));
         };
     }
 
-    /// Permutes the host states that a `ReadHosts` action reads, and returns their combined id
-    /// for the permuted action.
+    /// Applies a permutation to the list of host states that a `ReadHosts` action reads.
+    /// Returns the id of the permuted list, for use as the input of the permuted action.
     private int image(HostsReader hostsReader, int states, Images images, int action) {
-        var renamed = new int[tables.hosts()];
+        var permutedStates = new int[tables.hosts()];
         var hosts = hostsReader.hosts();
         for (int index = 0; index < hosts.length; index++) {
-            renamed[images.host(hosts[index])] =
+            permutedStates[images.host(hosts[index])] =
                     images.id(hosts[index], hostsReader.state(states, index));
         }
-        return tables.rowTable().hostsReader(action).id(renamed);
+        return tables.rowTable().hostsReader(action).id(permutedStates);
     }
 
-    /// Returns a cell's encoded outcomes as a multiset, so that their order is ignored.
-    private Multiset<ImmutableIntArray> effects(LocalCell cell) {
+    /// Returns the encoded outcomes of an action evaluation as a multiset, so that their order
+    /// is ignored.
+    private Multiset<ImmutableIntArray> effects(LocalCell stepResult) {
         var effects = HashMultiset.<ImmutableIntArray>create();
-        cell.moves().forEach(move -> effects.add(effect(move)));
+        stepResult.moves().forEach(move -> effects.add(effect(move)));
         return effects;
     }
 
@@ -247,20 +267,26 @@ public final class Equivariance {
         return effect(move.next(), move.shared(), sent);
     }
 
-    private Multiset<ImmutableIntArray> renamedEffects(LocalCell cell, Images images) {
+    private Multiset<ImmutableIntArray> renamedEffects(LocalCell stepResult, Images images) {
         var effects = HashMultiset.<ImmutableIntArray>create();
-        cell.moves().forEach(move -> effects.add(renamedEffect(cell, move, images)));
+        stepResult.moves().forEach(move -> effects.add(renamedEffect(stepResult, move, images)));
         return effects;
     }
 
     private ImmutableIntArray renamedEffect(
-            LocalCell cell, LocalCell.LocalMove move, Images images) {
+            LocalCell stepResult, LocalCell.LocalMove move, Images images) {
         int shared = tables.sharedSlot();
-        int other = tables.cellTable().otherHost(cell.key());
-        int written = move.shared() < 0 ? -1 : images.id(other < 0 ? shared : other, move.shared());
-        int next = images.id(cell.key().host() < 0 ? shared : cell.key().host(), move.next());
+        int partnerHost = tables.cellTable().otherHost(stepResult.key());
+        int writtenId =
+                move.shared() < 0
+                        ? -1
+                        : images.id(partnerHost < 0 ? shared : partnerHost, move.shared());
+        int next =
+                images.id(
+                        stepResult.key().host() < 0 ? shared : stepResult.key().host(),
+                        move.next());
         if (move.sends().isEmpty()) {
-            return ImmutableIntArray.of(next, written);
+            return ImmutableIntArray.of(next, writtenId);
         }
         var sent = new TreeMap<Integer, Integer>();
         var sends = move.sends();
@@ -268,7 +294,7 @@ public final class Equivariance {
             int slot = sends.get(i);
             sent.put(images.slot(slot), images.id(slot, content(slot, sends.get(i + 1))));
         }
-        return effect(next, written, sent);
+        return effect(next, writtenId, sent);
     }
 
     private int content(int slot, int bundle) {
@@ -276,30 +302,33 @@ public final class Equivariance {
     }
 
     private static ImmutableIntArray effect(int next, int shared, Map<Integer, Integer> sent) {
-        var all = ImmutableIntArray.builder().add(next).add(shared);
-        sent.forEach((slot, content) -> all.add(slot).add(content));
-        return all.build();
+        var encoding = ImmutableIntArray.builder().add(next).add(shared);
+        sent.forEach((slot, content) -> encoding.add(slot).add(content));
+        return encoding.build();
     }
 
-    private MistakeException differs(LocalCell cell, Exchange exchange, String image) {
+    private MistakeException differs(LocalCell stepResult, Exchange exchange, String image) {
         return AsymmetryMistake.differs(
-                cell.action().action().getClass(),
+                stepResult.action().action().getClass(),
                 "a step treats interchangeable hosts or values differently",
                 exchange.words,
-                describe(cell),
+                describe(stepResult),
                 image);
     }
 
-    private String describe(LocalCell cell) {
-        int host = cell.key().host();
-        var self = host < 0 ? "shared" : tables.instance().hosts().get(host).toString();
-        var read = cell.read().equals(cell.state()) ? "" : ", reading " + cell.read();
+    private String describe(LocalCell stepResult) {
+        int host = stepResult.key().host();
+        var hostName = host < 0 ? "shared" : tables.instance().hosts().get(host).toString();
+        var inputText =
+                stepResult.read().equals(stepResult.state())
+                        ? ""
+                        : ", reading " + stepResult.read();
         return "%s at %s in state %s%s: %s"
                 .formatted(
-                        cell.action().action(),
-                        self,
-                        cell.state(),
-                        read,
-                        StepMistakes.describe(cell.outcome()));
+                        stepResult.action().action(),
+                        hostName,
+                        stepResult.state(),
+                        inputText,
+                        StepMistakes.describe(stepResult.outcome()));
     }
 }

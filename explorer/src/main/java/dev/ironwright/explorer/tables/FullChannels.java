@@ -29,13 +29,13 @@ record FullChannels(Tables tables, int capacity) {
 
     /// Returns the row without the transitions that are blocked in this state.
     Row restrict(Row row, int[] state) {
-        var blocked = new BitSet(0);
+        var blockedTransitions = new BitSet(0);
         for (int t = 0; t < row.size(); t++) {
             if (overflows(row, t, state)) {
-                blocked.set(t);
+                blockedTransitions.set(t);
             }
         }
-        return blocked.isEmpty() ? row : row.blocking(blocked);
+        return blockedTransitions.isEmpty() ? row : row.blocking(blockedTransitions);
     }
 
     private boolean overflows(Row row, int transition, int[] state) {

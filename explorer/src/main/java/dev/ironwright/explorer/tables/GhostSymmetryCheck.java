@@ -22,7 +22,7 @@ final class GhostSymmetryCheck {
     private final Tables tables;
     private final List<Equivariance.Exchange> exchanges;
     private final Map<Pair, Event> images = new HashMap<>();
-    private final Queue<Update> unchecked = new ArrayDeque<>();
+    private final Queue<Update> uncheckedUpdates = new ArrayDeque<>();
 
     private record Pair(Equivariance.Exchange exchange, int event) {}
 
@@ -31,7 +31,7 @@ final class GhostSymmetryCheck {
     GhostSymmetryCheck(Tables tables, List<Equivariance.Exchange> exchanges) {
         this.tables = tables;
         this.exchanges = List.copyOf(exchanges);
-        tables.ghosts().onUpdate((ghost, event) -> unchecked.add(new Update(ghost, event)));
+        tables.ghosts().onUpdate((ghost, event) -> uncheckedUpdates.add(new Update(ghost, event)));
     }
 
     /// Records the image of each event.
@@ -51,12 +51,12 @@ final class GhostSymmetryCheck {
 
     void check() {
         assert Thread.holdsLock(tables);
-        int limit = unchecked.size() + MAX_UNREACHED;
-        for (int i = 0; i < limit && !unchecked.isEmpty(); i++) {
-            var update = unchecked.remove();
+        int limit = uncheckedUpdates.size() + MAX_UNREACHED;
+        for (int i = 0; i < limit && !uncheckedUpdates.isEmpty(); i++) {
+            var update = uncheckedUpdates.remove();
             exchanges.forEach(exchange -> compare(update, exchange));
         }
-        unchecked.clear();
+        uncheckedUpdates.clear();
     }
 
     private void compare(Update update, Equivariance.Exchange exchange) {

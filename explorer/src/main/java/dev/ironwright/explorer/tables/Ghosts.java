@@ -99,7 +99,7 @@ final class Ghosts {
             }
             int next =
                     switch (event.step()) {
-                        case Step.Taken taken -> after(ghost, taken);
+                        case Step.Taken actionStep -> after(ghost, actionStep);
                         case Step.Shared _, Step.Environmental _ -> ghost;
                     };
             if (cachedId == PairMap.ABSENT) {
@@ -111,15 +111,15 @@ final class Ghosts {
         }
     }
 
-    private int after(int ghost, Step.Taken taken) {
-        return initial.isPresent() && invoker.sees(initial.get(), taken)
-                ? applyStep((Ghost<?>) values.value(ghost), taken)
+    private int after(int ghost, Step.Taken actionStep) {
+        return initial.isPresent() && invoker.sees(initial.get(), actionStep)
+                ? applyStep((Ghost<?>) values.value(ghost), actionStep)
                 : ghost;
     }
 
-    private int applyStep(Ghost<?> ghost, Step.Taken taken) {
+    private int applyStep(Ghost<?> ghost, Step.Taken actionStep) {
         try {
-            return values.id(invoker.observe(ghost, taken));
+            return values.id(invoker.observe(ghost, actionStep));
         } catch (MistakeException e) {
             var site =
                     e.mistake().site().member().isEmpty()

@@ -18,20 +18,22 @@ record HostPair(int index, int host, int other, int[] actions, RowMap rows) {
     /// Returns all pairs that have an action for this clock value.
     static List<HostPair> of(Instance instance, int tick) {
         var actionsByHost = ActionsByHost.of(instance, PairAction.class, tick);
-        var all = new ArrayList<HostPair>();
+        var hostPairs = new ArrayList<HostPair>();
         for (int host = 0; host < actionsByHost.length; host++) {
-            for (int other = 0; other < actionsByHost.length; other++) {
-                var state = instance.role(other).state();
+            for (int partnerHost = 0; partnerHost < actionsByHost.length; partnerHost++) {
+                var state = instance.role(partnerHost).state();
                 int[] actions =
                         IntStream.of(actionsByHost[host])
                                 .filter(i -> partnerType(instance, i).isAssignableFrom(state))
                                 .toArray();
-                if (other != host && actions.length > 0) {
-                    all.add(new HostPair(all.size(), host, other, actions, new RowMap()));
+                if (partnerHost != host && actions.length > 0) {
+                    hostPairs.add(
+                            new HostPair(
+                                    hostPairs.size(), host, partnerHost, actions, new RowMap()));
                 }
             }
         }
-        return List.copyOf(all);
+        return List.copyOf(hostPairs);
     }
 
     /// Encodes a partner host and its state for a cell key.

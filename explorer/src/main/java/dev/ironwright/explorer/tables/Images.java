@@ -67,9 +67,9 @@ public final class Images {
     ///
     /// @param into holds 0 beyond the slots in use
     public void of(int[] state, int[] into) {
-        int used = tables.slots();
-        Arrays.fill(into, 0, used, 0);
-        for (int slot = 0; slot < used; slot++) {
+        int slotsInUse = tables.slots();
+        Arrays.fill(into, 0, slotsInUse, 0);
+        for (int slot = 0; slot < slotsInUse; slot++) {
             int id = state[slot];
             if (id != 0 || slot < tables.firstChannelSlot()) {
                 into[slot(slot)] = id(slot, id);
@@ -79,8 +79,8 @@ public final class Images {
 
     /// Returns true if the permutation maps the state to itself.
     public boolean fixes(int[] state) {
-        int used = tables.slots();
-        for (int slot = 0; slot < used; slot++) {
+        int slotsInUse = tables.slots();
+        for (int slot = 0; slot < slotsInUse; slot++) {
             int id = state[slot];
             if ((id != 0 || slot < tables.firstChannelSlot())
                     && state[slot(slot)] != id(slot, id)) {
@@ -127,18 +127,18 @@ public final class Images {
     private int compute(int slot, int id) {
         synchronized (tables) {
             int image = imageOf(slot, id);
-            var all = ids;
-            if (slot >= all.length) {
-                int cached = all.length;
-                all = Arrays.copyOf(all, tables.slots());
-                Arrays.fill(all, cached, all.length, new int[0]);
+            var cachedIds = ids;
+            if (slot >= cachedIds.length) {
+                int cached = cachedIds.length;
+                cachedIds = Arrays.copyOf(cachedIds, tables.slots());
+                Arrays.fill(cachedIds, cached, cachedIds.length, new int[0]);
             }
-            if (id >= all[slot].length) {
-                all = all.clone();
-                all[slot] = Arrays.copyOf(all[slot], Math.max(16, 2 * (id + 1)));
+            if (id >= cachedIds[slot].length) {
+                cachedIds = cachedIds.clone();
+                cachedIds[slot] = Arrays.copyOf(cachedIds[slot], Math.max(16, 2 * (id + 1)));
             }
-            IDS.setRelease(all[slot], id, image + 1);
-            ids = all;
+            IDS.setRelease(cachedIds[slot], id, image + 1);
+            ids = cachedIds;
             record(EntryKind.IMAGE, slot, id, image);
             return image;
         }
@@ -220,8 +220,9 @@ public final class Images {
 
     private int imageOfAction(int action) {
         if (actions.isEmpty()) {
-            var all = tables.instance().actions();
-            IntStream.range(0, all.size()).forEach(i -> actions.put(all.get(i), i));
+            var boundActions = tables.instance().actions();
+            IntStream.range(0, boundActions.size())
+                    .forEach(i -> actions.put(boundActions.get(i), i));
         }
         var bound = tables.instance().actions().get(action);
         var image =

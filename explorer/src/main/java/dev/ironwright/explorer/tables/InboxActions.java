@@ -21,7 +21,7 @@ public final class InboxActions {
 
     private final Tables tables;
     private final int tick;
-    private final List<InboxAction> all = new ArrayList<>();
+    private final List<InboxAction> inboxActions = new ArrayList<>();
 
     /// An inbox-reading action bound to one host, with its cached transitions.
     ///
@@ -38,7 +38,7 @@ public final class InboxActions {
     }
 
     InboxAction[] all() {
-        return all.toArray(InboxAction[]::new);
+        return inboxActions.toArray(InboxAction[]::new);
     }
 
     private void addReaders(int host) {
@@ -48,13 +48,13 @@ public final class InboxActions {
             if (bound.action() instanceof ReadInbox<?, ?> inboxAction
                     && Ticks.of(bound) == tick
                     && appliesTo(bound, instance, host)) {
-                int index = all.size();
+                int index = inboxActions.size();
                 var reads = filter(bound, inboxAction);
                 var type = bound.type().message().orElseThrow();
                 var reader =
                         new InboxReader(
                                 tables, host, type, reads, tables.journal().at(tick), index);
-                all.add(new InboxAction(index, i, host, reader, new RowMap()));
+                inboxActions.add(new InboxAction(index, i, host, reader, new RowMap()));
             }
         }
     }

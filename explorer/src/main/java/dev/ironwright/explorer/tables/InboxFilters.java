@@ -13,7 +13,7 @@ final class InboxFilters {
 
     private final Tables tables;
     private final List<Equivariance.Exchange> exchanges;
-    private final Map<ReaderChannel, Integer> compared = new HashMap<>();
+    private final Map<ReaderChannel, Integer> comparedCounts = new HashMap<>();
 
     private record ReaderChannel(InboxReader reader, Channel channel) {}
 
@@ -25,10 +25,13 @@ final class InboxFilters {
     /// Checks the messages sent since the last call.
     void check() {
         assert Thread.holdsLock(tables);
-        for (var each : tables.rowTable().untimed().readers) {
+        for (var inboxAction : tables.rowTable().untimed().readers) {
             for (var channel : tables.channels()) {
-                if (each.reader().covers(channel)) {
-                    check(each.action(), each.host(), new ReaderChannel(each.reader(), channel));
+                if (inboxAction.reader().covers(channel)) {
+                    check(
+                            inboxAction.action(),
+                            inboxAction.host(),
+                            new ReaderChannel(inboxAction.reader(), channel));
                 }
             }
         }
@@ -43,35 +46,37 @@ final class InboxFilters {
     }
 
     private void check(int action, int host, ReaderChannel pair) {
-        int alreadyCompared = compared.getOrDefault(pair, 0);
+        int alreadyCompared = comparedCounts.getOrDefault(pair, 0);
         int size = pair.channel.messages().size();
         for (int message = alreadyCompared; message < size; message++) {
             for (var exchange : exchanges) {
                 compare(action, host, pair, message, exchange);
             }
         }
-        compared.put(pair, size);
+        comparedCounts.put(pair, size);
     }
 
     private void compare(
             int action, int host, ReaderChannel pair, int message, Equivariance.Exchange exchange) {
         var images = exchange.images();
         int image = images.action(action);
-        var original = pair.channel.packet(message).message();
-        var other =
+        var originalMessage = pair.channel.packet(message).message();
+        var messageImage =
                 tables.channelAt(images.slot(pair.channel.slot()))
                         .packet(images.message(pair.channel, message))
                         .message();
         var actions = tables.instance().actions();
         if (image < 0
-                || pair.reader.reads(original) != reader(image, images.host(host)).reads(other)) {
+                || pair.reader.reads(originalMessage)
+                        != reader(image, images.host(host)).reads(messageImage)) {
             throw AsymmetryMistake.differs(
                     actions.get(action).action().getClass(),
                     "an inbox filter treats interchangeable hosts or values differently",
                     exchange.words(),
-                    "%s with the message %s".formatted(actions.get(action).action(), original),
                     "%s with the message %s"
-                            .formatted(images.of(actions.get(action).action()), other));
+                            .formatted(actions.get(action).action(), originalMessage),
+                    "%s with the message %s"
+                            .formatted(images.of(actions.get(action).action()), messageImage));
         }
     }
 }

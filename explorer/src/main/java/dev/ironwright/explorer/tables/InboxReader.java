@@ -84,9 +84,9 @@ public final class InboxReader implements StepInput.Inboxes {
         }
 
         int view(int content) {
-            var existing = views;
-            return content < existing.length
-                    ? (int) VIEWS.getAcquire(existing, content) - 1
+            var existingViews = views;
+            return content < existingViews.length
+                    ? (int) VIEWS.getAcquire(existingViews, content) - 1
                     : NOT_CACHED;
         }
 
@@ -124,8 +124,8 @@ public final class InboxReader implements StepInput.Inboxes {
         this.journalIndex = journalIndex;
         this.host = host;
         this.reads = reads;
-        var none = ImmutableIntArray.of();
-        views.add(new View(new ViewKey(-1, none), none, List.of()));
+        var emptyContent = ImmutableIntArray.of();
+        views.add(new View(new ViewKey(-1, emptyContent), emptyContent, List.of()));
         inboxViews.add(new int[0]);
     }
 
@@ -169,8 +169,8 @@ public final class InboxReader implements StepInput.Inboxes {
     }
 
     private int view(ChannelViews cached, int content) {
-        int existing = cached.view(content);
-        return existing == NOT_CACHED ? computeView(cached, content) : existing;
+        int cachedView = cached.view(content);
+        return cachedView == NOT_CACHED ? computeView(cached, content) : cachedView;
     }
 
     private AllViews allViews() {
@@ -183,19 +183,19 @@ public final class InboxReader implements StepInput.Inboxes {
     private AllViews refreshChannels() {
         synchronized (tables) {
             var channels = tables.channels();
-            int existing = allViews.all.length;
-            var all = Arrays.copyOf(allViews.all, channels.length);
-            for (int i = existing; i < all.length; i++) {
-                all[i] = new ChannelViews(channels[i]);
+            int knownChannelCount = allViews.all.length;
+            var viewsByChannel = Arrays.copyOf(allViews.all, channels.length);
+            for (int i = knownChannelCount; i < viewsByChannel.length; i++) {
+                viewsByChannel[i] = new ChannelViews(channels[i]);
             }
-            var read =
-                    Arrays.stream(all)
+            var readChannels =
+                    Arrays.stream(viewsByChannel)
                             .filter(cached ->
                                     covers(cached.channel) && cached.channel.carries(type))
                             .toArray(ChannelViews[]::new);
-            var sorted = read.clone();
+            var sorted = readChannels.clone();
             Arrays.sort(sorted, Comparator.comparing(it -> it.channel.packet(0), BY_ENDPOINTS));
-            allViews = new AllViews(tables.kinds(), all, read, sorted);
+            allViews = new AllViews(tables.kinds(), viewsByChannel, readChannels, sorted);
             return allViews;
         }
     }
@@ -207,15 +207,18 @@ public final class InboxReader implements StepInput.Inboxes {
                 return existing;
             }
             var channel = cached.channel;
-            var all = channel.content(content);
-            var relevant = ImmutableIntArray.builder(all.length());
-            for (int i = 0; i < all.length(); i++) {
-                if (reads.test(channel.packet(all.get(i)).message())) {
-                    relevant.add(all.get(i));
+            var messageIds = channel.content(content);
+            var relevantMessages = ImmutableIntArray.builder(messageIds.length());
+            for (int i = 0; i < messageIds.length(); i++) {
+                if (reads.test(channel.packet(messageIds.get(i)).message())) {
+                    relevantMessages.add(messageIds.get(i));
                 }
             }
-            var filtered = relevant.build().trimmed();
-            int id = filtered.isEmpty() ? 0 : viewId(new ViewKey(channel.slot(), filtered));
+            var filteredContent = relevantMessages.build().trimmed();
+            int id =
+                    filteredContent.isEmpty()
+                            ? 0
+                            : viewId(new ViewKey(channel.slot(), filteredContent));
             cached.cache(content, id);
             journal.record(Journal.EntryKind.SEEN, journalIndex, channel.slot(), content, id);
             return id;
@@ -224,9 +227,9 @@ public final class InboxReader implements StepInput.Inboxes {
 
     private int viewId(ViewKey key) {
         assert Thread.holdsLock(tables);
-        var existing = viewIds.putIfAbsent(key, views.size());
-        if (existing != null) {
-            return existing;
+        var existingId = viewIds.putIfAbsent(key, views.size());
+        if (existingId != null) {
+            return existingId;
         }
         var channel = tables.channelAt(key.slot());
         var messages = new ArrayList<>(key.messages().asList());
@@ -241,13 +244,14 @@ public final class InboxReader implements StepInput.Inboxes {
         return views.add(new View(key, distinct, packets));
     }
 
-    /// Returns the id of an inbox extended by the view of one more channel.
+    /// Appends one channel's relevant packets (`view`) to a partly built inbox, and returns
+    /// the id of the resulting inbox.
     private int extendInbox(int partialInbox, int view) {
         if (view == 0) {
             return partialInbox;
         }
-        int existing = inboxIds.get(partialInbox, view);
-        return existing == PairMap.ABSENT ? computeFold(partialInbox, view) : existing;
+        int existingId = inboxIds.get(partialInbox, view);
+        return existingId == PairMap.ABSENT ? computeFold(partialInbox, view) : existingId;
     }
 
     int computeFold(int partialInbox, int view) {
@@ -276,12 +280,12 @@ public final class InboxReader implements StepInput.Inboxes {
     /// Returns the packets of an inbox, sorted by source and destination, then by send order on
     /// an ordered network or by hash otherwise.
     public List<Packet<?>> packets(int inbox) {
-        var all = new ArrayList<View>();
+        var viewList = new ArrayList<View>();
         for (int view : inboxViews.get(inbox)) {
-            all.add(views.get(view));
+            viewList.add(views.get(view));
         }
-        all.sort(BY_CHANNEL);
-        return concatenated(all);
+        viewList.sort(BY_CHANNEL);
+        return concatenated(viewList);
     }
 
     /// Returns the same as `packets(inbox(state))`, without assigning an id to the inbox.
@@ -293,14 +297,14 @@ public final class InboxReader implements StepInput.Inboxes {
         return concatenated(all);
     }
 
-    private static List<Packet<?>> concatenated(List<View> all) {
+    private static List<Packet<?>> concatenated(List<View> inboxViews) {
         int size = 0;
-        for (var view : all) {
+        for (var view : inboxViews) {
             size += view.packets.size();
         }
         var packets = new Packet<?>[size];
         int next = 0;
-        for (var view : all) {
+        for (var view : inboxViews) {
             for (int i = 0; i < view.packets.size(); i++) {
                 packets[next++] = view.packets.get(i);
             }
@@ -310,20 +314,20 @@ public final class InboxReader implements StepInput.Inboxes {
 
     /// Returns the id of the permuted inbox in another reader. The caller must hold the lock on
     /// the tables.
-    int image(int inbox, Images images, InboxReader other) {
+    int image(int inbox, Images images, InboxReader targetReader) {
         assert Thread.holdsLock(tables);
-        var renamed = new TreeMap<Integer, ImmutableIntArray>();
+        var permutedContents = new TreeMap<Integer, ImmutableIntArray>();
         for (int view : inboxViews.get(inbox)) {
             var key = views.get(view).key;
             var channel = tables.channelAt(key.slot());
-            renamed.put(images.slot(key.slot()), images.messages(channel, key.messages()));
+            permutedContents.put(images.slot(key.slot()), images.messages(channel, key.messages()));
         }
         int partialInbox = 0;
-        for (var each : renamed.entrySet()) {
+        for (var entry : permutedContents.entrySet()) {
             partialInbox =
-                    other.extendInbox(
+                    targetReader.extendInbox(
                             partialInbox,
-                            other.viewId(new ViewKey(each.getKey(), each.getValue())));
+                            targetReader.viewId(new ViewKey(entry.getKey(), entry.getValue())));
         }
         return partialInbox;
     }

@@ -27,12 +27,12 @@ import java.util.stream.Stream;
 final class InitialStates {
 
     private final Tables tables;
-    private final BooleanSupplier proceed;
+    private final BooleanSupplier shouldContinue;
 
-    /// @param proceed polled before each combination; returns false to stop
-    InitialStates(Tables tables, BooleanSupplier proceed) {
+    /// @param shouldContinue polled before each combination; returns false to stop
+    InitialStates(Tables tables, BooleanSupplier shouldContinue) {
         this.tables = tables;
-        this.proceed = proceed;
+        this.shouldContinue = shouldContinue;
     }
 
     /// Returns all initial states, including duplicates.
@@ -45,7 +45,7 @@ final class InitialStates {
         var combinations = combinations();
         var states = new ArrayList<int[]>();
         for (var moves : combinations) {
-            if (!proceed.getAsBoolean()) {
+            if (!shouldContinue.getAsBoolean()) {
                 throw new LimitReachedException();
             }
             for (var starts : starts(moves)) {
@@ -65,13 +65,13 @@ final class InitialStates {
         try {
             return Lists.cartesianProduct(starts);
         } catch (IllegalArgumentException _) {
-            var each = starts.stream().mapToInt(List::size).max().orElse(0);
+            var maxStatesPerHost = starts.stream().mapToInt(List::size).max().orElse(0);
             throw new Mistake(
                             Mistake.Kind.BAD_BOUNDS,
                             Mistake.Site.of(tables.instance().model().type(), "setup"),
                             ("there are more than %d initial states, because %d hosts"
                                             + " have up to %d each")
-                                    .formatted(Integer.MAX_VALUE, tables.hosts(), each),
+                                    .formatted(Integer.MAX_VALUE, tables.hosts(), maxStatesPerHost),
                             "Reduce the number of hosts, or the number of initial"
                                     + " states per host.")
                     .asException();
@@ -87,24 +87,24 @@ final class InitialStates {
         }
     }
 
-    /// Returns the error for unsatisfiable `where` conditions, located at one that is always
-    /// false, if any.
+    /// Returns the error to throw when the model's `where` conditions reject every initial
+    /// state. If a single condition rejects them all, the error points to that condition.
     private MistakeException allExcludedError(List<List<Move<?>>> combinations) {
-        var all = combinations.stream().flatMap(each -> starts(each).stream()).toList();
+        var candidateStates = combinations.stream().flatMap(each -> starts(each).stream()).toList();
         return noInitialStateError(
-                tables.instance().setup().excluding(all),
+                tables.instance().setup().excluding(candidateStates),
                 "there is no initial state: `where` rejects every combination"
                         + " of the initial states of %d hosts (%d tried)"
-                                .formatted(tables.hosts(), all.size()),
+                                .formatted(tables.hosts(), candidateStates.size()),
                 "Increase the bounds or weaken the condition. For two hosts of one"
                         + " role, it must hold in both orders unless it is written"
                         + " `where(Host.class, (a, b) -> …)`.");
     }
 
     private MistakeException noInitialStateError(
-            Optional<StackTraceElement> at, String problem, String usualCause) {
+            Optional<StackTraceElement> location, String problem, String usualCause) {
         var site =
-                at.map(it ->
+                location.map(it ->
                                 new Mistake.Site(
                                         it.getClassName(),
                                         "setup",
@@ -138,8 +138,9 @@ final class InitialStates {
                                                 + " initial states.")));
     }
 
-    /// Returns the hosts' initial states followed by each initial value of the shared
-    /// variables, as one list per value. Without shared variables, there is a single list.
+    /// Returns one candidate initial state for each initial value of the shared variables.
+    /// Each is a list of the hosts' states followed by that value. Without shared variables,
+    /// returns just the list of the hosts' states.
     private List<List<Object>> starts(List<Move<?>> moves) {
         var hosts = moves.stream().<Object>map(Move::next).toList();
         var shared = tables.instance().setup().shared();
@@ -181,12 +182,12 @@ final class InitialStates {
         try {
             return tables.states(host).id(start);
         } catch (MistakeException e) {
-            var mistake = e.mistake();
+            var error = e.mistake();
             var model = tables.instance().model().type();
             var originalSite =
-                    mistake.site().member().isEmpty()
+                    error.site().member().isEmpty()
                             ? Mistake.Site.of(model, "setup")
-                            : mistake.site();
+                            : error.site();
             var site =
                     new Mistake.Site(
                             originalSite.type(),
@@ -195,7 +196,7 @@ final class InitialStates {
                             Optional.empty(),
                             Optional.of(tables.instance().hosts().get(host) + " = " + start));
             throw new MistakeException(
-                    new Mistake(mistake.kind(), site, mistake.what(), mistake.usualCause()), e);
+                    new Mistake(error.kind(), site, error.what(), error.usualCause()), e);
         }
     }
 
@@ -239,13 +240,13 @@ final class InitialStates {
         return List.copyOf(moves);
     }
 
-    private <H> Outcome<H> start(Setup.Role<H> role, Local at) {
+    private <H> Outcome<H> start(Setup.Role<H> role, Local localContext) {
         return tables.invoke(
                 role.state(),
                 "start",
                 () ->
                         Objects.requireNonNull(
-                                role.start().apply(at), "the initializer returned null"),
+                                role.start().apply(localContext), "the initializer returned null"),
                 thrown ->
                         new Mistake(
                                 Mistake.Kind.STEP_THREW,
@@ -253,7 +254,7 @@ final class InitialStates {
                                 "the initializer threw %s for %s%s"
                                         .formatted(
                                                 thrown.getClass().getSimpleName(),
-                                                at.self(),
+                                                localContext.self(),
                                                 StepMistakes.detail(thrown)),
                                 UsualCause.of(
                                         thrown, "Check that the setup supports these bounds.")));

@@ -94,9 +94,9 @@ public final class Journal {
     private static final int COUNT_MASK = (1 << 24) - 1;
 
     private final Object lock;
-    private long[] words = new long[1 << 10];
+    private long[] entryData = new long[1 << 10];
     private int size;
-    private final List<LocalCell> cells = new ArrayList<>();
+    private final List<LocalCell> evaluatedSteps = new ArrayList<>();
     private long[] resultHashes = new long[16];
     private int pendingCount;
     private final List<Images> renamings = new ArrayList<>();
@@ -160,14 +160,14 @@ public final class Journal {
     }
 
     /// Adds a cell's result hash to the next entry.
-    void evaluated(LocalCell cell, long answer) {
+    void evaluated(LocalCell stepResult, long outcomeHash) {
         assert Thread.holdsLock(lock);
         if (recording) {
             if (pendingCount == 0) {
-                cells.clear();
+                evaluatedSteps.clear();
             }
-            cells.add(cell);
-            addResultHash(answer);
+            evaluatedSteps.add(stepResult);
+            addResultHash(outcomeHash);
         }
     }
 
@@ -179,14 +179,14 @@ public final class Journal {
 
     /// Returns the cells of the most recent entry.
     List<LocalCell> cells() {
-        return cells;
+        return evaluatedSteps;
     }
 
-    private void addResultHash(long word) {
+    private void addResultHash(long resultHash) {
         if (pendingCount == resultHashes.length) {
             resultHashes = Arrays.copyOf(resultHashes, 2 * pendingCount);
         }
-        resultHashes[pendingCount++] = word;
+        resultHashes[pendingCount++] = resultHash;
     }
 
     /// Appends an entry. `a`, `b` and `c` are its arguments, such as a host index.
@@ -208,51 +208,51 @@ public final class Journal {
             return;
         }
         if (pendingCount == 0) {
-            cells.clear();
+            evaluatedSteps.clear();
         }
         addResultHash(result);
         reserve(3 + pendingCount);
-        words[size++] =
+        entryData[size++] =
                 (tick == Ticks.ANY ? 0 : TIMED)
                         | (long) entryKind.ordinal() << KIND_SHIFT
                         | (long) pendingCount << COUNT_SHIFT
                         | a & 0xFFFFFFFFL;
-        words[size++] = (long) b << Integer.SIZE | c & 0xFFFFFFFFL;
-        System.arraycopy(resultHashes, 0, words, size, pendingCount);
+        entryData[size++] = (long) b << Integer.SIZE | c & 0xFFFFFFFFL;
+        System.arraycopy(resultHashes, 0, entryData, size, pendingCount);
         size += pendingCount;
         if (tick != Ticks.ANY) {
-            words[size++] = tick;
+            entryData[size++] = tick;
         }
         pendingCount = 0;
     }
 
     private void reserve(int extraWords) {
-        if (size + extraWords > words.length) {
-            words = Arrays.copyOf(words, Math.max(2 * words.length, size + extraWords));
+        if (size + extraWords > entryData.length) {
+            entryData = Arrays.copyOf(entryData, Math.max(2 * entryData.length, size + extraWords));
         }
     }
 
     /// Removes and returns the entries recorded since the last call.
     public ImmutableLongArray drain() {
         synchronized (lock) {
-            var all = ImmutableLongArray.copyOf(Arrays.copyOf(words, size));
+            var entries = ImmutableLongArray.copyOf(Arrays.copyOf(entryData, size));
             size = 0;
             pendingCount = 0;
-            return all;
+            return entries;
         }
     }
 
     /// Decodes the entry at an offset in drained data.
-    static Entry entry(ImmutableLongArray drained, int offset) {
-        long firstWord = drained.get(offset);
-        long secondWord = drained.get(offset + 1);
+    static Entry entry(ImmutableLongArray drainedEntries, int offset) {
+        long firstWord = drainedEntries.get(offset);
+        long secondWord = drainedEntries.get(offset + 1);
         int count = (int) (firstWord >>> COUNT_SHIFT) & COUNT_MASK;
         return new Entry(
                 KINDS[(int) ((firstWord & ~TIMED) >>> KIND_SHIFT)],
-                (firstWord & TIMED) == 0 ? Ticks.ANY : (int) drained.get(offset + 2 + count),
+                (firstWord & TIMED) == 0 ? Ticks.ANY : (int) drainedEntries.get(offset + 2 + count),
                 (int) firstWord,
                 (int) (secondWord >> Integer.SIZE),
                 (int) secondWord,
-                drained.subArray(offset + 2, offset + 2 + count));
+                drainedEntries.subArray(offset + 2, offset + 2 + count));
     }
 }

@@ -37,9 +37,9 @@ final class JournalReplay {
             var entry = Journal.entry(journal, offset);
             var expected = journal.subArray(offset, offset + entry.length());
             replay(entry);
-            var actual = tables.journal().drain();
-            if (!actual.equals(expected)) {
-                throw CheckpointException.modelChanged(difference(entry, actual));
+            var replayedEntry = tables.journal().drain();
+            if (!replayedEntry.equals(expected)) {
+                throw CheckpointException.modelChanged(difference(entry, replayedEntry));
             }
             offset += entry.length();
         }
@@ -80,7 +80,7 @@ final class JournalReplay {
         }
     }
 
-    private String difference(Entry entry, ImmutableLongArray actual) {
+    private String difference(Entry entry, ImmutableLongArray replayedEntry) {
         return switch (entry.entryKind()) {
             case INITIAL -> "the initial states or their order differ";
             case SENT, TAKEN -> "the network differs";
@@ -104,30 +104,31 @@ final class JournalReplay {
                     HOST_STATES,
                     HOSTS,
                     SYMMETRY_CHECK ->
-                    describeFirstDifference(entry, actual);
+                    describeFirstDifference(entry, replayedEntry);
         };
     }
 
-    /// Describes the first cell whose result differs.
-    private String describeFirstDifference(Entry entry, ImmutableLongArray actual) {
-        var cells = tables.journal().cells();
+    /// Describes the first action evaluation whose replayed result differs from the result
+    /// recorded in the journal.
+    private String describeFirstDifference(Entry entry, ImmutableLongArray replayedEntry) {
+        var evaluatedSteps = tables.journal().cells();
         var expected = entry.resultHashes();
-        for (int i = 0; i < cells.size(); i++) {
-            if (i >= expected.length() || expected.get(i) != actual.get(2 + i)) {
-                return describeCell(cells.get(i));
+        for (int i = 0; i < evaluatedSteps.size(); i++) {
+            if (i >= expected.length() || expected.get(i) != replayedEntry.get(2 + i)) {
+                return describeCell(evaluatedSteps.get(i));
             }
         }
         return "the actions or their order differ";
     }
 
-    private String describeCell(LocalCell cell) {
+    private String describeCell(LocalCell stepResult) {
         var instance = tables.instance();
         var labels = new Labels(instance.bounds().getClass());
-        int host = cell.key().host();
+        int host = stepResult.key().host();
         return "the action %s has a different result for %s in the state %s"
                 .formatted(
-                        labels.of(cell.action().action()),
+                        labels.of(stepResult.action().action()),
                         host < 0 ? "shared" : instance.hosts().get(host),
-                        cell.state());
+                        stepResult.state());
     }
 }

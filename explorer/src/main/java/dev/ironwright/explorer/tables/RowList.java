@@ -30,9 +30,9 @@ final class RowList {
 
     private final Cells cells;
     private final int evictionInterval;
-    private final List<Recent> recent = new ArrayList<>();
+    private final List<Recent> recentRows = new ArrayList<>();
     private final Map<RowUse, RowUse> usesOfEvicted = new HashMap<>();
-    private RowUse[] evicted = new RowUse[0];
+    private RowUse[] evictedRowUses = new RowUse[0];
     private volatile Row[] rows = new Row[64];
     private int count;
 
@@ -71,8 +71,8 @@ final class RowList {
         assert cells.holdsLock();
         int existingId = map.id(a, b);
         if (existingId != PairMap.ABSENT) {
-            var existing = rows[existingId];
-            return existing == null ? restore(map, a, b, builder, existingId) : existing;
+            var existingRow = rows[existingId];
+            return existingRow == null ? restore(map, a, b, builder, existingId) : existingRow;
         }
         if (count == rows.length) {
             rows = Arrays.copyOf(rows, 2 * count);
@@ -84,8 +84,8 @@ final class RowList {
         rows[count++] = row;
         map.put(a, b, row);
         if (cells.mayEvict()) {
-            recent.add(new Recent(row, builder.cells(), map, a, b));
-            if (recent.size() == evictionInterval) {
+            recentRows.add(new Recent(row, builder.cells(), map, a, b));
+            if (recentRows.size() == evictionInterval) {
                 evictUnused();
             }
         }
@@ -104,20 +104,21 @@ final class RowList {
     @SuppressWarnings("NullAway") // null marks an evicted row
     private void evictUnused() {
         assert cells.holdsLock();
-        long reused = recent.stream().filter(each -> each.row.wasMet()).count();
-        if (REUSED_ONE_IN * reused <= recent.size()) {
-            evicted = Arrays.copyOf(evicted, rows.length);
-            for (var each : recent) {
-                if (!each.row.wasMet()) {
-                    var use = each.row.use();
-                    evicted[each.row.id] = usesOfEvicted.computeIfAbsent(use, it -> it);
-                    rows[each.row.id] = null;
-                    each.map.forget(each.a, each.b);
-                    each.cells.forEach(cells::evict);
+        long reusedCount = recentRows.stream().filter(each -> each.row.wasMet()).count();
+        if (REUSED_ONE_IN * reusedCount <= recentRows.size()) {
+            evictedRowUses = Arrays.copyOf(evictedRowUses, rows.length);
+            for (var recentRow : recentRows) {
+                if (!recentRow.row.wasMet()) {
+                    var rowUse = recentRow.row.use();
+                    evictedRowUses[recentRow.row.id] =
+                            usesOfEvicted.computeIfAbsent(rowUse, it -> it);
+                    rows[recentRow.row.id] = null;
+                    recentRow.map.forget(recentRow.a, recentRow.b);
+                    recentRow.cells.forEach(cells::evict);
                 }
             }
         }
-        recent.clear();
+        recentRows.clear();
     }
 
     boolean isEvicted(int id) {
@@ -132,6 +133,6 @@ final class RowList {
     RowUse use(int id) {
         assert cells.holdsLock();
         var row = rows[id];
-        return row == null ? evicted[id] : row.use();
+        return row == null ? evictedRowUses[id] : row.use();
     }
 }

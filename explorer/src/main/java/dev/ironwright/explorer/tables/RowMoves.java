@@ -17,27 +17,27 @@ record RowMoves(Tables tables, Cells cells) {
     /// @param change the fingerprint delta of the delivery
     record From(int state, int remaining, int shared, long change) {}
 
-    void add(Row.Builder row, From from, LocalCell cell) {
+    void add(Row.Builder row, From from, LocalCell stepResult) {
         assert Thread.holdsLock(tables);
-        row.holds(cell);
-        for (var move : cell.moves()) {
-            int host = cell.key().host();
+        row.holds(stepResult);
+        for (var move : stepResult.moves()) {
+            int host = stepResult.key().host();
             int next = host < 0 ? -1 : changedId(move.next(), from.state);
-            int written = changedId(host < 0 ? move.next() : move.shared(), from.shared);
+            int writtenId = changedId(host < 0 ? move.next() : move.shared(), from.shared);
             long delta = from.change;
             if (next >= 0) {
                 delta += tables.states(host).word(next) - tables.states(host).word(from.state);
             }
-            if (written >= 0) {
+            if (writtenId >= 0) {
                 delta +=
-                        cells.otherWord(cell.key(), written)
-                                - cells.otherWord(cell.key(), from.shared);
+                        cells.otherWord(stepResult.key(), writtenId)
+                                - cells.otherWord(stepResult.key(), from.shared);
             }
             var target =
                     new Row.Target(
                             next,
                             from.remaining,
-                            written,
+                            writtenId,
                             -1,
                             move.sends(),
                             onlyPacket(move.sends()));

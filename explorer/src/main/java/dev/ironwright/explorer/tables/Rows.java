@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 final class Rows {
 
     private final Tables tables;
-    private final Cells cells;
+    private final Cells stepCache;
     private final RowMoves moves;
     private final Instance instance;
     private final int[][] localActions;
@@ -54,15 +54,20 @@ final class Rows {
 
     /// @param tick the clock value that the actions read, or [Ticks#ANY]
     /// @param hostsReaders the readers of the `ReadHosts` actions
-    Rows(Tables tables, Cells cells, RowList rowList, int tick, List<HostsReader> hostsReaders) {
+    Rows(
+            Tables tables,
+            Cells stepCache,
+            RowList rowList,
+            int tick,
+            List<HostsReader> hostsReaders) {
         this.tables = tables;
-        this.cells = cells;
-        moves = new RowMoves(tables, cells);
+        this.stepCache = stepCache;
+        moves = new RowMoves(tables, stepCache);
         this.rowList = rowList;
         this.tick = tick;
         instance = tables.instance();
         localActions = ActionsByHost.of(instance, HostAction.class, tick);
-        deliveries = new Deliveries(tables, cells, tick);
+        deliveries = new Deliveries(tables, stepCache, tick);
         hostSharedActions = ActionsByHost.of(instance, HostSharedAction.class, tick);
         hostsWithLocalActions = ActionsByHost.hostsWith(localActions);
         hostsWithSharedActions = ActionsByHost.hostsWith(hostSharedActions);
@@ -135,20 +140,20 @@ final class Rows {
 
     /// Returns the sources of the rows of [#of], in the same order.
     List<RowSource> sources() {
-        var all = new ArrayList<RowSource>();
+        var rowSources = new ArrayList<RowSource>();
         for (int host : hostsWithLocalActions) {
             var source = new RowSource(new int[] {host}, state -> localRow(host, state[host]));
-            all.add(source.by(host).reading(new StepInput.Own(localActions[host])));
+            rowSources.add(source.by(host).reading(new StepInput.Own(localActions[host])));
         }
         for (var channel : tables.channels()) {
             if (tick == Ticks.ANY || deliveries.hasReceiveActions(channel.to())) {
-                all.add(source(channel));
+                rowSources.add(source(channel));
             }
         }
         for (var reader : readers) {
             var source = new RowSource(inboxSlots(reader), state -> inboxRow(reader, state));
             var input = new StepInput.Inbox(new int[] {reader.action()}, reader.reader());
-            all.add(source.by(reader.host()).reading(input));
+            rowSources.add(source.by(reader.host()).reading(input));
         }
         for (var pair : pairs) {
             int[] slots = {pair.host(), pair.other()};
@@ -156,10 +161,10 @@ final class Rows {
                     new RowSource(
                             slots, state -> pair(pair, state[pair.host()], state[pair.other()]));
             var input = new StepInput.Other(pair.actions(), pair.other());
-            all.add(source.by(pair.host()).with(pair.other()).reading(input));
+            rowSources.add(source.by(pair.host()).with(pair.other()).reading(input));
         }
-        addSharedSources(all);
-        return all;
+        addSharedSources(rowSources);
+        return rowSources;
     }
 
     private RowSource source(Channel channel) {
@@ -177,17 +182,18 @@ final class Rows {
                                 (state, message) -> packet(channel, state, message)));
     }
 
-    private void addSharedSources(List<RowSource> all) {
+    private void addSharedSources(List<RowSource> rowSources) {
         int shared = tables.sharedSlot();
         for (int host : hostsWithSharedActions) {
             int[] slots = {host, shared};
             var source =
                     new RowSource(slots, state -> hostSharedRow(host, state[host], state[shared]));
-            all.add(source.by(host).reading(new StepInput.Other(hostSharedActions[host], shared)));
+            rowSources.add(
+                    source.by(host).reading(new StepInput.Other(hostSharedActions[host], shared)));
         }
         if (sharedOnlyActions.length > 0) {
             var source = new RowSource(new int[] {shared}, state -> sharedOnlyRow(state[shared]));
-            all.add(source.reading(new StepInput.Own(sharedOnlyActions)));
+            rowSources.add(source.reading(new StepInput.Own(sharedOnlyActions)));
         }
         for (var hostsReader : hostsReaders) {
             int[] slots =
@@ -198,7 +204,7 @@ final class Rows {
                             slots,
                             state -> hosts(hostsReader, state[shared], hostsReader.id(state)));
             int[] action = {hostsReader.action()};
-            all.add(source.reading(new StepInput.AllHosts(action, hostsReader.hosts())));
+            rowSources.add(source.reading(new StepInput.AllHosts(action, hostsReader.hosts())));
         }
     }
 
@@ -241,9 +247,9 @@ final class Rows {
         return row != null ? row : buildInbox(reader, state, inbox);
     }
 
-    private Row pair(HostPair pair, int state, int other) {
-        var row = rowList.lookup(pair.rows(), state, other);
-        return row != null ? row : buildPair(pair, state, other);
+    private Row pair(HostPair pair, int state, int partnerState) {
+        var row = rowList.lookup(pair.rows(), state, partnerState);
+        return row != null ? row : buildPair(pair, state, partnerState);
     }
 
     private Row hostSharedRow(int host, int state, int shared) {
@@ -275,36 +281,45 @@ final class Rows {
                 return cached;
             }
             var row = builder(host, -1);
-            var self = tables.states(host).value(state);
+            var ownState = tables.states(host).value(state);
             for (int action : localActions[host]) {
                 var key = new LocalCell.Key(action, host, state, -1);
-                moves.add(row, new From(state, -1, -1, 0), cells.reached(key, self, self));
+                moves.add(
+                        row,
+                        new From(state, -1, -1, 0),
+                        stepCache.reached(key, ownState, ownState));
             }
             return recordInJournal(
                     EntryKind.OWN, host, state, 0, rowList.put(localRows[host], state, 0, row));
         }
     }
 
-    Row buildPair(HostPair pair, int state, int other) {
+    Row buildPair(HostPair pair, int state, int partnerState) {
         synchronized (tables) {
-            var cached = rowList.lookup(pair.rows(), state, other);
+            var cached = rowList.lookup(pair.rows(), state, partnerState);
             if (cached != null) {
                 return cached;
             }
             var row = builder(pair.host(), -1, pair.other());
-            var self = tables.states(pair.host()).value(state);
-            var read =
+            var ownState = tables.states(pair.host()).value(state);
+            var partnerInput =
                     new At<>(
                             instance.hosts().get(pair.other()),
-                            tables.states(pair.other()).value(other));
+                            tables.states(pair.other()).value(partnerState));
             for (int action : pair.actions()) {
                 var key =
                         new LocalCell.Key(
-                                action, pair.host(), state, HostPair.key(pair.other(), other));
-                moves.add(row, new From(state, -1, other, 0), cells.reached(key, self, read));
+                                action,
+                                pair.host(),
+                                state,
+                                HostPair.key(pair.other(), partnerState));
+                moves.add(
+                        row,
+                        new From(state, -1, partnerState, 0),
+                        stepCache.reached(key, ownState, partnerInput));
             }
-            var built = rowList.put(pair.rows(), state, other, row);
-            return recordInJournal(EntryKind.PAIR, pair.index(), state, other, built);
+            var storedRow = rowList.put(pair.rows(), state, partnerState, row);
+            return recordInJournal(EntryKind.PAIR, pair.index(), state, partnerState, storedRow);
         }
     }
 
@@ -315,14 +330,17 @@ final class Rows {
                 return cached;
             }
             var row = builder(host, -1);
-            var self = tables.states(host).value(state);
-            var read = tables.shared(shared);
+            var ownState = tables.states(host).value(state);
+            var sharedValue = tables.shared(shared);
             for (int action : hostSharedActions[host]) {
                 var key = new LocalCell.Key(action, host, state, shared);
-                moves.add(row, new From(state, -1, shared, 0), cells.reached(key, self, read));
+                moves.add(
+                        row,
+                        new From(state, -1, shared, 0),
+                        stepCache.reached(key, ownState, sharedValue));
             }
-            var built = rowList.put(hostSharedRows[host], state, shared, row);
-            return recordInJournal(EntryKind.SHARING, host, state, shared, built);
+            var storedRow = rowList.put(hostSharedRows[host], state, shared, row);
+            return recordInJournal(EntryKind.SHARING, host, state, shared, storedRow);
         }
     }
 
@@ -333,10 +351,13 @@ final class Rows {
                 return cached;
             }
             var row = builder(-1, -1);
-            var self = tables.shared(shared);
+            var ownState = tables.shared(shared);
             for (int action : sharedOnlyActions) {
                 var key = new LocalCell.Key(action, -1, shared, -1);
-                moves.add(row, new From(-1, -1, shared, 0), cells.reached(key, self, self));
+                moves.add(
+                        row,
+                        new From(-1, -1, shared, 0),
+                        stepCache.reached(key, ownState, ownState));
             }
             return recordInJournal(
                     EntryKind.ALONE, shared, 0, 0, rowList.put(sharedOnlyRows, shared, 0, row));
@@ -351,10 +372,12 @@ final class Rows {
             }
             var row = builder(-1, -1);
             var key = new LocalCell.Key(hostsReader.action(), -1, shared, states);
-            var cell = cells.reached(key, tables.shared(shared), hostsReader.value(states));
-            moves.add(row, new From(-1, -1, shared, 0), cell);
-            var built = rowList.put(hostsReader.rows(), shared, states, row);
-            return recordInJournal(EntryKind.HOSTS, hostsReader.action(), shared, states, built);
+            var stepResult =
+                    stepCache.reached(key, tables.shared(shared), hostsReader.value(states));
+            moves.add(row, new From(-1, -1, shared, 0), stepResult);
+            var storedRow = rowList.put(hostsReader.rows(), shared, states, row);
+            return recordInJournal(
+                    EntryKind.HOSTS, hostsReader.action(), shared, states, storedRow);
         }
     }
 
@@ -365,14 +388,14 @@ final class Rows {
                 return cached;
             }
             var row = builder(reader.host(), -1).overInbox();
-            var self = tables.states(reader.host()).value(state);
+            var ownState = tables.states(reader.host()).value(state);
             var key = new LocalCell.Key(reader.action(), reader.host(), state, inbox);
             moves.add(
                     row,
                     new From(state, -1, -1, 0),
-                    cells.reached(key, self, reader.reader().value(inbox)));
-            var built = rowList.put(reader.rows(), state, inbox, row);
-            return recordInJournal(EntryKind.INBOX, reader.index(), state, inbox, built);
+                    stepCache.reached(key, ownState, reader.reader().value(inbox)));
+            var storedRow = rowList.put(reader.rows(), state, inbox, row);
+            return recordInJournal(EntryKind.INBOX, reader.index(), state, inbox, storedRow);
         }
     }
 
@@ -384,8 +407,8 @@ final class Rows {
             }
             var row = builder(channel.to(), channel.slot());
             deliveries.add(row, channel, state, content);
-            var built = rowList.put(rows(channel), state, content, row);
-            return recordInJournal(EntryKind.CHANNEL, channel.slot(), state, content, built);
+            var storedRow = rowList.put(rows(channel), state, content, row);
+            return recordInJournal(EntryKind.CHANNEL, channel.slot(), state, content, storedRow);
         }
     }
 
@@ -397,8 +420,8 @@ final class Rows {
             }
             var row = builder(channel.to(), channel.slot());
             deliveries.addPacket(row, channel, state, message);
-            var built = rowList.put(packetRows(channel), state, message, row);
-            return recordInJournal(EntryKind.PACKET, channel.slot(), state, message, built);
+            var storedRow = rowList.put(packetRows(channel), state, message, row);
+            return recordInJournal(EntryKind.PACKET, channel.slot(), state, message, storedRow);
         }
     }
 
@@ -406,8 +429,8 @@ final class Rows {
         return builder(host, channel, tables.sharedSlot());
     }
 
-    private Row.Builder builder(int host, int channel, int other) {
-        var builder = new Row.Builder(host, channel, other);
+    private Row.Builder builder(int host, int channel, int otherSlot) {
+        var builder = new Row.Builder(host, channel, otherSlot);
         return tables.hasGhost() ? builder.observed() : builder;
     }
 

@@ -51,9 +51,9 @@ final class StepsPastLastTick {
                                         + " that depends on the clock bound."));
     }
 
-    /// Returns true if all clocks are at `last` and an action is enabled at one of the ticks
-    /// up to `2 * last + 1`. Errors at those ticks are ignored, because the model was not
-    /// written for them.
+    /// Returns true if the clock bound is what blocks this state: all clocks are at the final
+    /// tick `last`, and a later tick up to `2 * last + 1` would enable an action. Model errors
+    /// at those later ticks are ignored, because they are outside the model's bounds.
     private boolean enablesStep(GlobalState state, int last) {
         var environment = state.environment().orElseThrow();
         int end = 2 * last + 1;

@@ -65,7 +65,7 @@ public final class Tables implements SlotValues {
     private final Interner[] bySlot;
 
     private final HostId[] hostIds;
-    private final Cells cells;
+    private final Cells stepCache;
     private final ModelInvoker invoker;
     private final Ghosts ghosts;
     private final Journal journal = new Journal(this);
@@ -128,13 +128,13 @@ public final class Tables implements SlotValues {
         bySlot =
                 Stream.concat(states.stream(), Stream.of(shared, ghosts.values()))
                         .toArray(Interner[]::new);
-        cells = new Cells(this, invoker);
+        stepCache = new Cells(this, invoker);
         environments = instance.setup().faults().happen() ? new Environments(instance) : null;
         firstChannel = hosts + (environments == null ? 2 : 3);
         channels =
                 new Channels(instance, firstChannel, optimizations.isEager(), this::receives, this);
         packetBits = new PacketBits(channels, firstChannel);
-        rows = new AllRows(this, cells, optimizations.threshold(RowList.MANY, 4));
+        rows = new AllRows(this, stepCache, optimizations.threshold(RowList.MANY, 4));
         this.transitions = transitions.apply(this, ghosts);
     }
 
@@ -336,7 +336,7 @@ public final class Tables implements SlotValues {
     /// Returns the number of cached action evaluations, which may lag behind concurrent
     /// updates.
     public int cells() {
-        return cells.size();
+        return stepCache.size();
     }
 
     /// Returns the number of rows.
@@ -354,7 +354,7 @@ public final class Tables implements SlotValues {
     }
 
     Cells cellTable() {
-        return cells;
+        return stepCache;
     }
 
     public AllRows rowTable() {
@@ -369,7 +369,7 @@ public final class Tables implements SlotValues {
     public List<Cell> cellValues() {
         synchronized (this) {
             rows.restoreEvicted();
-            return cells.all();
+            return stepCache.all();
         }
     }
 
@@ -378,7 +378,7 @@ public final class Tables implements SlotValues {
     /// @throws MistakeException if a result differs
     public void verify() {
         synchronized (this) {
-            cells.verify();
+            stepCache.verify();
         }
     }
 
@@ -420,7 +420,7 @@ public final class Tables implements SlotValues {
     /// Returns the text of the `skip` reason with the given id.
     public String reason(int id) {
         synchronized (this) {
-            return cells.reason(id);
+            return stepCache.reason(id);
         }
     }
 
@@ -498,20 +498,20 @@ public final class Tables implements SlotValues {
 
     /// Like [#initial()], but can be stopped.
     ///
-    /// @throws LimitReachedException if `proceed` returns false
-    public List<int[]> initial(BooleanSupplier proceed) {
+    /// @throws LimitReachedException if `shouldContinue` returns false
+    public List<int[]> initial(BooleanSupplier shouldContinue) {
         synchronized (this) {
             var values = new Values(this);
-            var all =
+            var initialStates =
                     starts.isEmpty()
-                            ? new InitialStates(this, proceed).all()
+                            ? new InitialStates(this, shouldContinue).all()
                             : starts.stream().map(values::idsOf).toList();
-            long word = all.size();
-            for (var state : all) {
-                word = StableHash.sequence(word, fingerprint(state));
+            long initialStatesHash = initialStates.size();
+            for (var state : initialStates) {
+                initialStatesHash = StableHash.sequence(initialStatesHash, fingerprint(state));
             }
-            journal.record(EntryKind.INITIAL, 0, 0, 0, word);
-            return all;
+            journal.record(EntryKind.INITIAL, 0, 0, 0, initialStatesHash);
+            return initialStates;
         }
     }
 }

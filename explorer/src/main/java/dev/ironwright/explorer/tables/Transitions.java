@@ -59,7 +59,8 @@ class Transitions {
                 : change;
     }
 
-    /// Returns the content of the input channel after the delivery, or -1 if it is unchanged.
+    /// Returns the id of a channel's content after a transition has received a packet from it,
+    /// or -1 if the content is unchanged.
     private int contentAfterDelivery(int[] state, Row row, int transition) {
         return row.consumed < 0
                 ? row.code[row.start[transition] + Row.CHANNEL]

@@ -21,34 +21,35 @@ final class UnchangedValues {
     private final Tables tables;
 
     /// The slots and ids already checked.
-    private final Set<Long> checked = new HashSet<>();
+    private final Set<Long> checkedKeys = new HashSet<>();
 
     UnchangedValues(Tables tables) {
         this.tables = tables;
     }
 
     /// Returns true if all inputs of a cell still have their original hashes.
-    boolean of(LocalCell cell) {
+    boolean of(LocalCell stepResult) {
         assert Thread.holdsLock(tables);
-        var key = cell.key();
-        int read = (int) key.read();
-        return switch (cell.action().action()) {
+        var key = stepResult.key();
+        int inputId = (int) key.read();
+        return switch (stepResult.action().action()) {
             case SharedAction<?> _ ->
                     unchanged(tables.sharedSlot(), tables.sharedValues(), key.state());
             case ReadHosts<?, ?> _ ->
                     unchanged(tables.sharedSlot(), tables.sharedValues(), key.state())
-                            && hostsUnchanged(tables.rowTable().hostsReader(key.action()), read);
+                            && hostsUnchanged(tables.rowTable().hostsReader(key.action()), inputId);
             case HostAction<?> _, ReadInbox<?, ?> _ -> hostUnchanged(key);
             case PairAction<?, ?> _ -> {
-                int other = tables.cellTable().otherHost(key);
-                yield hostUnchanged(key) && unchanged(other, tables.states(other), read);
+                int partnerHost = tables.cellTable().otherHost(key);
+                yield hostUnchanged(key)
+                        && unchanged(partnerHost, tables.states(partnerHost), inputId);
             }
             case HostSharedAction<?, ?> _ ->
                     hostUnchanged(key)
-                            && unchanged(tables.sharedSlot(), tables.sharedValues(), read);
+                            && unchanged(tables.sharedSlot(), tables.sharedValues(), inputId);
             case Receive<?, ?> _ -> {
                 var channel = tables.channelAt((int) (key.read() >> Integer.SIZE));
-                yield hostUnchanged(key) && unchanged(channel.slot(), channel.messages(), read);
+                yield hostUnchanged(key) && unchanged(channel.slot(), channel.messages(), inputId);
             }
         };
     }
@@ -68,6 +69,6 @@ final class UnchangedValues {
     }
 
     private boolean unchanged(int slot, Interner values, int id) {
-        return !checked.add((long) slot << Integer.SIZE | id) || values.unchanged(id);
+        return !checkedKeys.add((long) slot << Integer.SIZE | id) || values.unchanged(id);
     }
 }

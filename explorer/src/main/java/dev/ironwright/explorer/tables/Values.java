@@ -54,7 +54,7 @@ public final class Values {
     /// an ordered network or by string form otherwise.
     private List<Packet<?>> packets(int[] state) {
         synchronized (tables) {
-            var all = new ArrayList<Packet<?>>();
+            var inFlight = new ArrayList<Packet<?>>();
             boolean ordered = tables.instance().setup().network().ordered();
             Arrays.stream(tables.channels())
                     .sorted(Comparator.comparingInt(Channel::from).thenComparingInt(Channel::to))
@@ -63,9 +63,9 @@ public final class Values {
                         if (!ordered) {
                             packets.sort(BY_TEXT);
                         }
-                        all.addAll(packets);
+                        inFlight.addAll(packets);
                     });
-            return all;
+            return inFlight;
         }
     }
 
@@ -122,12 +122,12 @@ public final class Values {
         }
     }
 
-    private static void require(String part, Object actual, Object expected) {
+    private static void require(String partName, Object actual, Object expected) {
         if (!actual.equals(expected)) {
             throw new IllegalArgumentException(
                     ("the state belongs to a different model instance: '%s' is %s, but"
                                     + " should be %s")
-                            .formatted(part, actual, expected));
+                            .formatted(partName, actual, expected));
         }
     }
 }

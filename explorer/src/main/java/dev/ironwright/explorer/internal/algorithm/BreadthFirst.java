@@ -146,16 +146,18 @@ final class BreadthFirst implements SearchAlgorithm {
     }
 
     private Exploration exploration() {
-        var found =
+        var searchResults =
                 new Exploration.Found(
-                        findings, reduction.paths(Paths.logged(log), initial), Order.BREADTH_FIRST);
+                        findings,
+                        reduction.paths(Paths.lookupInLog(log), initial),
+                        Order.BREADTH_FIRST);
         var extent =
                 new Exploration.Extent(
                         census(),
                         limits.reached(),
                         reduction.completeLevels(depth),
                         List.copyOf(totals));
-        return new Exploration(tables, context.monitor(), found, totals(), extent);
+        return new Exploration(tables, context.monitor(), searchResults, totals(), extent);
     }
 
     private WorkerTotals totals() {
@@ -185,11 +187,11 @@ final class BreadthFirst implements SearchAlgorithm {
 
     private void expandLevels(WorkerPool pool) {
         while (queued() > 0) {
-            if (!level.begun()) {
+            if (!level.hasStarted()) {
                 totals.add(distinct());
             }
             snapshot();
-            if (!level.begun() && (limits.stopBefore(depth) || findings.shouldStop())) {
+            if (!level.hasStarted() && (limits.stopBefore(depth) || findings.shouldStop())) {
                 return;
             }
             if (reduction.shouldRestart(distinct())) {
@@ -230,7 +232,7 @@ final class BreadthFirst implements SearchAlgorithm {
     }
 
     private void advanceLevel() {
-        level = level.following();
+        level = level.nextLevel();
         depth += queued() > 0 ? 1 : 0;
     }
 
@@ -269,13 +271,13 @@ final class BreadthFirst implements SearchAlgorithm {
     private PackedLayout expand(WorkerPool pool) {
         var from = level;
         var startLayout = layout;
-        int needed = Math.min(workers.size(), level.chunks());
+        int workersNeeded = Math.min(workers.size(), level.chunks());
         int capacity =
                 Math.clamp(
                         queued() / CHUNKS_PER_WORKER / workers.size(), MIN_CHUNK, Chunk.CAPACITY);
         var tasks =
                 workers.stream()
-                        .limit(needed)
+                        .limit(workersNeeded)
                         .map(worker ->
                                 pool.start(() ->
                                         worker.expand(
@@ -283,11 +285,11 @@ final class BreadthFirst implements SearchAlgorithm {
                                                 new Frontier.Writer(log, startLayout, capacity),
                                                 this::shouldContinue)))
                         .toList();
-        var widest = layout;
+        var widestLayout = layout;
         for (var task : tasks) {
-            widest = widest.or(pool.await(task, this::tick));
+            widestLayout = widestLayout.or(pool.await(task, this::tick));
         }
-        return widest;
+        return widestLayout;
     }
 
     /// Adds the initial states, or restores the states of a checkpoint.
@@ -327,9 +329,9 @@ final class BreadthFirst implements SearchAlgorithm {
         layout = layout.or(chunk.layout());
     }
 
-    /// Returns false if a limit other than the state limit has been reached. The state limit
-    /// does not apply to initial states, because the subset counted before reaching it would
-    /// be arbitrary. [#tick] checks the limits concurrently.
+    /// Returns true unless a search limit has been reached. The limit on the number of states
+    /// is ignored here, because it would select an arbitrary subset of the initial states.
+    /// Another thread updates the limits in [#tick].
     private boolean mayAddInitialStates() {
         return limits.reached().filter(limit -> limit != Limit.STATES).isEmpty();
     }
@@ -358,8 +360,8 @@ final class BreadthFirst implements SearchAlgorithm {
         return writer.close();
     }
 
-    /// Returns true if a worker should expand another chunk, and false if it must pause or
-    /// stop.
+    /// Returns true if a worker should expand another batch of states, and false if it must
+    /// pause or stop.
     private boolean shouldContinue() {
         return withinLimits()
                 && !checkpointDue()

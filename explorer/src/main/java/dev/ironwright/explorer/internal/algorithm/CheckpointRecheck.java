@@ -51,19 +51,19 @@ final class CheckpointRecheck implements StateSink {
     }
 
     /// @throws dev.ironwright.explorer.CheckpointException if the results differ
-    /// @throws LimitReachedException if `proceed` returns false
+    /// @throws LimitReachedException if `shouldContinue` returns false
     void run(
             Manifest saved,
             List<int[]> initial,
             WorkerPool pool,
-            BooleanSupplier proceed,
+            BooleanSupplier shouldContinue,
             Runnable tick) {
         pool.run(() -> addInitialStates(initial), tick);
         var chunks = new Frontier(log, 0, log.chunks());
         int expanded = saved.position().level().next();
         var tasks =
                 IntStream.range(0, context.plan().workers())
-                        .mapToObj(_ -> pool.start(() -> expand(chunks, expanded, proceed)))
+                        .mapToObj(_ -> pool.start(() -> expand(chunks, expanded, shouldContinue)))
                         .toList();
         var workers = tasks.stream().map(task -> pool.await(task, tick)).toList();
         findings.failure()
@@ -89,7 +89,7 @@ final class CheckpointRecheck implements StateSink {
         }
     }
 
-    private Worker expand(Frontier chunks, int expanded, BooleanSupplier proceed) {
+    private Worker expand(Frontier chunks, int expanded, BooleanSupplier shouldContinue) {
         var worker = worker(findings);
         var state = new int[tables.width()];
         for (var chunk = chunks.take(); chunk != null; chunk = chunks.take()) {
@@ -100,7 +100,7 @@ final class CheckpointRecheck implements StateSink {
             if (chunk.number() < expanded) {
                 worker.expand(chunk);
             }
-            if (!proceed.getAsBoolean() || findings.failure().isPresent()) {
+            if (!shouldContinue.getAsBoolean() || findings.failure().isPresent()) {
                 break;
             }
         }
@@ -130,8 +130,9 @@ final class CheckpointRecheck implements StateSink {
                 "the reachable states or their steps differ");
     }
 
-    /// Verifies that the saved violations, deadlock and goals agree with those of the recheck.
-    /// Each must still occur in its recorded state, because the resumed search keeps them.
+    /// Verifies that rechecking the checkpoint's states found the same violations, deadlock
+    /// and reached goals as the checkpoint records. Each saved finding must still occur in its
+    /// recorded state, because the resumed search will report it.
     private void compare(Findings saved) {
         var claims = tables.instance().model().claims();
         for (var violation : findings.broken()) {
@@ -153,7 +154,9 @@ final class CheckpointRecheck implements StateSink {
                 "the deadlocks among the saved states differ");
         for (int goal = 0; goal < context.monitor().goalNames().size(); goal++) {
             require(
-                    saved.met(goal) ? meets(saved.goalState(goal), goal) : !findings.met(goal),
+                    saved.isGoalReached(goal)
+                            ? meets(saved.goalState(goal), goal)
+                            : !findings.isGoalReached(goal),
                     "goal %s is reached in different states"
                             .formatted(context.monitor().goalNames().get(goal)));
         }
@@ -174,10 +177,10 @@ final class CheckpointRecheck implements StateSink {
     }
 
     private Findings findingsFrom(long number) {
-        var found = context.newFindings();
+        var recheckFindings = context.newFindings();
         var state = state(number);
-        worker(found).expand(state, reduction.key(state, tables), number, this);
-        return found;
+        worker(recheckFindings).expand(state, reduction.key(state, tables), number, this);
+        return recheckFindings;
     }
 
     private int[] state(long number) {
@@ -193,8 +196,9 @@ final class CheckpointRecheck implements StateSink {
         }
     }
 
-    /// Returns a nonzero hash of a state key for the checksum. Keys cannot be summed directly,
-    /// because those of an exact search are not random and may be zero.
+    /// Returns a nonzero hash of a state's key in the visited set, to be added to a checksum.
+    /// The keys themselves are unsuitable: in a search that stores full states, they are not
+    /// random and may be zero.
     private static long hash(long key) {
         return StableHash.mix(key) | 1;
     }

@@ -35,7 +35,7 @@ final class CheckpointSaver implements AutoCloseable {
     private final Map<String, String> subject;
     private final Optional<Manifest> saved;
     private final boolean needsRecheck;
-    private final long room;
+    private final long diskBudget;
     private final Identity identity;
     private volatile long lastSaveNanos = System.nanoTime();
 
@@ -43,7 +43,7 @@ final class CheckpointSaver implements AutoCloseable {
     CheckpointSaver(Checkpoints options, Tables tables, Plan plan) {
         this.options = options;
         this.tables = tables;
-        room = plan.storage().room();
+        diskBudget = plan.storage().room();
         identity = plan.storage().identity();
         subject = Subject.of(tables.instance(), plan);
         saved =
@@ -80,7 +80,7 @@ final class CheckpointSaver implements AutoCloseable {
         long end = saved.map(it -> it.position().logEnd()).orElse(0L);
         int chunks = saved.map(it -> it.position().chunks()).orElse(0);
         try {
-            return ChunkLog.persistent(folder.log(), end, chunks, room);
+            return ChunkLog.persistent(folder.log(), end, chunks, diskBudget);
         } catch (DamageException e) {
             close();
             throw CheckpointErrors.damaged(e);
@@ -111,8 +111,9 @@ final class CheckpointSaver implements AutoCloseable {
         return initial;
     }
 
-    /// Verifies that a saved chunk is consistent with the restored value ids, by recomputing
-    /// the fingerprint of its first state.
+    /// Verifies that a saved block of states still has the same meaning after the interned
+    /// values were restored. Recomputes the fingerprint of the block's first state, and
+    /// compares it with the saved fingerprint.
     private void requireMatchingIds(Chunk chunk) {
         var state = new int[tables.width()];
         chunk.get(0, state, tables.slots());

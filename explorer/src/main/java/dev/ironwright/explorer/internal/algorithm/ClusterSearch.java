@@ -67,7 +67,7 @@ final class ClusterSearch implements SearchAlgorithm {
     private final ClusterTotals totals;
     private final ClusterPaths paths;
     private final List<int[]> initial = new ArrayList<>();
-    private final List<Long> found = new ArrayList<>();
+    private final List<Long> distinctByLevel = new ArrayList<>();
     private final long startNanos = System.nanoTime();
     private long distinct;
     private long queued;
@@ -112,13 +112,15 @@ final class ClusterSearch implements SearchAlgorithm {
         } catch (CheckpointException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError e) {
-            var mistake = tables.stray(e);
-            if (mistake.isEmpty()) {
+            var modelError = tables.stray(e);
+            if (modelError.isEmpty()) {
                 throw e;
             }
-            findings.failed(new Findings.Failure(mistake.get(), -1, -1));
+            findings.failed(new Findings.Failure(modelError.get(), -1, -1));
         }
-        var extent = new Exploration.Extent(census(), limits.reached(), depth, List.copyOf(found));
+        var extent =
+                new Exploration.Extent(
+                        census(), limits.reached(), depth, List.copyOf(distinctByLevel));
         var result =
                 new Exploration.Found(
                         findings, new Paths(tables, paths, initial), Order.BREADTH_FIRST);
@@ -138,7 +140,7 @@ final class ClusterSearch implements SearchAlgorithm {
     private LevelTask task(int level) {
         long unreachedGoals = 0;
         for (int goal = 0; goal < context.monitor().goalNames().size(); goal++) {
-            unreachedGoals |= findings.met(goal) ? 0 : 1L << goal;
+            unreachedGoals |= findings.isGoalReached(goal) ? 0 : 1L << goal;
         }
         return new LevelTask(
                 store.files().folder().toString(),
@@ -150,7 +152,8 @@ final class ClusterSearch implements SearchAlgorithm {
                 context.plan().stepTime().toNanos());
     }
 
-    /// Adds the initial states and any checkpointed levels.
+    /// Adds the initial states, and restores the search levels of the checkpoint if there is
+    /// one.
     private int initialize() {
         initial.addAll(tables.initial(() -> limits.reached().isEmpty()));
         partitions = store.saved() > 0 ? store.read(1).partitions() : cluster.partitions();
@@ -171,16 +174,16 @@ final class ClusterSearch implements SearchAlgorithm {
         totals.begin(rowCounts);
         outbox.close();
         if (store.saved() == 0) {
-            var merged = merged(outbox.take(), before);
+            var mergedPartitions = merged(outbox.take(), before);
             store.files().writeValues(1, member.coding().write(unpublished));
-            var first = new FinishedLevel(partitions, nanos(), merged);
+            var first = new FinishedLevel(partitions, nanos(), mergedPartitions);
             store.finish(1, first);
             addLevel(first, before);
         } else {
             for (int level = 1; level <= store.saved(); level++) {
-                var finished = store.read(level);
-                addLevel(finished, task(level - 1));
-                nanosBefore = finished.nanos();
+                var savedLevel = store.read(level);
+                addLevel(savedLevel, task(level - 1));
+                nanosBefore = savedLevel.nanos();
             }
         }
         filter.require(distinct);
@@ -208,27 +211,27 @@ final class ClusterSearch implements SearchAlgorithm {
         confirm(level.expanded().stream().flatMap(e -> e.sightings().stream()).toList(), task);
         if (queued > 0) {
             depth++;
-            found.add(distinct);
+            distinctByLevel.add(distinct);
         }
     }
 
     /// Expands one level. Returns false if a limit or a model error stops the search.
     private boolean expand(WorkerPool pool) {
         var task = task(depth);
-        var merged = await(cluster.run(task));
-        if (merged.isEmpty()) {
+        var mergedPartitions = await(cluster.run(task));
+        if (mergedPartitions.isEmpty()) {
             return false;
         }
         Preconditions.checkState(
-                merged.get().size() == partitions,
+                mergedPartitions.get().size() == partitions,
                 "the cluster returned %s of %s partitions",
-                merged.get().size(),
+                mergedPartitions.get().size(),
                 partitions);
-        var next = new FinishedLevel(partitions, nanos(), merged.get());
+        var next = new FinishedLevel(partitions, nanos(), mergedPartitions.get());
         var unpublished = new HashMap<Long, Object>();
-        for (var each : next.expanded()) {
-            each.values().forEach(member::registerValue);
-            unpublished.putAll(each.values());
+        for (var expansion : next.expanded()) {
+            expansion.values().forEach(member::registerValue);
+            unpublished.putAll(expansion.values());
         }
         store.files().writeValues(depth + 1, member.coding().write(unpublished));
         pool.call(
@@ -244,15 +247,16 @@ final class ClusterSearch implements SearchAlgorithm {
         return true;
     }
 
-    /// Waits for a level. The result is empty if a limit is reached first.
-    private Optional<List<Merged>> await(CompletableFuture<List<Merged>> running) {
+    /// Waits for the cluster to finish a breadth-first level. Returns empty if a search limit
+    /// is reached first.
+    private Optional<List<Merged>> await(CompletableFuture<List<Merged>> levelFuture) {
         while (true) {
             try {
-                return Optional.of(running.get(TICK_MILLIS, TimeUnit.MILLISECONDS));
+                return Optional.of(levelFuture.get(TICK_MILLIS, TimeUnit.MILLISECONDS));
             } catch (TimeoutException _) {
                 tick();
                 if (limits.reached().isPresent()) {
-                    running.cancel(true);
+                    levelFuture.cancel(true);
                     return Optional.empty();
                 }
             } catch (InterruptedException e) {
@@ -266,7 +270,8 @@ final class ClusterSearch implements SearchAlgorithm {
         }
     }
 
-    /// Confirms each distinct finding by expanding one state in which it was reported.
+    /// Reproduces the findings that the cluster reported, such as violations. For each
+    /// distinct finding, expands locally one state in which it was reported.
     private void confirm(List<Finding> reports, LevelTask task) {
         var first = new HashMap<List<Object>, Finding>();
         var inOrder =
@@ -276,27 +281,29 @@ final class ClusterSearch implements SearchAlgorithm {
                                         .thenComparingInt(Finding::what)
                                         .thenComparingLong(Finding::state))
                         .toList();
-        for (var each : inOrder) {
+        for (var finding : inOrder) {
             boolean oncePerKind =
-                    each.kind() == Finding.Kind.MISTAKE
-                            || each.kind() == Finding.Kind.BROKEN && !context.plan().keepsGoing();
-            first.putIfAbsent(List.of(each.kind(), oncePerKind ? 0 : each.what()), each);
+                    finding.kind() == Finding.Kind.MISTAKE
+                            || finding.kind() == Finding.Kind.BROKEN
+                                    && !context.plan().keepsGoing();
+            first.putIfAbsent(List.of(finding.kind(), oncePerKind ? 0 : finding.what()), finding);
         }
         first.values().forEach(each -> confirm(each, task));
     }
 
     private void confirm(Finding finding, LevelTask task) {
-        var mistake = finding.mistake();
-        if (mistake.isPresent()
-                && (finding.state() == -1 || mistake.get().kind() == Mistake.Kind.STEP_HANGS)) {
-            findings.failed(new Findings.Failure(mistake.get(), -1, -1));
+        var modelError = finding.mistake();
+        if (modelError.isPresent()
+                && (finding.state() == -1 || modelError.get().kind() == Mistake.Kind.STEP_HANGS)) {
+            findings.failed(new Findings.Failure(modelError.get(), -1, -1));
             return;
         }
         long number = paths.to(finding.state(), task);
         paths.expand(number, context.monitor(), findings, context.plan().deadlock());
         if (!isConfirmed(finding)) {
             findings.failed(
-                    new Findings.Failure(mistake.orElseGet(this::nondeterminismError), number, -1));
+                    new Findings.Failure(
+                            modelError.orElseGet(this::nondeterminismError), number, -1));
         }
     }
 
@@ -309,7 +316,7 @@ final class ClusterSearch implements SearchAlgorithm {
                                             ? it.claim() == finding.what()
                                             : it.claim() <= finding.what());
             case STUCK -> findings.deadlock().isPresent();
-            case GOAL -> findings.met(finding.what());
+            case GOAL -> findings.isGoalReached(finding.what());
             case MISTAKE -> findings.failure().isPresent();
         };
     }

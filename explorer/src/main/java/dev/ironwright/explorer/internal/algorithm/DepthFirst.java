@@ -72,15 +72,15 @@ final class DepthFirst implements SearchAlgorithm {
         } finally {
             finished = true;
         }
-        var found =
+        var searchResults =
                 new Exploration.Found(
                         findings, new Paths(tables, stack, initial), context.plan().order());
         var totals = new WorkerTotals(tables, context.monitor(), List.of(worker));
-        return new Exploration(tables, context.monitor(), found, totals, extent());
+        return new Exploration(tables, context.monitor(), searchResults, totals, extent());
     }
 
-    /// Returns the explored portion of the state space. No level counts as complete unless the
-    /// search emptied its stack.
+    /// Returns how much of the state space was explored. The completely explored depth is
+    /// reported as 0 if the search stopped before its stack was empty.
     private Exploration.Extent extent() {
         var census = census();
         boolean stackEmptied = limits.reached().filter(limit -> limit != Limit.DEPTH).isEmpty();

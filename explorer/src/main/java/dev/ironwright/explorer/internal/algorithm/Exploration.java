@@ -55,22 +55,27 @@ public final class Exploration {
     private OptionalInt shrunkFrom = OptionalInt.empty();
     private List<Verdict> found = List.of();
 
-    Exploration(Tables tables, Monitor monitor, Found found, SearchTotals totals, Extent extent) {
-        this(tables, monitor, found, totals, extent, Map.of());
+    Exploration(
+            Tables tables,
+            Monitor monitor,
+            Found searchResults,
+            SearchTotals totals,
+            Extent extent) {
+        this(tables, monitor, searchResults, totals, extent, Map.of());
     }
 
     private Exploration(
             Tables tables,
             Monitor monitor,
-            Found found,
+            Found searchResults,
             SearchTotals totals,
             Extent extent,
             Map<String, Trace> goalsBefore) {
         this.tables = tables;
         this.monitor = monitor;
-        this.findings = found.findings;
-        this.paths = found.paths;
-        this.order = found.order;
+        this.findings = searchResults.findings;
+        this.paths = searchResults.paths;
+        this.order = searchResults.order;
         this.totals = totals;
         this.extent = extent;
         this.goalsBefore = goalsBefore;
@@ -90,13 +95,13 @@ public final class Exploration {
     /// Returns this result combined with the goals and complete levels of earlier searches of
     /// the same state space.
     Exploration after(Map<String, Trace> goals, int depth) {
-        var further =
+        var combinedExtent =
                 new Extent(
                         extent.census, extent.limit, Math.max(depth, extent.depth), extent.found);
-        var found = new Found(findings, paths, order);
-        var all = new LinkedHashMap<>(goals);
-        goalsBefore.forEach(all::putIfAbsent);
-        return new Exploration(tables, monitor, found, totals, further, all);
+        var searchResults = new Found(findings, paths, order);
+        var mergedGoals = new LinkedHashMap<>(goals);
+        goalsBefore.forEach(mergedGoals::putIfAbsent);
+        return new Exploration(tables, monitor, searchResults, totals, combinedExtent, mergedGoals);
     }
 
     /// Returns true if only the depth limit stopped the search.
@@ -139,15 +144,18 @@ public final class Exploration {
     /// is last.
     private List<Verdict> found() {
         if (found.isEmpty()) {
-            var all = new ArrayList<Verdict>();
-            findings.deadlock().flatMap(state -> replay(() -> deadlock(state))).ifPresent(all::add);
-            if (all.isEmpty() || findings.keepsGoing()) {
-                findings.broken().forEach(each -> replay(() -> violated(each)).ifPresent(all::add));
+            var verdicts = new ArrayList<Verdict>();
+            findings.deadlock()
+                    .flatMap(state -> replay(() -> deadlock(state)))
+                    .ifPresent(verdicts::add);
+            if (verdicts.isEmpty() || findings.keepsGoing()) {
+                findings.broken()
+                        .forEach(each -> replay(() -> violated(each)).ifPresent(verdicts::add));
             }
-            all.sort(
+            verdicts.sort(
                     Comparator.comparingInt(Exploration::length)
                             .thenComparing(each -> each instanceof Verdict.Deadlock));
-            found = List.copyOf(all);
+            found = List.copyOf(verdicts);
         }
         return found;
     }
@@ -194,8 +202,9 @@ public final class Exploration {
                 trace.filter(it -> occurredIn(it.last(), failure.mistake().site())));
     }
 
-    /// Returns true if the error occurred in this state. A nondeterministic step is detected
-    /// late, while an unrelated state is being expanded.
+    /// Returns true if the state recorded in a model error is part of the global state `last`.
+    /// It may not be, because nondeterministic steps are detected late, while an unrelated
+    /// state is being expanded.
     private static boolean occurredIn(GlobalState last, Mistake.Site site) {
         return site.state().stream()
                 .allMatch(text ->
@@ -205,36 +214,39 @@ public final class Exploration {
                                         .anyMatch(it -> text.equals("shared = " + it)));
     }
 
-    /// Returns true if a step hangs. Its thread then never releases the lock on the tables.
+    /// Returns true if a step of the model timed out. The hung thread still holds the lock on
+    /// the transition tables, so callers must not use them.
     private boolean hangs() {
         return findings.failure().stream()
                 .anyMatch(f -> f.mistake().kind() == Mistake.Kind.STEP_HANGS);
     }
 
     private Verdict violated(Findings.Violation violation) {
-        var ending = new ExecutionEnd.Violates(violation.claim());
-        var found = pathTo(violation.state(), violation.ordinal());
-        return paths.violated(monitor, violation.claim(), simplify(found, ending));
+        var requiredOutcome = new ExecutionEnd.Violates(violation.claim());
+        var originalPath = pathTo(violation.state(), violation.ordinal());
+        return paths.violated(monitor, violation.claim(), simplify(originalPath, requiredOutcome));
     }
 
-    /// Returns a more readable path with the same outcome. A shortest path is replaced by the one
-    /// with the fewest faults and host switches, and any other path is shortened.
-    private Paths.Path simplify(Paths.Path found, ExecutionEnd ending) {
+    /// Returns a more readable path with the same outcome. If the path is already a shortest
+    /// one, picks a path of equal length with the fewest faults and switches between hosts.
+    /// Otherwise, shrinks the path.
+    private Paths.Path simplify(Paths.Path originalPath, ExecutionEnd requiredOutcome) {
         if (order.shortest()) {
-            return simplest(found, ending).orElse(found);
+            return simplest(originalPath, requiredOutcome).orElse(originalPath);
         }
-        var shorter = new TraceShrinker(tables, monitor, ending).shrink(found);
-        if (shorter.events().size() < found.events().size()) {
-            shrunkFrom = OptionalInt.of(found.events().size());
+        var shrunkPath = new TraceShrinker(tables, monitor, requiredOutcome).shrink(originalPath);
+        if (shrunkPath.events().size() < originalPath.events().size()) {
+            shrunkFrom = OptionalInt.of(originalPath.events().size());
         }
-        return shorter;
+        return shrunkPath;
     }
 
-    /// Returns the simplest path with the same length and outcome. The result is empty if that
-    /// search is too large, or evaluates a failing step that a reduction had pruned.
-    private Optional<Paths.Path> simplest(Paths.Path found, ExecutionEnd ending) {
+    /// Searches for the simplest path with the same length and outcome as `originalPath`.
+    /// Returns empty if the search grows too large, or if it hits a model error in a step that
+    /// the original, reduced search had skipped.
+    private Optional<Paths.Path> simplest(Paths.Path originalPath, ExecutionEnd requiredOutcome) {
         try {
-            return new SimplestTrace(tables, monitor, ending, found.states().size())
+            return new SimplestTrace(tables, monitor, requiredOutcome, originalPath.states().size())
                     .from(paths.initial());
         } catch (MistakeException _) {
             return Optional.empty();
@@ -253,17 +265,18 @@ public final class Exploration {
                 additionalVerdicts());
     }
 
-    /// Returns the additional violations of a keep-going search, followed by the verdict for
-    /// the remaining claims.
+    /// Returns the verdicts after the first one, for a search that continues past violations.
+    /// These are the other violations, followed by the verdict for the remaining claims unless
+    /// they simply hold.
     private List<Verdict> additionalVerdicts() {
         if (!findings.keepsGoing() || hangs() || found().isEmpty()) {
             return List.of();
         }
-        var all = new ArrayList<>(found().subList(1, found().size()));
+        var verdicts = new ArrayList<>(found().subList(1, found().size()));
         if (!(remainingVerdict() instanceof Verdict.Holds)) {
-            all.add(remainingVerdict());
+            verdicts.add(remainingVerdict());
         }
-        return all;
+        return verdicts;
     }
 
     private Edge edge(Verdict verdict) {
@@ -293,7 +306,8 @@ public final class Exploration {
         return tables.instance().model().claims().get(claim).name();
     }
 
-    /// Returns the path to a state, extended by one transition if `ordinal` is not negative.
+    /// Returns the path to a state. If `ordinal` is not negative, appends the state's outgoing
+    /// transition with that index.
     private Paths.Path pathTo(long state, int ordinal) {
         var path = paths.to(state);
         if (ordinal >= 0) {
@@ -306,7 +320,7 @@ public final class Exploration {
         var names = new ArrayList<String>();
         for (int goal = 0; goal < monitor.goalNames().size(); goal++) {
             var name = monitor.goalNames().get(goal);
-            if (!findings.met(goal) && !goalsBefore.containsKey(name)) {
+            if (!findings.isGoalReached(goal) && !goalsBefore.containsKey(name)) {
                 names.add(name);
             }
         }
@@ -315,9 +329,9 @@ public final class Exploration {
 
     /// Returns every reached action evaluation, or none if a step hangs.
     ///
-    /// @param repeat repeats the search without direct evaluation
-    Iterable<Cell> cells(Runnable repeat) {
-        return hangs() ? List.of() : new ReachedCells(tables, totals.direct(), repeat);
+    /// @param repeatSearch repeats the search without direct evaluation
+    Iterable<Cell> cells(Runnable repeatSearch) {
+        return hangs() ? List.of() : new ReachedCells(tables, totals.direct(), repeatSearch);
     }
 
     /// Returns the outcome of every reached crash, or none if a step hangs.
@@ -334,7 +348,7 @@ public final class Exploration {
             return reached;
         }
         for (int goal = 0; goal < monitor.goalNames().size(); goal++) {
-            if (findings.met(goal)) {
+            if (findings.isGoalReached(goal)) {
                 var name = monitor.goalNames().get(goal);
                 long state = findings.goalState(goal);
                 int goalIndex = goal;

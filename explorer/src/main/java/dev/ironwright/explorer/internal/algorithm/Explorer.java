@@ -35,9 +35,9 @@ public final class Explorer {
             Progress.Listener listener) {
         // Monitors that observe single states, such as that of an estimate, need an explicit
         // search.
-        boolean explicit = plan.order() == Order.SYMBOLIC && !monitor.supportsQueries();
-        var possible = explicit ? plan.withOrder(Order.BREADTH_FIRST) : plan;
-        var context = new SearchContext(tables, monitor, possible, control, listener);
+        boolean fallBackToExplicit = plan.order() == Order.SYMBOLIC && !monitor.supportsQueries();
+        var effectivePlan = fallBackToExplicit ? plan.withOrder(Order.BREADTH_FIRST) : plan;
+        var context = new SearchContext(tables, monitor, effectivePlan, control, listener);
         var report = new PartialOrderStrategy(context).explore();
         listener.on(new Progress.Ended(report));
         return report;

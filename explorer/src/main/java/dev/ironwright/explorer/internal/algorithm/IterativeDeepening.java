@@ -26,11 +26,11 @@ record IterativeDeepening(SearchContext context) implements SearchAlgorithm {
                             .withMaxDepth(depth)
                             .withMaxTime(remaining.compareTo(MIN_TIME) < 0 ? MIN_TIME : remaining);
             var search = new DepthFirst(context.withPlan(iterationPlan)).run();
-            var combined = search.after(goals, depth - 1);
+            var cumulativeResult = search.after(goals, depth - 1);
             if (!search.stoppedOnlyByDepth() || depth == context.plan().maxDepth()) {
-                return combined;
+                return cumulativeResult;
             }
-            goals = combined.goals();
+            goals = cumulativeResult.goals();
         }
     }
 

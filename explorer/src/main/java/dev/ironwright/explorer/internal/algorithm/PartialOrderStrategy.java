@@ -120,51 +120,53 @@ final class PartialOrderStrategy {
                 : PartialOrderSupport.obstacle(tables.instance());
     }
 
-    /// Repeats the reduced search until it discovers no new host state or packet. A
-    /// counterexample from any iteration is valid.
+    /// Runs the search with partial-order reduction, and repeats it until it discovers no new
+    /// host state or packet. A counterexample from any iteration is valid.
     private Report reduced(Function<LocalGraph, ClaimVisibility> visibilityAnalysis) {
         var reduction = new Reduction(tables, Effort.DEFAULT, visibilityAnalysis);
         while (true) {
-            var found =
+            var reducedReport =
                     run(
                             breadthFirst(
                                     context.plan(),
                                     new StateReduction.ByPartialOrder(reduction, tables)),
                             REDUCED);
             if (!reduction.used()) {
-                return found.withPartialOrder(NOTHING_PRUNED);
+                return reducedReport.withPartialOrder(NOTHING_PRUNED);
             }
-            var trace = found.verdict().counterexample();
+            var trace = reducedReport.verdict().counterexample();
             if (trace.isPresent()) {
-                return shortest(trace.get(), found).orElse(found);
+                return shortest(trace.get(), reducedReport).orElse(reducedReport);
             }
-            boolean incomplete = found.verdict() instanceof Verdict.HoldsWithin;
-            if (incomplete || found.verdict() instanceof Verdict.Failed || !reduction.hasGrown()) {
-                return found;
+            boolean stoppedAtLimit = reducedReport.verdict() instanceof Verdict.HoldsWithin;
+            if (stoppedAtLimit
+                    || reducedReport.verdict() instanceof Verdict.Failed
+                    || !reduction.hasGrown()) {
+                return reducedReport;
             }
         }
     }
 
     /// Searches for a shorter counterexample without the reduction, up to a state limit.
-    private Optional<Report> shortest(Trace trace, Report found) {
+    private Optional<Report> shortest(Trace trace, Report reducedReport) {
         if (context.control().stopped()) {
             return Optional.empty();
         }
-        var all =
+        var unreducedPlan =
                 context.plan()
                         .withMaxDepth(trace.transitions().size() + 2)
                         .withMaxStates(Math.min(context.plan().maxStates(), MAX_SHORTENING_STATES));
-        var repeated = unreduced(all, PartialOrderUse.NONE);
-        if (repeated.verdict() instanceof Verdict.HoldsWithin) {
+        var unreducedReport = unreduced(unreducedPlan, PartialOrderUse.NONE);
+        if (unreducedReport.verdict() instanceof Verdict.HoldsWithin) {
             return Optional.of(
-                    found.withPartialOrder(
+                    reducedReport.withPartialOrder(
                             new PartialOrderUse(
                                     true,
                                     "Partial-order reduction pruned redundant"
                                             + " interleavings; there may be a shorter trace.")));
         }
         return Optional.of(
-                repeated.withPartialOrder(
+                unreducedReport.withPartialOrder(
                         new PartialOrderUse(
                                 false,
                                 "Partial-order reduction found a counterexample, and"
@@ -174,26 +176,31 @@ final class PartialOrderStrategy {
     /// Starts without the reduction, and restarts with it if the search is large and would
     /// benefit.
     private Report auto() {
-        var all =
+        var restartable =
                 new RestartableReduction(
                         StateReduction.of(context), context.plan().many(), this::isWorthwhile);
-        var report = run(breadthFirst(context.plan(), all), PartialOrderUse.NONE);
-        return all.restartRequested()
+        var report = run(breadthFirst(context.plan(), restartable), PartialOrderUse.NONE);
+        return restartable.restartRequested()
                 ? withCompleteDepth(report.census().depth(), reduced())
                 : report.withPartialOrder(trialResult);
     }
 
-    /// Raises the depth of an incomplete result to the depth that an earlier search completed.
-    private static Report withCompleteDepth(int completeDepth, Report incomplete) {
-        return incomplete.verdict()
+    /// Returns the report of a search that stopped at a limit, with its verified depth raised
+    /// to `completeDepth` if that is greater. An earlier search has already checked all states
+    /// up to that depth.
+    private static Report withCompleteDepth(int completeDepth, Report incompleteReport) {
+        return incompleteReport.verdict()
                                 instanceof Verdict.HoldsWithin(var limit, int depth, var unreached)
                         && depth < completeDepth
-                ? incomplete.withVerdict(new Verdict.HoldsWithin(limit, completeDepth, unreached))
-                : incomplete;
+                ? incompleteReport.withVerdict(
+                        new Verdict.HoldsWithin(limit, completeDepth, unreached))
+                : incompleteReport;
     }
 
-    /// Returns true if the reduction at least halves the number of states, by comparing a
-    /// trial run with `counts` at the same depth.
+    /// Returns true if partial-order reduction at least halves the number of states in a trial
+    /// search.
+    ///
+    /// @param counts the state counts of the unreduced search, by depth
     private boolean isWorthwhile(List<Long> counts) {
         var reduction =
                 new Reduction(
@@ -223,23 +230,25 @@ final class PartialOrderStrategy {
         return factor >= MIN_GAIN;
     }
 
-    private Report unreduced(Plan searchPlan, PartialOrderUse use) {
-        return run(SearchAlgorithm.of(context.withPlan(searchPlan)), use);
+    private Report unreduced(Plan searchPlan, PartialOrderUse partialOrderUse) {
+        return run(SearchAlgorithm.of(context.withPlan(searchPlan)), partialOrderUse);
     }
 
-    /// Returns a task that repeats a search without direct evaluation, up to the same number
-    /// of states, so that the tables contain every reached action evaluation.
-    private static Runnable repetition(SearchContext context, Exploration finished) {
-        if (!finished.usedDirect()) {
+    /// Returns a task that repeats a finished search with every action result cached, so that
+    /// all results can be listed afterwards. The task does nothing if the finished search
+    /// never bypassed the cache.
+    private static Runnable repetition(SearchContext context, Exploration finishedSearch) {
+        if (!finishedSearch.usedDirect()) {
             return () -> {};
         }
-        long states = finished.stoppedEarly() ? finished.census().distinct() : Long.MAX_VALUE;
+        long states =
+                finishedSearch.stoppedEarly() ? finishedSearch.census().distinct() : Long.MAX_VALUE;
         var plan =
                 context.plan()
                         .withOptimizations(Optimizations.TABLES)
                         .withMaxStates(states)
                         .withMaxTime(Plan.Limits.NONE.time());
-        var repeated =
+        var repeatContext =
                 new SearchContext(
                         context.tables(),
                         context.monitor(),
@@ -247,7 +256,7 @@ final class PartialOrderStrategy {
                         new Control(),
                         Progress.Listener.SILENT);
         return () -> {
-            try (var search = new BreadthFirst(repeated)) {
+            try (var search = new BreadthFirst(repeatContext)) {
                 var _ = search.run();
             }
         };
@@ -258,7 +267,7 @@ final class PartialOrderStrategy {
     }
 
     /// Runs a search and builds its report.
-    Report run(SearchAlgorithm algorithm, PartialOrderUse use) {
+    Report run(SearchAlgorithm algorithm, PartialOrderUse partialOrderUse) {
         try (var search = algorithm) {
             // The monitor reports each goal only once, so carry goals over between searches.
             var exploration = search.run().after(goals, 0);
@@ -276,7 +285,8 @@ final class PartialOrderStrategy {
                             goals,
                             exploration.cells(repetition(context, exploration)),
                             exploration.crashes()),
-                    new Report.Manner(search.symmetry(), use, exploration.remarks(verdict)));
+                    new Report.Manner(
+                            search.symmetry(), partialOrderUse, exploration.remarks(verdict)));
         }
     }
 }

@@ -21,7 +21,7 @@ final class RestartableReduction implements StateReduction {
     private final long threshold;
     private final Predicate<List<Long>> worthRestarting;
     private final List<Long> counts = new ArrayList<>();
-    private boolean decided;
+    private boolean restartDecided;
     private boolean restartRequested;
 
     /// @param worthRestarting decides whether to restart; called once, with the cumulative state count
@@ -36,8 +36,8 @@ final class RestartableReduction implements StateReduction {
     @Override
     public boolean shouldRestart(long distinct) {
         counts.add(distinct);
-        if (!decided && distinct >= threshold) {
-            decided = true;
+        if (!restartDecided && distinct >= threshold) {
+            restartDecided = true;
             restartRequested = worthRestarting.test(List.copyOf(counts));
         }
         return restartRequested;

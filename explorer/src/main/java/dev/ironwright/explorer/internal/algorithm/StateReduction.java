@@ -37,8 +37,8 @@ interface StateReduction {
                 plan.storage().identity() == Identity.EXACT
                         ? Optional.of(new StateTree(tables.width()))
                         : Optional.<StateTree>empty();
-        boolean symmetric = !tables.instance().setup().symmetries().isEmpty();
-        if (plan.symmetry() == Plan.Symmetry.ON && symmetric) {
+        boolean hasSymmetry = !tables.instance().setup().symmetries().isEmpty();
+        if (plan.symmetry() == Plan.Symmetry.ON && hasSymmetry) {
             return BySymmetry.of(tables, context.monitor(), tree);
         }
         return tree.<StateReduction>map(it -> new Exact(it, tables)).orElse(new Unreduced(tables));
@@ -207,11 +207,11 @@ interface StateReduction {
 
         @Override
         public SymmetryUse use() {
-            int left = steps.left();
+            int uncheckedCount = steps.left();
             var images =
-                    left == 0
+                    uncheckedCount == 0
                             ? "including all of their permutations."
-                            : "but %,d permuted steps were not checked.".formatted(left);
+                            : "but %,d permuted steps were not checked.".formatted(uncheckedCount);
             return new SymmetryUse(
                     true,
                     "%,d steps were checked for symmetry in the %s, %s"

@@ -141,7 +141,7 @@ final class SymbolicSearch implements SearchAlgorithm {
                 && hasWorkLeft()
                 && engine.firstError().isEmpty()) {
             mayReorder = false;
-            orders.better(run.maxDepth()).ifPresent(this::restart);
+            orders.findCheaperOrder(run.maxDepth()).ifPresent(this::restart);
         }
         if (!run.hasFrontier() && !run.findings().any()) {
             orders.error()
@@ -159,26 +159,27 @@ final class SymbolicSearch implements SearchAlgorithm {
 
     private Exploration exploration() {
         var order = run.saturates() ? Order.SYMBOLIC : Order.BREADTH_FIRST;
-        var found = new Exploration.Found(run.findings(), run.paths(), order);
+        var searchResults = new Exploration.Found(run.findings(), run.paths(), order);
         var extent =
                 new Exploration.Extent(
                         census(),
                         limits.reached(),
                         Math.max(run.size().depth(), levels.depth()),
                         List.of());
-        return new Exploration(tables, context.monitor(), found, run.totals(), extent)
+        return new Exploration(tables, context.monitor(), searchResults, run.totals(), extent)
                 .after(goals, 0);
     }
 
-    /// Checks the limits, and periodically runs a short breadth-first probe for shallow
-    /// violations, because one saturation round can take arbitrarily long.
+    /// Checks the search limits, and periodically runs a short breadth-first search. That
+    /// search finds shallow violations early, whereas one round of saturation can take
+    /// arbitrarily long.
     private void pollAndProbe() {
         poll();
         if (engine.work() >= nextProbe && run.saturates() && !run.findings().any()) {
             nextProbe *= 4;
-            var found = levels.find(FIRST_PROBE / 2 + engine.work() / 16);
-            if (found.isPresent()) {
-                replaceRun(found.get());
+            var probeResult = levels.find(FIRST_PROBE / 2 + engine.work() / 16);
+            if (probeResult.isPresent()) {
+                replaceRun(probeResult.get());
                 throw new LimitReachedException();
             }
         }

@@ -58,7 +58,7 @@ public final class ClusterMember {
     private final ValueCoding coding;
     private final LocalValues values;
     private final StableStates stableStates;
-    private final Set<Long> published = ConcurrentHashMap.newKeySet();
+    private final Set<Long> publishedHashes = ConcurrentHashMap.newKeySet();
     private final String processId = UUID.randomUUID().toString();
     private final Map<Integer, Visited> visited = new ConcurrentHashMap<>();
     private volatile PackedLayout layout = new PackedLayout(new int[0]);
@@ -85,12 +85,12 @@ public final class ClusterMember {
     private static final class SendFilter implements VisitedSet {
 
         private final LevelTask task;
-        private final List<Optional<Visited>> known;
+        private final List<Optional<Visited>> visitedByPartition;
         private final HeapSet sentByTask = new HeapSet();
 
-        SendFilter(LevelTask task, List<Optional<Visited>> known) {
+        SendFilter(LevelTask task, List<Optional<Visited>> visitedByPartition) {
             this.task = task;
-            this.known = known;
+            this.visitedByPartition = visitedByPartition;
         }
 
         @Override
@@ -98,10 +98,10 @@ public final class ClusterMember {
             if (!sentByTask.add(fingerprint)) {
                 return false;
             }
-            var merged = known.get(task.partitionOf(fingerprint));
-            return merged.isEmpty()
-                    || !merged.get().earlierLevels.contains(fingerprint)
-                            && !merged.get().nextLevel.contains(fingerprint);
+            var partitionVisited = visitedByPartition.get(task.partitionOf(fingerprint));
+            return partitionVisited.isEmpty()
+                    || !partitionVisited.get().earlierLevels.contains(fingerprint)
+                            && !partitionVisited.get().nextLevel.contains(fingerprint);
         }
 
         @Override
@@ -129,7 +129,8 @@ public final class ClusterMember {
         values.registerPublished(hash, value);
     }
 
-    /// Loads the values that other processes published up to the task's level.
+    /// Loads the model values that other processes have shared through files, for all search
+    /// levels up to that of the task.
     @SuppressWarnings("unchecked")
     private synchronized void loadPublishedValues(LevelTask task) {
         while (levelsLoaded < task.level()) {
@@ -137,7 +138,7 @@ public final class ClusterMember {
             ((Map<Long, Object>) levelValues)
                     .forEach((hash, value) -> {
                         values.registerPublished(hash, value);
-                        published.add(hash);
+                        publishedHashes.add(hash);
                     });
             levelsLoaded++;
         }
@@ -149,13 +150,13 @@ public final class ClusterMember {
                 tables, stableStates, task, block -> collectUnpublished(block, unpublished));
     }
 
-    /// Adds the model values in a block to `unpublished`, unless a process has already
-    /// published them.
+    /// Adds to `unpublished` each model value in a block of states that no process has yet
+    /// shared with the cluster.
     private void collectUnpublished(StateBlock block, Map<Long, Object> unpublished) {
         for (int index = 1; index < block.width(); index++) {
             for (var content : block.namesAt(index)) {
                 content.stream()
-                        .filter(hash -> !published.contains(hash))
+                        .filter(hash -> !publishedHashes.contains(hash))
                         .forEach(hash -> unpublished.computeIfAbsent(hash, values::value));
             }
         }
@@ -239,12 +240,12 @@ public final class ClusterMember {
             } catch (MistakeException e) {
                 findings.failed(new Findings.Failure(e.mistake(), -1, -1));
             } catch (RuntimeException | StackOverflowError e) {
-                var mistake = tables.stray(e);
-                if (mistake.isEmpty()) {
+                var modelError = tables.stray(e);
+                if (modelError.isEmpty()) {
                     pool.close();
                     throw e;
                 }
-                findings.failed(new Findings.Failure(mistake.get(), -1, -1));
+                findings.failed(new Findings.Failure(modelError.get(), -1, -1));
             }
             finish();
         }
@@ -264,7 +265,7 @@ public final class ClusterMember {
                 throw new UncheckedIOException(e);
             }
             var totals = new WorkerTotals(tables, monitor, List.of(worker));
-            var all =
+            var expansionResult =
                     new Expanded(
                             processId,
                             worker.generated(),
@@ -274,47 +275,52 @@ public final class ClusterMember {
                             collectFindings(),
                             unpublished);
             outgoing.addAll(outbox.take());
-            outgoing.add(new PartitionData(partition, false, serialize(all)));
+            outgoing.add(new PartitionData(partition, false, serialize(expansionResult)));
         }
 
-        /// Serializes the result, or the model error that prevents its serialization.
-        private byte[] serialize(Expanded all) {
+        /// Serializes the result of an expansion. If a model error prevents that, serializes a
+        /// result that reports the error instead.
+        private byte[] serialize(Expanded expansionResult) {
             try {
-                return coding.write(all);
+                return coding.write(expansionResult);
             } catch (MistakeException e) {
-                var mistake = new Finding(Finding.Kind.MISTAKE, 0, -1, Optional.of(e.mistake()));
+                var errorFinding =
+                        new Finding(Finding.Kind.MISTAKE, 0, -1, Optional.of(e.mistake()));
                 return coding.write(
                         new Expanded(
                                 processId,
-                                all.generated(),
-                                all.cells(),
-                                all.coverage(),
-                                all.stopped(),
-                                List.of(mistake),
+                                expansionResult.generated(),
+                                expansionResult.cells(),
+                                expansionResult.coverage(),
+                                expansionResult.stopped(),
+                                List.of(errorFinding),
                                 Map.of()));
             }
         }
 
         private List<Finding> collectFindings() {
-            var all = new ArrayList<Finding>();
-            for (var broken : findings.broken()) {
-                all.add(finding(Finding.Kind.BROKEN, broken.claim(), broken.state()));
+            var reportedFindings = new ArrayList<Finding>();
+            for (var violation : findings.broken()) {
+                reportedFindings.add(
+                        finding(Finding.Kind.BROKEN, violation.claim(), violation.state()));
             }
-            findings.deadlock().ifPresent(it -> all.add(finding(Finding.Kind.STUCK, 0, it)));
+            findings.deadlock()
+                    .ifPresent(it -> reportedFindings.add(finding(Finding.Kind.STUCK, 0, it)));
             for (int goal = 0; goal < monitor.goalNames().size(); goal++) {
-                if (findings.met(goal)) {
-                    all.add(finding(Finding.Kind.GOAL, goal, findings.goalState(goal)));
+                if (findings.isGoalReached(goal)) {
+                    reportedFindings.add(
+                            finding(Finding.Kind.GOAL, goal, findings.goalState(goal)));
                 }
             }
             findings.failure()
                     .ifPresent(it ->
-                            all.add(
+                            reportedFindings.add(
                                     new Finding(
                                             Finding.Kind.MISTAKE,
                                             0,
                                             it.state(),
                                             Optional.of(it.mistake()))));
-            return all;
+            return reportedFindings;
         }
 
         private static Finding finding(Finding.Kind kind, int claimIndex, long state) {
@@ -341,10 +347,10 @@ public final class ClusterMember {
     }
 
     /// Merges the successors sent to a partition, and writes its part of the next level.
-    public Merged merge(LevelTask task, int partition, Iterator<PartitionData> incoming) {
+    public Merged merge(LevelTask task, int partition, Iterator<PartitionData> incomingData) {
         var earlierLevels = loadVisited(task, partition);
         var nextLevel = new HeapSet();
-        var merged =
+        var mergeResult =
                 new PartitionMerge(
                                 task,
                                 partition,
@@ -352,24 +358,25 @@ public final class ClusterMember {
                                 coding,
                                 tables.instance().model().actions().size(),
                                 monitor.constraints().size())
-                        .write(incoming);
+                        .write(incomingData);
         visited.put(partition, new Visited(task.level(), earlierLevels, nextLevel));
-        return merged;
+        return mergeResult;
     }
 
-    /// Returns a partition's fingerprints up to the task's level, from the cache or from disk.
+    /// Returns the fingerprints of the states visited in one partition, up to the task's
+    /// search level. Reads them from disk unless they are cached.
     private HeapSet loadVisited(LevelTask task, int partition) {
         // Evict stale partitions, which another process may have taken over.
         visited.values().removeIf(each -> each.level < task.level() - 1);
-        var known = visited.remove(partition);
-        if (known != null && known.level <= task.level()) {
-            return known.upTo(task.level());
+        var cachedSet = visited.remove(partition);
+        if (cachedSet != null && cachedSet.level <= task.level()) {
+            return cachedSet.upTo(task.level());
         }
-        var loaded = new HeapSet();
+        var loadedSet = new HeapSet();
         for (int level = 1; level <= task.level(); level++) {
-            task.files().fingerprints(level, partition, loaded::add);
+            task.files().fingerprints(level, partition, loadedSet::add);
         }
-        return loaded;
+        return loadedSet;
     }
 
     /// Returns the locally cached fingerprints of each partition.

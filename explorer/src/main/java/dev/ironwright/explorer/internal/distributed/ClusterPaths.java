@@ -102,8 +102,8 @@ public final class ClusterPaths implements PredecessorLookup {
     /// Expands a state and checks all claims on its successors.
     public void expand(long number, Monitor monitor, Findings findings, boolean deadlock) {
         var path = new Paths(tables, this, initial).to(number);
-        try (var seen = new FingerprintSet()) {
-            var worker = new Worker(tables, monitor, seen, findings, deadlock);
+        try (var visitedStates = new FingerprintSet()) {
+            var worker = new Worker(tables, monitor, visitedStates, findings, deadlock);
             worker.assumeUncheckedParents();
             var state = path.last();
             worker.expand(state, tables.fingerprint(state), number, new SuccessorSink());
@@ -116,7 +116,7 @@ public final class ClusterPaths implements PredecessorLookup {
         private int lastNumber;
 
         @Override
-        public long add(long fingerprint, long asleep, int[] state, int slotsInUse) {
+        public long add(long fingerprint, long sleepSet, int[] state, int slotsInUse) {
             lastNumber = (int) ClusterPaths.this.add(new ArrayList<>());
             return lastNumber;
         }

@@ -22,7 +22,7 @@ public final class ClusterTotals implements SearchTotals {
     private final List<Integer> constraints;
     private final long[] enabled;
     private final long[] newStates;
-    private final List<Map<String, Long>> skipped = new ArrayList<>();
+    private final List<Map<String, Long>> skipCounts = new ArrayList<>();
     private final long[] leftOut;
 
     /// The latest cumulative report from each process.
@@ -39,7 +39,7 @@ public final class ClusterTotals implements SearchTotals {
         enabled = new long[actions];
         newStates = new long[actions];
         for (int action = 0; action < actions; action++) {
-            skipped.add(new TreeMap<>());
+            skipCounts.add(new TreeMap<>());
         }
         leftOut = new long[constraints.size()];
     }
@@ -51,15 +51,15 @@ public final class ClusterTotals implements SearchTotals {
         }
     }
 
-    public void add(Merged merged) {
-        bytes += merged.bytes();
+    public void add(Merged mergedPartition) {
+        bytes += mergedPartition.bytes();
         for (int action = 0; action < newStates.length; action++) {
-            newStates[action] += merged.byAction().get(action + 1);
+            newStates[action] += mergedPartition.byAction().get(action + 1);
         }
         for (int i = 0; i < leftOut.length; i++) {
-            leftOut[i] += merged.leftOut().get(i);
+            leftOut[i] += mergedPartition.leftOut().get(i);
         }
-        merged.expanded().forEach(this::add);
+        mergedPartition.expanded().forEach(this::add);
     }
 
     private void add(Expanded expanded) {
@@ -72,7 +72,7 @@ public final class ClusterTotals implements SearchTotals {
         var actions = expanded.coverage().actions();
         for (int action = 0; action < actions.size(); action++) {
             enabled[action] += actions.get(action).enabled();
-            var reasons = skipped.get(action);
+            var reasons = skipCounts.get(action);
             actions.get(action)
                     .skipped()
                     .forEach((reason, count) -> reasons.merge(reason, count, Long::sum));
@@ -102,7 +102,7 @@ public final class ClusterTotals implements SearchTotals {
                             types.get(action).name(),
                             enabled[action],
                             newStates[action],
-                            skipped.get(action)));
+                            skipCounts.get(action)));
         }
         return new Coverage(actions, claims());
     }
@@ -111,21 +111,22 @@ public final class ClusterTotals implements SearchTotals {
         var types = tables.instance().model().claims();
         var claims = new ArrayList<Coverage.ClaimCoverage>();
         for (int claim = 0; claim < types.size(); claim++) {
-            long tuples = 0;
+            long evaluationCount = 0;
             boolean hiddenCopies = false;
             var premises = new TreeMap<String, Long>();
             for (var process : processes.values()) {
                 if (!process.coverage().claims().isEmpty()) {
-                    var each = process.coverage().claims().get(claim);
-                    tuples += each.tuples();
-                    hiddenCopies |= each.hiddenCopies();
-                    each.premises()
+                    var claimCoverage = process.coverage().claims().get(claim);
+                    evaluationCount += claimCoverage.tuples();
+                    hiddenCopies |= claimCoverage.hiddenCopies();
+                    claimCoverage
+                            .premises()
                             .forEach((name, count) -> premises.merge(name, count, Long::sum));
                 }
             }
             claims.add(
                     new Coverage.ClaimCoverage(
-                            types.get(claim).name(), tuples, premises, hiddenCopies));
+                            types.get(claim).name(), evaluationCount, premises, hiddenCopies));
         }
         return claims;
     }

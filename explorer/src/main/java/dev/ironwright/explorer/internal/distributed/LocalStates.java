@@ -43,26 +43,27 @@ final class LocalStates {
 
     /// Packs all states with the given layout, widening it as needed.
     List<Chunk> chunks(PackedLayout initialLayout) {
-        var packed = new ArrayList<Chunk>();
+        var packedChunks = new ArrayList<Chunk>();
         var numbers = new int[block.width()];
         var state = new int[tables.width()];
-        int used = tables.slots();
+        int slotsInUse = tables.slots();
         var current = new Chunk(0, initialLayout);
         for (var chunk : block.chunks()) {
             for (int i = 0; i < chunk.size(); i++) {
                 chunk.get(i, numbers, numbers.length);
-                Arrays.fill(state, 0, used, 0);
+                Arrays.fill(state, 0, slotsInUse, 0);
                 for (int index = 1; index < numbers.length; index++) {
                     state[slots[index]] = ids[index][numbers[index]];
                 }
                 long fingerprint = chunk.fingerprint(i);
-                long asleep = chunk.asleep(i);
-                if (!current.add(fingerprint, asleep, state, used)) {
+                long sleepSet = chunk.asleep(i);
+                if (!current.add(fingerprint, sleepSet, state, slotsInUse)) {
                     if (current.size() > 0) {
-                        packed.add(current);
+                        packedChunks.add(current);
                     }
-                    current = new Chunk(0, current.layout().widenedFor(state, used, asleep));
-                    if (!current.add(fingerprint, asleep, state, used)) {
+                    current =
+                            new Chunk(0, current.layout().widenedFor(state, slotsInUse, sleepSet));
+                    if (!current.add(fingerprint, sleepSet, state, slotsInUse)) {
                         throw new IllegalStateException(
                                 "a state does not fit the bit layout that was widened for it");
                     }
@@ -70,8 +71,8 @@ final class LocalStates {
             }
         }
         if (current.size() > 0) {
-            packed.add(current);
+            packedChunks.add(current);
         }
-        return packed;
+        return packedChunks;
     }
 }

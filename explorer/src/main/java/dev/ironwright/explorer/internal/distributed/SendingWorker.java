@@ -76,8 +76,10 @@ final class SendingWorker extends Worker {
     @Override
     protected long goals() {
         long reached = 0;
-        for (long open = openGoals; open != 0; open &= open - 1) {
-            int goal = Long.numberOfTrailingZeros(open);
+        for (long remainingGoals = openGoals;
+                remainingGoals != 0;
+                remainingGoals &= remainingGoals - 1) {
+            int goal = Long.numberOfTrailingZeros(remainingGoals);
             reached |= monitor.meets(goal, next) ? 1L << goal : 0;
         }
         return reached;

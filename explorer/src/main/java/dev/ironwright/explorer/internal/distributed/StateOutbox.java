@@ -27,7 +27,7 @@ public final class StateOutbox {
     private static final int BLOCK_STATES = 1 << 14;
 
     private final Tables tables;
-    private final StableStates stable;
+    private final StableStates stableStates;
     private final LevelTask task;
     private final Consumer<StateBlock> onSending;
     private final @Nullable StateBlock[] blocks;
@@ -35,13 +35,16 @@ public final class StateOutbox {
     private final int[] taggedState;
     private final List<ImmutableLongArray> origins = new ArrayList<>();
     private final Map<ImmutableLongArray, Integer> originIds = new HashMap<>();
-    private final List<PartitionData> completed = new ArrayList<>();
+    private final List<PartitionData> completedBlocks = new ArrayList<>();
 
     /// @param onSending called before each block is sent
     StateOutbox(
-            Tables tables, StableStates stable, LevelTask task, Consumer<StateBlock> onSending) {
+            Tables tables,
+            StableStates stableStates,
+            LevelTask task,
+            Consumer<StateBlock> onSending) {
         this.tables = tables;
-        this.stable = stable;
+        this.stableStates = stableStates;
         this.task = task;
         this.onSending = onSending;
         blocks = new StateBlock[task.partitions()];
@@ -66,12 +69,12 @@ public final class StateOutbox {
 
         @Override
         public int column(int index) {
-            return index == 0 ? stable.columns() : stable.column(index - 1);
+            return index == 0 ? stableStates.columns() : stableStates.column(index - 1);
         }
 
         @Override
         public ImmutableLongArray name(int index, int id) {
-            return index == 0 ? origins.get(id) : stable.name(index - 1, id);
+            return index == 0 ? origins.get(id) : stableStates.name(index - 1, id);
         }
     }
 
@@ -79,8 +82,8 @@ public final class StateOutbox {
     ///
     /// @param predecessor the fingerprint of its predecessor
     /// @param action the index of the action that produced it, or -1
-    public void add(long fingerprint, long predecessor, long asleep, int action, int[] state) {
-        put(fingerprint, predecessor, asleep, action + 1, state);
+    public void add(long fingerprint, long predecessor, long sleepSet, int action, int[] state) {
+        put(fingerprint, predecessor, sleepSet, action + 1, state);
     }
 
     /// Queues a pruned state, which is only counted.
@@ -88,7 +91,7 @@ public final class StateOutbox {
         put(fingerprint, 0, 0, originId(StateOrigin.leftOut(constraints)), state);
     }
 
-    private void put(long fingerprint, long predecessor, long asleep, int origin, int[] state) {
+    private void put(long fingerprint, long predecessor, long sleepSet, int origin, int[] state) {
         int to = task.partitionOf(fingerprint);
         var block = blocks[to];
         if (block == null) {
@@ -99,7 +102,7 @@ public final class StateOutbox {
         int slots = tables.slots();
         taggedState[0] = origin;
         System.arraycopy(state, 0, taggedState, 1, slots);
-        adders[to].add(fingerprint, predecessor, asleep, taggedState, slots + 1);
+        adders[to].add(fingerprint, predecessor, sleepSet, taggedState, slots + 1);
         if (block.size() == BLOCK_STATES) {
             send(to);
         }
@@ -109,7 +112,7 @@ public final class StateOutbox {
         var block = blocks[partition];
         if (block != null) {
             onSending.accept(block);
-            completed.add(new PartitionData(partition, true, block.toBytes()));
+            completedBlocks.add(new PartitionData(partition, true, block.toBytes()));
             blocks[partition] = null;
         }
     }
@@ -123,8 +126,8 @@ public final class StateOutbox {
 
     /// Removes and returns the completed blocks.
     public List<PartitionData> take() {
-        var taken = List.copyOf(completed);
-        completed.clear();
-        return taken;
+        var readyBlocks = List.copyOf(completedBlocks);
+        completedBlocks.clear();
+        return readyBlocks;
     }
 }

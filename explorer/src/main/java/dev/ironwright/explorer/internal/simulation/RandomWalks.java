@@ -133,8 +133,8 @@ public final class RandomWalks {
                 if (initial.stream().noneMatch(it -> monitor.admits(Arrival.at(it)))) {
                     throw InitialStateFilter.none(tables, monitor);
                 }
-                var all = initial.stream().filter(it -> mayEnter(Arrival.at(it))).toList();
-                enter(all.get(random.nextInt(all.size())));
+                var startStates = initial.stream().filter(it -> mayEnter(Arrival.at(it))).toList();
+                enter(startStates.get(random.nextInt(startStates.size())));
                 reachedGoals |= monitor.goals(Arrival.at(path.last()));
                 return walk(control).map(this::verdict);
             } catch (MistakeException e) {
@@ -172,8 +172,8 @@ public final class RandomWalks {
                     : Optional.of(new ExecutionEnd.Violates(violated));
         }
 
-        /// Returns true if a walk may enter the state: it satisfies the constraints or violates
-        /// a claim.
+        /// Returns true if a random walk may enter the state, that is, if the state satisfies
+        /// the state constraints or violates a claim.
         private boolean mayEnter(Arrival state) {
             return monitor.admits(state)
                     || ExecutionEnd.violatedClaim(monitor, state) != Monitor.NONE;
@@ -215,14 +215,14 @@ public final class RandomWalks {
 
         /// Chooses a transition, favouring those taken least often.
         private int weightedChoice(List<Enabled> enabled) {
-            double all = 0;
+            double totalWeight = 0;
             for (var step : enabled) {
-                all += weight(step);
+                totalWeight += weight(step);
             }
-            double at = random.nextDouble() * all;
+            double remainingWeight = random.nextDouble() * totalWeight;
             for (int i = 0; i < enabled.size() - 1; i++) {
-                at -= weight(enabled.get(i));
-                if (at < 0) {
+                remainingWeight -= weight(enabled.get(i));
+                if (remainingWeight < 0) {
                     return i;
                 }
             }
@@ -233,14 +233,14 @@ public final class RandomWalks {
             return 1.0 / (1 + coverage.times(step.row, step.transition));
         }
 
-        private Verdict verdict(ExecutionEnd ending) {
-            var shorter = new TraceShrinker(tables, monitor, ending).shrink(path);
-            if (shorter.events().size() < path.events().size()) {
+        private Verdict verdict(ExecutionEnd executionEnd) {
+            var shrunkPath = new TraceShrinker(tables, monitor, executionEnd).shrink(path);
+            if (shrunkPath.events().size() < path.events().size()) {
                 shrunkFrom = OptionalInt.of(path.events().size());
             }
-            return ending instanceof ExecutionEnd.Violates(var claim)
-                    ? paths().violated(monitor, claim, shorter)
-                    : new Verdict.Deadlock(paths().trace(shorter));
+            return executionEnd instanceof ExecutionEnd.Violates(var claim)
+                    ? paths().violated(monitor, claim, shrunkPath)
+                    : new Verdict.Deadlock(paths().trace(shrunkPath));
         }
 
         private Paths paths() {

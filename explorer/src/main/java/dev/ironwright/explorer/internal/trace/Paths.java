@@ -59,7 +59,7 @@ public class Paths {
     }
 
     /// Returns a lookup that reads predecessors from the state log.
-    public static PredecessorLookup logged(ChunkLog log) {
+    public static PredecessorLookup lookupInLog(ChunkLog log) {
         return state -> {
             var ordinals = new ArrayList<Integer>();
             long link = log.predecessor(state);

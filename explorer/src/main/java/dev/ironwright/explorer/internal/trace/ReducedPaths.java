@@ -33,8 +33,8 @@ public final class ReducedPaths extends Paths {
     Replayed replay(int[] state, int ordinal) {
         var canonical = symmetry.canonical();
         var _ = canonical.find(state);
-        var renamed = super.replay(canonical.state(), ordinal);
-        var after = canonical.word().undone(symmetry, tables, renamed.after());
+        var canonicalStep = super.replay(canonical.state(), ordinal);
+        var after = canonical.word().undone(symmetry, tables, canonicalStep.after());
         return new Replayed(eventBetween(state, after), after);
     }
 

@@ -40,16 +40,16 @@ public final class SimplestTrace {
 
     private final Tables tables;
     private final Monitor monitor;
-    private final ExecutionEnd ending;
+    private final ExecutionEnd requiredOutcome;
     private final int length;
     private final Row[] rows;
     private final Arrival next;
 
-    private final Set<Long> seen = new HashSet<>();
+    private final Set<Long> visitedStates = new HashSet<>();
     private Map<Long, Node> level = new HashMap<>();
     private int depth = 1;
 
-    private final List<Link> ends = new ArrayList<>();
+    private final List<Link> finalLinks = new ArrayList<>();
 
     /// Paths that end in a pruned state, used only if there are no others.
     private final List<Link> prunedEnds = new ArrayList<>();
@@ -57,10 +57,10 @@ public final class SimplestTrace {
     private int states;
 
     /// @param length the number of states in a shortest trace with this outcome
-    public SimplestTrace(Tables tables, Monitor monitor, ExecutionEnd ending, int length) {
+    public SimplestTrace(Tables tables, Monitor monitor, ExecutionEnd requiredOutcome, int length) {
         this.tables = tables;
         this.monitor = monitor;
-        this.ending = ending;
+        this.requiredOutcome = requiredOutcome;
         this.length = length;
         rows = new Row[tables.rowsAtMost()];
         next = new Arrival(tables.width());
@@ -93,19 +93,22 @@ public final class SimplestTrace {
             if (monitor.admits(Arrival.at(state))) {
                 node.best.put(-1, start);
                 level.put(node.fingerprint, node);
-            } else if (ending instanceof ExecutionEnd.Violates && isEnd(node)) {
+            } else if (requiredOutcome instanceof ExecutionEnd.Violates && isEnd(node)) {
                 prunedEnds.add(start);
             }
         }
-        seen.addAll(level.keySet());
+        visitedStates.addAll(level.keySet());
         while (depth < length && states <= MAX_STATES) {
             expandLevel();
         }
         if (states > MAX_STATES) {
             return Optional.empty();
         }
-        level.values().stream().filter(this::isEnd).forEach(it -> ends.addAll(it.best.values()));
-        return (ends.isEmpty() ? prunedEnds : ends).stream().min(BY_COST_AND_END).map(this::path);
+        level.values().stream()
+                .filter(this::isEnd)
+                .forEach(it -> finalLinks.addAll(it.best.values()));
+        return (finalLinks.isEmpty() ? prunedEnds : finalLinks)
+                .stream().min(BY_COST_AND_END).map(this::path);
     }
 
     private static final Comparator<Link> BY_COST_AND_END =
@@ -121,7 +124,7 @@ public final class SimplestTrace {
     }
 
     private boolean isEnd(Node node) {
-        return switch (ending) {
+        return switch (requiredOutcome) {
             case ExecutionEnd.Deadlock _ -> ExecutionEnd.isDeadlock(tables, monitor, node.state);
             case ExecutionEnd.ReachesGoal(var goal) -> monitor.meets(goal, Arrival.at(node.state));
             case ExecutionEnd.Violates(var claim) ->
@@ -131,7 +134,7 @@ public final class SimplestTrace {
 
     private void expandLevel() {
         var after = new HashMap<Long, Node>();
-        boolean last = depth == length - 1 && ending instanceof ExecutionEnd.Violates;
+        boolean last = depth == length - 1 && requiredOutcome instanceof ExecutionEnd.Violates;
         for (var node : level.values()) {
             int rowCount = tables.rowsOf(node.state, rows);
             for (int r = 0; r < rowCount; r++) {
@@ -153,18 +156,19 @@ public final class SimplestTrace {
 
     private void tryToEnd(Node node, Row row, int transition) {
         tables.apply(node.state, row, transition, next);
-        if (ending instanceof ExecutionEnd.Violates(var claim) && monitor.breaks(claim, next)) {
+        if (requiredOutcome instanceof ExecutionEnd.Violates(var claim)
+                && monitor.breaks(claim, next)) {
             boolean admitted = monitor.admits(next);
             var end = newNode(tables.fingerprint(next.state()), next.state());
             link(node, end, row.event(transition));
-            (admitted ? ends : prunedEnds).addAll(end.best.values());
+            (admitted ? finalLinks : prunedEnds).addAll(end.best.values());
         }
     }
 
     private void extend(Node node, Row row, int transition, Map<Long, Node> after) {
         long fingerprint = node.fingerprint + tables.change(node.state, row, transition);
         var successor = after.get(fingerprint);
-        if (successor == null && !seen.add(fingerprint)) {
+        if (successor == null && !visitedStates.add(fingerprint)) {
             return;
         }
         tables.apply(node.state, row, transition, next);

@@ -30,15 +30,15 @@ public final class TraceShrinker {
 
     private final Tables tables;
     private final Monitor monitor;
-    private final ExecutionEnd ending;
+    private final ExecutionEnd requiredOutcome;
     private final Row[] rows;
     private final Arrival next;
     private long replayedSteps;
 
-    public TraceShrinker(Tables tables, Monitor monitor, ExecutionEnd ending) {
+    public TraceShrinker(Tables tables, Monitor monitor, ExecutionEnd requiredOutcome) {
         this.tables = tables;
         this.monitor = monitor;
-        this.ending = ending;
+        this.requiredOutcome = requiredOutcome;
         rows = new Row[tables.rowsAtMost()];
         next = new Arrival(tables.width());
     }
@@ -54,10 +54,10 @@ public final class TraceShrinker {
         }
 
         boolean matches(Event event) {
-            var other = of(event);
-            return host.equals(other.host)
-                    && action.equals(other.action)
-                    && received.equals(other.received);
+            var eventPattern = of(event);
+            return host.equals(eventPattern.host)
+                    && action.equals(eventPattern.action)
+                    && received.equals(eventPattern.received);
         }
     }
 
@@ -108,7 +108,8 @@ public final class TraceShrinker {
                 .filter(shorter -> shorter.events().size() < path.events().size());
     }
 
-    /// Replays the steps that are enabled until the required outcome is reached.
+    /// Replays the given steps from an initial state, skipping any that is disabled. Returns
+    /// the path as soon as it reaches the required outcome, or empty if it never does.
     private Optional<Path> replay(int[] initial, List<StepPattern> patterns) {
         var path = new Path(new ArrayList<>(), new ArrayList<>());
         path.states().add(initial);
@@ -142,7 +143,7 @@ public final class TraceShrinker {
     }
 
     private boolean endsHere(Arrival last) {
-        return switch (ending) {
+        return switch (requiredOutcome) {
             case ExecutionEnd.Violates(var claim) -> monitor.breaks(claim, last);
             case ExecutionEnd.ReachesGoal(var goal) ->
                     monitor.admits(last) && monitor.meets(goal, last);
@@ -155,29 +156,30 @@ public final class TraceShrinker {
         var state = path.last();
         int rowCount = tables.rowsOf(state, rows);
         Row best = null;
-        int at = -1;
+        int stateIndex = -1;
         for (int r = 0; r < rowCount; r++) {
             for (int t = 0; t < rows[r].size(); t++) {
                 var event = rows[r].event(t);
                 if (event.id() == step.event || best == null && step.matches(event)) {
                     best = rows[r];
-                    at = t;
+                    stateIndex = t;
                 }
             }
         }
         if (best == null) {
             return false;
         }
-        tables.apply(state, best, at, next);
+        tables.apply(state, best, stateIndex, next);
         path.states().add(next.state().clone());
-        path.events().add(best.event(at));
+        path.events().add(best.event(stateIndex));
         return true;
     }
 
     /// A predecessor link in the shortest-path search over the states of a trace.
     private record Reached(int from, Event event) {}
 
-    /// Returns the shortest path through the given path's states that ends with the same step.
+    /// Returns the shortest path that visits only states of `path` and ends with the same step
+    /// as `path`.
     private Path shortcut(Path path) {
         int last = path.events().size() - 1;
         if (last < 1) {
@@ -189,18 +191,18 @@ public final class TraceShrinker {
         }
         int goal = Objects.requireNonNull(indexes.get(tables.fingerprint(path.states().get(last))));
         var reached = reached(path, indexes, goal);
-        var shorter = new Path(new ArrayList<>(), new ArrayList<>());
-        int at = goal;
-        while (at != 0) {
-            var step = Objects.requireNonNull(reached.get(at));
-            shorter.states().addFirst(path.states().get(at));
-            shorter.events().addFirst(step.event);
-            at = step.from;
+        var shorterPath = new Path(new ArrayList<>(), new ArrayList<>());
+        int stateIndex = goal;
+        while (stateIndex != 0) {
+            var step = Objects.requireNonNull(reached.get(stateIndex));
+            shorterPath.states().addFirst(path.states().get(stateIndex));
+            shorterPath.events().addFirst(step.event);
+            stateIndex = step.from;
         }
-        shorter.states().addFirst(path.states().getFirst());
-        shorter.states().add(path.last());
-        shorter.events().add(path.events().getLast());
-        return shorter;
+        shorterPath.states().addFirst(path.states().getFirst());
+        shorterPath.states().add(path.last());
+        shorterPath.events().add(path.events().getLast());
+        return shorterPath;
     }
 
     private Map<Integer, Reached> reached(Path path, Map<Long, Integer> indexes, int goal) {
