@@ -98,20 +98,22 @@ class CheckTest {
     @Test
     void keepGoingListsAllViolationsShortestFirst() {
         var run = Run.of("check", "lock:keeps-the-lock", "--keep-going", "--format", "json");
-        var all = run.json().getAsJsonArray("violations").asList();
+        var violations = run.json().getAsJsonArray("violations").asList();
         var lengths =
-                all.stream()
+                violations.stream()
                         .map(JsonElement::getAsJsonObject)
                         .map(each -> each.getAsJsonObject("trace").getAsJsonArray("states").size())
                         .toList();
         assertTrue(lengths.size() > 1, lengths::toString);
         assertEquals(lengths.stream().sorted().toList(), lengths);
-        assertEquals(run.json().get("property"), all.getFirst().getAsJsonObject().get("property"));
+        assertEquals(
+                run.json().get("property"),
+                violations.getFirst().getAsJsonObject().get("property"));
         assertTrue(run.json().get("complete").getAsBoolean());
     }
 
     @Test
-    void violationReportsPropertyTupleAndTrace() {
+    void violationReportsPropertyVariableValuesAndTrace() {
         var json =
                 Run.of(
                                 "check",
@@ -124,9 +126,9 @@ class CheckTest {
         assertEquals("violated", json.get("verdict").getAsString());
         assertFalse(json.get("complete").getAsBoolean());
         assertEquals("MutualExclusion", json.get("property").getAsString());
-        var tuple = json.getAsJsonObject("tuple");
-        assertEquals(List.of("one", "other"), List.copyOf(tuple.keySet()));
-        assertTrue(tuple.get("one").getAsString().startsWith("host"));
+        var variableValues = json.getAsJsonObject("tuple");
+        assertEquals(List.of("one", "other"), List.copyOf(variableValues.keySet()));
+        assertTrue(variableValues.get("one").getAsString().startsWith("host"));
         assertEquals(3, json.getAsJsonObject("trace").getAsJsonArray("states").size());
     }
 
@@ -178,7 +180,7 @@ class CheckTest {
                     violated:Nonsense,  lock,                       151
                     nonsense,           lock,                       151
                     """)
-    void endsWellWithTheExpectedVerdict(String expected, String model, int exit) {
+    void expectOptionExitsWithZeroOnlyIfTheVerdictMatches(String expected, String model, int exit) {
         assertEquals(exit, Run.of("check", model, "--expect", expected).exit());
     }
 
@@ -189,16 +191,16 @@ class CheckTest {
                     --max-depth 4,      stopped at --max-depth 4
                     --max-states 50,    stopped at --max-states 50
                     """)
-    void incompleteSearchIsNotReportedAsHolding(String limit, String why) {
-        var words = limit.split(" ", 2);
-        var run = Run.of("check", "two-phase-commit", words[0], words[1]);
+    void incompleteSearchIsNotReportedAsHolding(String limit, String expectedMessage) {
+        var optionAndValue = limit.split(" ", 2);
+        var run = Run.of("check", "two-phase-commit", optionAndValue[0], optionAndValue[1]);
         assertEquals(78, run.exit());
         assertTrue(run.out().contains("No violation in all behaviours of up to"), run.out());
-        assertTrue(run.out().replaceAll("\\s+", " ").contains(why), run.out());
+        assertTrue(run.out().replaceAll("\\s+", " ").contains(expectedMessage), run.out());
     }
 
     @Test
-    void coverageListsActionsDisabledReasonsAndClaims() {
+    void coverageListsActionsClaimsAndWhyActionsWereDisabled() {
         var run = Run.of("check", "lock", "--coverage");
         assertAll(
                 () -> assertTrue(run.out().contains("does not hold the lock"), run.out()),
@@ -229,7 +231,7 @@ class CheckTest {
                 "check lock --trace -",
                 "check lock unexpected"
             })
-    void whatIsRefusedIsOneObjectToo(String line) {
+    void usageErrorIsReportedAsOneJsonObject(String line) {
         var run = Run.of((line + " --format json").split(" "));
         assertEquals(151, run.exit(), line);
         assertEquals("error", run.json().get("verdict").getAsString());
@@ -291,7 +293,8 @@ class CheckTest {
 
     /// Writes a counter model whose step has the given statement on line 8.
     private Path model(String name, String statement) throws IOException {
-        var rest = statement.startsWith("return") ? "" : "return to(new Host(self.n() + 1));";
+        var returnStatement =
+                statement.startsWith("return") ? "" : "return to(new Host(self.n() + 1));";
         var source =
                 """
                 import dev.ironwright.protocols.*;
@@ -311,7 +314,7 @@ class CheckTest {
                     }
                 }
                 """
-                        .formatted(name, statement, rest);
+                        .formatted(name, statement, returnStatement);
         return Files.writeString(folder.resolve(name + ".java"), source);
     }
 
@@ -320,7 +323,7 @@ class CheckTest {
     }
 
     @Test
-    void externalModelIsCheckedAndWarnsOfActionsNeverEnabled() throws IOException {
+    void checkOfAModelFileWarnsOfActionsNeverEnabled() throws IOException {
         var file = model("Idle", "return skip(\"is idle\");");
         var run = Run.of("check", file.toString(), "--deadlock", "off");
         assertEquals(0, run.exit(), run.err());
@@ -340,9 +343,11 @@ class CheckTest {
 
     @Test
     void incompleteSearchNamesTheUncheckedClaims() {
-        var cut = Run.of("check", "lock", "--set", "fair=true", "--max-states", "5");
-        assertTrue(cut.out().contains("ended early: EveryHostGetsTheLock"), cut.out());
-        var stuck = Run.of("check", "philosophers", "--set", "fair=WEAK", "--format", "json");
-        assertEquals("[\"EverybodyEats\"]", stuck.json().get("undecided").toString());
+        var incompleteRun = Run.of("check", "lock", "--set", "fair=true", "--max-states", "5");
+        assertTrue(
+                incompleteRun.out().contains("ended early: EveryHostGetsTheLock"),
+                incompleteRun.out());
+        var deadlockRun = Run.of("check", "philosophers", "--set", "fair=WEAK", "--format", "json");
+        assertEquals("[\"EverybodyEats\"]", deadlockRun.json().get("undecided").toString());
     }
 }

@@ -51,18 +51,20 @@ class CiReportTest {
         var run = Run.of("check", MODEL, "--format", "junit");
         assertEquals(12, run.exit(), run::err);
         var report = junit(run);
-        var broken = test(report, property.getAsString());
-        assertEquals(1, count(broken, "failure"));
-        assertTrue(broken.getTextContent().contains("1  start"), broken::getTextContent);
+        var failedTestCase = test(report, property.getAsString());
+        assertEquals(1, count(failedTestCase, "failure"));
+        assertTrue(
+                failedTestCase.getTextContent().contains("1  start"),
+                failedTestCase::getTextContent);
         var suite = (Element) report.getElementsByTagName("testsuite").item(0);
         assertEquals("1", suite.getAttribute("failures"));
-        var holds = junit(Run.of("check", "lock", "--format", "junit"));
-        assertEquals(0, holds.getElementsByTagName("failure").getLength());
-        assertEquals(0, holds.getElementsByTagName("skipped").getLength());
+        var passingReport = junit(Run.of("check", "lock", "--format", "junit"));
+        assertEquals(0, passingReport.getElementsByTagName("failure").getLength());
+        assertEquals(0, passingReport.getElementsByTagName("skipped").getLength());
     }
 
     @Test
-    void incompleteSearchPassesNoTestCase() throws Exception {
+    void incompleteSearchMarksNoJUnitTestCaseAsPassed() throws Exception {
         var run = Run.of("check", "lock", "--max-states", "3", "--format", "junit");
         assertEquals(78, run.exit(), run::err);
         var report = junit(run);
@@ -109,7 +111,7 @@ class CiReportTest {
     }
 
     @Test
-    void eachModelAndChoiceOfBoundsHasItsOwnCategory() {
+    void sarifCategoryDiffersForEachModelAndChoiceOfBounds() {
         assertEquals("ironwright/lock/", category("lock", "--max-states", "3"));
         assertEquals("ironwright/" + MODEL + "/", category(MODEL));
         assertEquals("ironwright/lock,hosts=2/", category("lock", "--set", "hosts=2"));
@@ -124,9 +126,9 @@ class CiReportTest {
         assertTrue(text.contains("no{{0}}such"), text);
     }
 
-    private static String category(String... words) {
+    private static String category(String... arguments) {
         var command = new ArrayList<>(List.of("check"));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         command.add("--format=sarif");
         var run = Run.of(command.toArray(String[]::new));
         return sarif(run).getAsJsonObject("automationDetails").get("id").getAsString();

@@ -9,28 +9,31 @@ import java.util.List;
 /// Runs an Ironwright command in a child process, for tests.
 record CommandProcess(Process process) {
 
-    static CommandProcess of(List<String> words) throws IOException {
-        return of(List.of(), words);
+    static CommandProcess of(List<String> arguments) throws IOException {
+        return of(List.of(), arguments);
     }
 
-    /// @param by a wrapper command that starts the JVM, or an empty list
-    static CommandProcess of(List<String> by, List<String> words) throws IOException {
-        return of(by, List.of(), Main.class, words);
+    /// @param commandPrefix a wrapper command that starts the JVM, or an empty list
+    static CommandProcess of(List<String> commandPrefix, List<String> arguments)
+            throws IOException {
+        return of(commandPrefix, List.of(), Main.class, arguments);
     }
 
     /// @param options options for the JVM
     static CommandProcess of(
-            List<String> by, List<String> options, Class<?> main, List<String> words)
+            List<String> commandPrefix, List<String> options, Class<?> main, List<String> arguments)
             throws IOException {
-        var all = new ArrayList<>(by);
-        all.addAll(List.of(java(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp"));
-        all.add(System.getProperty("java.class.path"));
-        all.add("--enable-native-access=ALL-UNNAMED");
-        all.addAll(options);
-        all.add(main.getName());
-        all.addAll(words);
+        var commandLine = new ArrayList<>(commandPrefix);
+        commandLine.addAll(List.of(java(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp"));
+        commandLine.add(System.getProperty("java.class.path"));
+        commandLine.add("--enable-native-access=ALL-UNNAMED");
+        commandLine.addAll(options);
+        commandLine.add(main.getName());
+        commandLine.addAll(arguments);
         return new CommandProcess(
-                new ProcessBuilder(all).redirectError(ProcessBuilder.Redirect.DISCARD).start());
+                new ProcessBuilder(commandLine)
+                        .redirectError(ProcessBuilder.Redirect.DISCARD)
+                        .start());
     }
 
     private static String java() {

@@ -43,7 +43,7 @@ class CommandsTest {
     }
 
     @Test
-    void aConfigurationIsNotListedAsABug() {
+    void listShowsPassingVariantsAsConfigurationsRatherThanBugs() {
         var lines = Run.of("list").out().lines().toList();
         var lease = lines.subList(lines.indexOf("leader-lease"), lines.size());
         assertEquals(
@@ -77,7 +77,7 @@ class CommandsTest {
                 "completion",
                 "manual"
             })
-    void everyCommandExplainsItselfWithExamples(String command) {
+    void helpOfEveryCommandIncludesExamples(String command) {
         var run = Run.of(command, "--help");
         assertEquals(0, run.exit());
         assertTrue(run.out().startsWith("ironwright " + command), run.out());
@@ -111,7 +111,7 @@ class CommandsTest {
                     generate lock              | --out lock
                     completion tcsh            | one of [bash, zsh, fish]
                     """)
-    void saysWhatMayHaveBeenMeant(String line, String advice) {
+    void invalidCommandLineIsRejectedWithASuggestion(String line, String advice) {
         var run = Run.of(line.split(" "));
         assertEquals(151, run.exit());
         assertEquals("", run.out());
@@ -143,7 +143,7 @@ class CommandsTest {
         "zsh, compdef _ironwright ironwright",
         "fish, complete -c ironwright"
     })
-    void completionProposesModelsAndTheirBugs(String shell, String line) {
+    void shellCompletionProposesModelsAndTheirSeededBugs(String shell, String line) {
         var run = Run.of("completion", shell);
         assertEquals(0, run.exit());
         assertTrue(run.out().contains(line), run.out());

@@ -84,10 +84,11 @@ class CourseTest {
     }
 
     private Run pack(String... options) {
-        var words = new java.util.ArrayList<>(List.of("course", "pack", lab.toString(), "--to"));
-        words.add(folder.resolve("lock.zip").toString());
-        words.addAll(List.of(options));
-        return Run.of(words.toArray(String[]::new));
+        var arguments =
+                new java.util.ArrayList<>(List.of("course", "pack", lab.toString(), "--to"));
+        arguments.add(folder.resolve("lock.zip").toString());
+        arguments.addAll(List.of(options));
+        return Run.of(arguments.toArray(String[]::new));
     }
 
     private String read(String name) throws IOException {
@@ -104,7 +105,7 @@ class CourseTest {
     }
 
     @Test
-    void packedLabReplacesSolutionsWithGapsAndOmitsHiddenFiles() throws IOException {
+    void packedLabReplacesSolutionsWithPlaceholdersAndOmitsHiddenFiles() throws IOException {
         Files.writeString(lab.resolve("handout/HandOver.java"), SOLVED);
         Files.writeString(
                 lab.resolve("handout/two-holders.scenario"),
@@ -133,7 +134,7 @@ class CourseTest {
     }
 
     @Test
-    void studentsGradeThePublicLevelsOfTheArchive() throws IOException {
+    void packedLabLetsStudentsGradeItsPublicLevels() throws IOException {
         assertEquals(0, pack().exit());
         var student = folder.resolve("student");
         for (var name : packed()) {
@@ -142,18 +143,19 @@ class CourseTest {
             Files.writeString(file, read(name));
         }
         var handout = student.resolve("handout");
-        var work = handout.resolve("HandOver.java");
+        var studentFile = handout.resolve("HandOver.java");
         String[] grade = {"grade", student.toString(), handout.toString()};
         var starter = Run.of(grade);
         assertTrue(starter.out().contains("Hint: "), starter.out() + starter.err());
 
-        Files.writeString(work, "public interface HandOver { void }");
-        var broken = Run.of(grade);
-        assertEquals(0, broken.exit(), broken.err());
-        assertTrue(broken.out().contains("The submission does not compile."), broken.out());
+        Files.writeString(studentFile, "public interface HandOver { void }");
+        var failedRun = Run.of(grade);
+        assertEquals(0, failedRun.exit(), failedRun.err());
+        assertTrue(failedRun.out().contains("The submission does not compile."), failedRun.out());
 
         Files.writeString(
-                work, Files.readString(Path.of("src/test/resources/course/lock/HandOver.java")));
+                studentFile,
+                Files.readString(Path.of("src/test/resources/course/lock/HandOver.java")));
         int points =
                 Lab.read(lab).levels().stream()
                         .filter(level -> !level.hidden())
@@ -185,9 +187,9 @@ class CourseTest {
     }
 
     @Test
-    void uncompilableGapIsReportedWithARemedy() throws IOException {
-        var other = SOLVED.replace("// end: return turn;", "// end");
-        Files.writeString(lab.resolve("handout/HandOver.java"), other);
+    void uncompilableSolutionPlaceholderIsReportedWithARemedy() throws IOException {
+        var editedSolution = SOLVED.replace("// end: return turn;", "// end");
+        Files.writeString(lab.resolve("handout/HandOver.java"), editedSolution);
         var run = pack();
         assertEquals(151, run.exit());
         assertTrue(run.err().replaceAll("\\s+", " ").contains("`// end: return …;`"), run.err());

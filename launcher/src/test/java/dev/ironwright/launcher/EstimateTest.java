@@ -32,8 +32,10 @@ class EstimateTest {
     @Test
     void jsonOutputContainsTheEstimateAndAdvice() {
         var json = Run.of("estimate", "two-phase-commit", "--format", "json").json();
-        var parts = json.getAsJsonObject("contributions");
-        assertTrue(parts.get("ResourceManager.stage").getAsDouble() > 2, parts::toString);
+        var contributions = json.getAsJsonObject("contributions");
+        assertTrue(
+                contributions.get("ResourceManager.stage").getAsDouble() > 2,
+                contributions::toString);
         var growth = json.getAsJsonObject("factors").getAsJsonObject("resourceManagers");
         assertEquals(3, growth.get("to").getAsLong());
         assertTrue(growth.get("factor").getAsDouble() > 4, growth::toString);
@@ -54,7 +56,7 @@ class EstimateTest {
     void checkAcceptsTheRecommendedOptions(String model) {
         var words = List.of(model.split(" "));
         var json = Run.of(words("estimate", words, "--format", "json")).json();
-        double all = json.get("distinctStates").getAsDouble();
+        double unreducedStates = json.get("distinctStates").getAsDouble();
         assertTrue(json.get("complete").getAsBoolean(), model);
         for (var each : json.getAsJsonArray("advice")) {
             var advice = each.getAsJsonObject();
@@ -69,13 +71,14 @@ class EstimateTest {
                     .forEach((name, value) -> typed.addAll(List.of(name, value.getAsString())));
             var check = Run.of(words("check", typed, "--format", "json")).json();
             assertTrue(check.get("complete").getAsBoolean(), check::toString);
-            double fewer = all / check.get("distinctStates").getAsDouble();
-            assertEquals(advice.get("factor").getAsDouble(), fewer, 1e-6, advice::toString);
+            double reductionFactor = unreducedStates / check.get("distinctStates").getAsDouble();
+            assertEquals(
+                    advice.get("factor").getAsDouble(), reductionFactor, 1e-6, advice::toString);
         }
     }
 
-    private static String[] words(String command, List<String> model, String... more) {
-        return Stream.of(Stream.of(command), model.stream(), Stream.of(more))
+    private static String[] words(String command, List<String> model, String... extraArguments) {
+        return Stream.of(Stream.of(command), model.stream(), Stream.of(extraArguments))
                 .flatMap(it -> it)
                 .toArray(String[]::new);
     }
@@ -116,7 +119,7 @@ class EstimateTest {
             """;
 
     @Test
-    void bestAdviceIsAppliedWithoutEditingTheFileAndShownAsASourceLine(@TempDir Path folder)
+    void estimateTriesItsBestAdviceWithoutEditingTheModelFile(@TempDir Path folder)
             throws IOException {
         var file = Files.writeString(folder.resolve("Tickets.java"), TICKETS);
         var run = Run.of("estimate", file.toString(), "--apply");
@@ -131,7 +134,8 @@ class EstimateTest {
         assertEquals(TICKETS, Files.readString(file));
 
         Files.writeString(file, TICKETS.replace("(0)));", "(0))).symmetric(Guest.class);"));
-        var kept = Run.of("check", file.toString(), "--symmetry", "on", "--format", "json").json();
-        assertEquals(35, kept.get("distinctStates").getAsLong());
+        var symmetricResult =
+                Run.of("check", file.toString(), "--symmetry", "on", "--format", "json").json();
+        assertEquals(35, symmetricResult.get("distinctStates").getAsLong());
     }
 }

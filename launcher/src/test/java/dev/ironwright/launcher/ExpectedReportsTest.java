@@ -41,16 +41,16 @@ class ExpectedReportsTest {
                     mutate     | mutate lock --limit 2 --max-states 50 --property MutualExclusion
                     generate   | generate lock:announces-the-next
                     """)
-    void reportMatchesItsFile(String name, String command, @TempDir Path folder)
+    void textReportMatchesGoldenFile(String name, String command, @TempDir Path folder)
             throws IOException {
-        var words = new ArrayList<>(List.of(command.split(" ")));
+        var arguments = new ArrayList<>(List.of(command.split(" ")));
         if (!name.equals("simulate")) {
-            words.addAll(List.of("--workers", "1"));
+            arguments.addAll(List.of("--workers", "1"));
         }
         if (name.equals("generate")) {
-            words.addAll(List.of("--out", folder.toString()));
+            arguments.addAll(List.of("--out", folder.toString()));
         }
-        var run = Run.of(words.toArray(String[]::new));
+        var run = Run.of(arguments.toArray(String[]::new));
         assertTrue(!run.out().isEmpty(), run::err);
         var out = run.out().replace("\r\n", "\n");
         var actual =

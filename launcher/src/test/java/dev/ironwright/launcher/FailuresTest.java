@@ -34,8 +34,8 @@ class FailuresTest {
         return failures.get(0).getAsJsonObject();
     }
 
-    private static JsonObject tuple(JsonObject failure, int place) {
-        return failure.getAsJsonArray("tuples").get(place).getAsJsonObject();
+    private static JsonObject tuple(JsonObject failure, int index) {
+        return failure.getAsJsonArray("tuples").get(index).getAsJsonObject();
     }
 
     @Test
@@ -76,7 +76,7 @@ class FailuresTest {
 
     /// All three pairs of hosts violate the claim, in both orders.
     @Test
-    void everyFailingTupleOfTheStateIsListed() throws IOException {
+    void everyViolatingAssignmentOfQuantifiedVariablesIsListed() throws IOException {
         var file = folder.resolve("Alike.java");
         Files.writeString(
                 file,

@@ -51,20 +51,20 @@ class FrontEndAgreementTest {
         "philosophers, 100, false",
         "alternating-bit:unlucky, 100, false"
     })
-    void windowBannerMatchesTheCheckCommand(String spec, int depth, boolean mustWarn) {
+    void windowBannerMatchesTheCheckCommand(String modelName, int depth, boolean mustWarn) {
         var run = new RunViewModel(Services.real().check(), threads);
         var model =
                 new BannerViewModel(
                         run,
-                        new SimpleStringProperty(spec),
+                        new SimpleStringProperty(modelName),
                         new SimpleStringProperty(""),
                         new SimpleObjectProperty<>(Optional.empty()));
-        var subject = subject(spec);
+        var subject = subject(modelName);
         run.start(subject.withPlan(subject.plan().withMaxDepth(depth)));
         var banner = model.banner().get();
-        var terminal = Run.of("check", spec, "--workers", "1", "--max-depth", "" + depth);
-        var shown = banner.headline() + " " + banner.detail();
-        assertTrue(shown.startsWith(spec + " · " + terminal.verdict()), shown);
+        var terminal = Run.of("check", modelName, "--workers", "1", "--max-depth", "" + depth);
+        var windowText = banner.headline() + " " + banner.detail();
+        assertTrue(windowText.startsWith(modelName + " · " + terminal.verdict()), windowText);
         assertEquals(warnings(terminal), banner.warnings().lines().toList());
         assertEquals(terminal.exit() == 0, banner.severity() == Severity.GOOD);
         assertTrue(!mustWarn || !banner.warnings().isEmpty());
@@ -72,14 +72,14 @@ class FrontEndAgreementTest {
 
     @ParameterizedTest
     @CsvSource({"lock, 2", "lock:announces-the-next, 100"})
-    void windowAndCommandReportTheSameSimulation(String spec, String depth) {
+    void windowAndCommandReportTheSameSimulation(String modelName, String depth) {
         samples.form().seedProperty().set("1");
         samples.form().walksProperty().set("100");
         samples.form().depthProperty().set(depth);
-        samples.simulate(subject(spec), _ -> "");
+        samples.simulate(subject(modelName), _ -> "");
         assertAgrees(
                 samples.simulation().reportProperty().get(),
-                Run.of("simulate", spec, "--seed", "1", "--max-depth", depth));
+                Run.of("simulate", modelName, "--seed", "1", "--max-depth", depth));
     }
 
     @Test
@@ -90,19 +90,19 @@ class FrontEndAgreementTest {
 
     @Test
     void windowAndCommandBothRefuseToMutateAViolatedModel() {
-        var spec = "lock:announces-the-next";
-        samples.mutate(subject(spec), "");
-        assertAgrees(samples.mutation().reportProperty().get(), Run.of("mutate", spec));
+        var modelName = "lock:announces-the-next";
+        samples.mutate(subject(modelName), "");
+        assertAgrees(samples.mutation().reportProperty().get(), Run.of("mutate", modelName));
     }
 
     @Test
     void windowAndCommandBothRefuseToGenerateAViolatedModel(
             @TempDir Path window, @TempDir Path terminal) {
-        var spec = "lock:announces-the-next";
-        samples.generate(subject(spec), window, "");
+        var modelName = "lock:announces-the-next";
+        samples.generate(subject(modelName), window, "");
         assertAgrees(
                 samples.generation().reportProperty().get(),
-                Run.of("generate", spec, "--workers", "1", "--out", terminal.toString()));
+                Run.of("generate", modelName, "--workers", "1", "--out", terminal.toString()));
     }
 
     @Test
@@ -130,9 +130,10 @@ class FrontEndAgreementTest {
 
     private static void assertAgrees(List<ReportLine> window, Run terminal) {
         var lines = window.stream().map(ReportLine::text).toList();
-        var shown = ExpectedReportsTest.withoutMeasurements(String.join(" ", lines));
+        var windowText = ExpectedReportsTest.withoutMeasurements(String.join(" ", lines));
         var verdict = ExpectedReportsTest.withoutMeasurements(terminal.verdict());
-        assertTrue(!verdict.isEmpty() && shown.startsWith(verdict), shown + "\n" + terminal);
+        assertTrue(
+                !verdict.isEmpty() && windowText.startsWith(verdict), windowText + "\n" + terminal);
         assertEquals(
                 warnings(terminal),
                 lines.stream().filter(it -> it.startsWith("Warning: ")).toList());
@@ -146,11 +147,11 @@ class FrontEndAgreementTest {
                 .toList();
     }
 
-    private static Subject subject(String spec) {
-        var loaded = Loader.load(spec);
+    private static Subject subject(String modelName) {
+        var loaded = Loader.load(modelName);
         var settings = loaded.variant().map(Variant::settings).orElse(Map.of());
         return new Subject(
-                spec,
+                modelName,
                 loaded,
                 loaded.model().within(settings, Optional.empty()),
                 Plan.DEFAULT.withWorkers(1),

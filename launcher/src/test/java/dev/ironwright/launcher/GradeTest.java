@@ -34,12 +34,12 @@ class GradeTest {
 
     @Test
     void nonTerminatingSubmissionIsStopped() throws IOException {
-        var endless =
+        var nonTerminatingSource =
                 Files.readString(Path.of(SOLUTION, "HandOver.java"))
                         .replace(
                                 "if (!self.holds())",
                                 "while (self.turn() == 0) {} if (!self.holds())");
-        var file = Files.writeString(folder.resolve("mine.java"), endless);
+        var file = Files.writeString(folder.resolve("mine.java"), nonTerminatingSource);
         var run = Run.of("grade", LAB, file.toString(), "--max-time", "3s", "--format", "json");
         assertEquals(0, run.exit(), run.err());
         assertEquals(0, run.json().get("points").getAsInt());
@@ -74,7 +74,7 @@ class GradeTest {
     }
 
     @Test
-    void levelWithUnknownBoundIsALabError() throws IOException {
+    void unknownBoundInALevelIsReportedAsAnInvalidLab() throws IOException {
         var lab = Files.readString(Path.of(LAB, "lab.json")).replace("lastTurn", "lastTurm");
         Files.writeString(folder.resolve("lab.json"), lab);
         var handout = Files.createDirectory(folder.resolve("handout"));
@@ -88,10 +88,11 @@ class GradeTest {
 
     @Test
     void batchGradesEachSubmissionIndependently() throws IOException {
-        var all = Files.createDirectory(folder.resolve("all"));
-        Files.createDirectory(all.resolve("anna"));
-        Files.writeString(all.resolve("ben.java"), "public interface HandOver { void }");
-        var carol = Files.createDirectories(all.resolve("carol/src"));
+        var submissionsFolder = Files.createDirectory(folder.resolve("all"));
+        Files.createDirectory(submissionsFolder.resolve("anna"));
+        Files.writeString(
+                submissionsFolder.resolve("ben.java"), "public interface HandOver { void }");
+        var carol = Files.createDirectories(submissionsFolder.resolve("carol/src"));
         Files.copy(Path.of(SOLUTION, "HandOver.java"), carol.resolve("HandOver.java"));
         var csv = folder.resolve("points.csv");
         var junit = folder.resolve("points.xml");
@@ -101,7 +102,7 @@ class GradeTest {
                         "grade",
                         LAB,
                         "--all",
-                        all.toString(),
+                        submissionsFolder.toString(),
                         "--csv",
                         csv.toString(),
                         "--junit",
@@ -161,8 +162,8 @@ class GradeTest {
                 "[{'path':'beta_18_902_report.pdf','status':'ignored','note':'not required by the"
                         + " lab'}]",
                 student.get("files").toString().replace('"', '\''));
-        var stray = json.getAsJsonArray("unassigned").get(0).getAsJsonObject();
-        assertEquals("roster.csv", stray.get("path").getAsString());
+        var unassignedFile = json.getAsJsonArray("unassigned").get(0).getAsJsonObject();
+        assertEquals("roster.csv", unassignedFile.get("path").getAsString());
     }
 
     @Test
@@ -174,7 +175,7 @@ class GradeTest {
     }
 
     @Test
-    void foreignOutputFileIsNotOverwritten() throws IOException {
+    void outputFileFromAnotherProgramIsNotOverwritten() throws IOException {
         var csv = Files.writeString(folder.resolve("points.csv"), "mine");
         var run = Run.of("grade", LAB, SOLUTION, "--csv", csv.toString());
         assertEquals(151, run.exit());

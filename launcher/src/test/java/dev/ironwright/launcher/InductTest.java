@@ -28,22 +28,22 @@ class InductTest {
 
     @TempDir private Path folder;
 
-    private static Run induct(String... words) {
+    private static Run induct(String... arguments) {
         var all =
                 new ArrayList<>(
                         List.of("induct", "lock", "--set", "hosts=2", "--set", "lastEpoch=2"));
         all.addAll(List.of("--workers", "1"));
-        all.addAll(List.of(words));
+        all.addAll(List.of(arguments));
         return Run.of(all.toArray(String[]::new));
     }
 
-    private static String[] proof(String... more) {
+    private static String[] proof(String... extraArguments) {
         var all = new ArrayList<>(List.of(PROOF));
-        all.addAll(List.of(more));
+        all.addAll(List.of(extraArguments));
         return all.toArray(String[]::new);
     }
 
-    private static JsonObject broken(Run run) {
+    private static JsonObject failedObligation(Run run) {
         return StreamSupport.stream(run.json().getAsJsonArray("matrix").spliterator(), false)
                 .map(each -> (JsonObject) each)
                 .filter(each -> each.get("answer").getAsString().equals("broken"))
@@ -62,7 +62,7 @@ class InductTest {
     }
 
     @Test
-    void aRefinementIsDecidedOrReportedAsNotChecked() {
+    void inductEitherDecidesARefinementOrReportsItAsNotChecked() {
         var json = induct(proof("--format", "json")).json();
         assertEquals(
                 "[{\"refinement\":\"HistoryOfHolders\",\"answer\":\"holds\"}]",
@@ -70,9 +70,10 @@ class InductTest {
         assertEquals(
                 "[\"HolderIsLast\"]",
                 json.getAsJsonObject("needs").get("TransferIsHistory").toString());
-        var alone = induct("--invariant", "MutualExclusion");
+        var runWithoutLemmas = induct("--invariant", "MutualExclusion");
         assertTrue(
-                alone.out().contains("refinement HistoryOfHolders was not checked"), alone.out());
+                runWithoutLemmas.out().contains("refinement HistoryOfHolders was not checked"),
+                runWithoutLemmas.out());
         var weak =
                 Run.of(
                         "induct",
@@ -96,14 +97,14 @@ class InductTest {
         var run = induct("--invariant", "MutualExclusion", "--format", "json");
         assertEquals(16, run.exit(), run.out() + run.err());
         assertEquals("not-inductive", run.json().get("verdict").getAsString());
-        var cell = broken(run);
-        assertEquals("Accept", cell.get("action").getAsString());
-        var found = cell.getAsJsonObject("counterexample");
-        assertEquals("unreachable", found.get("reach").getAsString());
-        assertEquals(2, found.getAsJsonObject("trace").getAsJsonArray("states").size());
-        assertEquals("host0", found.getAsJsonObject("tuple").get("one").getAsString());
-        assertTrue(found.get("skeleton").getAsString().contains("implements Invariant"));
-        assertTrue(found.get("execution").isJsonNull());
+        var obligation = failedObligation(run);
+        assertEquals("Accept", obligation.get("action").getAsString());
+        var counterexample = obligation.getAsJsonObject("counterexample");
+        assertEquals("unreachable", counterexample.get("reach").getAsString());
+        assertEquals(2, counterexample.getAsJsonObject("trace").getAsJsonArray("states").size());
+        assertEquals("host0", counterexample.getAsJsonObject("tuple").get("one").getAsString());
+        assertTrue(counterexample.get("skeleton").getAsString().contains("implements Invariant"));
+        assertTrue(counterexample.get("execution").isJsonNull());
     }
 
     @Test
@@ -133,7 +134,7 @@ class InductTest {
     }
 
     @Test
-    void expiredTimeLimitGivesUnknown() {
+    void expiredTimeLimitGivesVerdictUnknown() {
         var run = induct(proof("--max-time", "1ms", "--format", "json"));
         assertEquals(78, run.exit(), run.out() + run.err());
         assertEquals("unknown", run.json().get("verdict").getAsString());
@@ -144,18 +145,19 @@ class InductTest {
     }
 
     /// Runs `induct` on the language guide's voting example, with one piece of text replaced.
-    private Run ballot(String line, String instead, String... invariants) throws IOException {
+    private Run ballot(String line, String replacement, String... invariants) throws IOException {
         var guide = Files.readString(Path.of("../docs/language.md"));
         int end = guide.indexOf("```", guide.indexOf("public class Ballot "));
         var source = guide.substring(guide.lastIndexOf("```java", end - 1) + 7, end);
         assertTrue(source.contains(line), line);
-        var file = Files.writeString(folder.resolve("Ballot.java"), source.replace(line, instead));
-        var words = new ArrayList<>(List.of("induct", file.toString(), "--workers", "1"));
+        var file =
+                Files.writeString(folder.resolve("Ballot.java"), source.replace(line, replacement));
+        var arguments = new ArrayList<>(List.of("induct", file.toString(), "--workers", "1"));
         for (var invariant : invariants) {
-            words.addAll(List.of("--invariant", invariant));
+            arguments.addAll(List.of("--invariant", invariant));
         }
-        words.addAll(List.of("--format", "json"));
-        return Run.of(words.toArray(String[]::new));
+        arguments.addAll(List.of("--format", "json"));
+        return Run.of(arguments.toArray(String[]::new));
     }
 
     @Test
@@ -170,21 +172,22 @@ class InductTest {
     void tooSmallQuorumGivesAReachableCounterexample() throws IOException {
         var run = ballot("2 * in.size() <= bounds.voters()", "in.isEmpty()");
         assertEquals(16, run.exit(), run.out() + run.err());
-        var cell = broken(run);
-        assertEquals("MajorityRules", cell.get("invariant").getAsString());
-        assertEquals("Announce", cell.get("action").getAsString());
-        var found = cell.getAsJsonObject("counterexample");
-        assertEquals("reachable", found.get("reach").getAsString());
-        assertEquals(3, found.getAsJsonObject("execution").getAsJsonArray("states").size());
+        var obligation = failedObligation(run);
+        assertEquals("MajorityRules", obligation.get("invariant").getAsString());
+        assertEquals("Announce", obligation.get("action").getAsString());
+        var counterexample = obligation.getAsJsonObject("counterexample");
+        assertEquals("reachable", counterexample.get("reach").getAsString());
+        assertEquals(
+                3, counterexample.getAsJsonObject("execution").getAsJsonArray("states").size());
     }
 
     @Test
     void omittingTheVoterLemmaGivesADoubleVoteCounterexample() throws IOException {
         var run = ballot("has voted", "has voted", "OneVoteEach");
-        var cell = broken(run);
-        assertEquals("Cast", cell.get("action").getAsString());
-        var found = cell.getAsJsonObject("counterexample");
-        assertEquals("unreachable", found.get("reach").getAsString());
+        var obligation = failedObligation(run);
+        assertEquals("Cast", obligation.get("action").getAsString());
+        var counterexample = obligation.getAsJsonObject("counterexample");
+        assertEquals("unreachable", counterexample.get("reach").getAsString());
     }
 
     @ParameterizedTest
@@ -195,10 +198,10 @@ class InductTest {
                     lock, Nothing, no such claim
                     lock, EpochGrows, only state invariants
                     """)
-    void unsupportedRequestIsRejected(String model, String invariant, String why) {
+    void inductRejectsUnsupportedArguments(String model, String invariant, String expectedMessage) {
         var run = Run.of("induct", model, "--invariant", invariant);
         assertEquals(151, run.exit(), run.out() + run.err());
-        assertTrue(run.err().replaceAll("\\s+", " ").contains(why), run.err());
+        assertTrue(run.err().replaceAll("\\s+", " ").contains(expectedMessage), run.err());
     }
 
     /// A token ring on a non-duplicating network.
@@ -245,7 +248,10 @@ class InductTest {
         var first = Run.of("induct", file.toString(), "--format", "json");
         assertEquals(16, first.exit(), first.out() + first.err());
         var skeleton =
-                broken(first).getAsJsonObject("counterexample").get("skeleton").getAsString();
+                failedObligation(first)
+                        .getAsJsonObject("counterexample")
+                        .get("skeleton")
+                        .getAsString();
         assertTrue(
                 skeleton.contains("record PassImpliesNotHostHas(At<Host> host, Packet<Pass> pass)"),
                 skeleton);

@@ -98,8 +98,12 @@ class InferTest {
                 Files.writeString(
                         folder.resolve("RingElection.java"),
                         withLemmas(source("ring-election", "RingElection.java"), run));
-        var pasted = Run.of("induct", file.toString(), "--set", "ids=30,70,10,50,20,60,40");
-        assertEquals(0, pasted.exit(), pasted.out() + pasted.err());
+        var runWithPastedLemmas =
+                Run.of("induct", file.toString(), "--set", "ids=30,70,10,50,20,60,40");
+        assertEquals(
+                0,
+                runWithPastedLemmas.exit(),
+                runWithPastedLemmas.out() + runWithPastedLemmas.err());
     }
 
     @Test
@@ -111,8 +115,11 @@ class InferTest {
         var run = Run.of("infer", file.toString(), "--set", "clients=2");
         assertTrue(run.verdict().contains("not proved for all sizes"), run::out);
         Files.writeString(file, withLemmas(source, run));
-        var pasted = Run.of("induct", file.toString(), "--set", "clients=4");
-        assertEquals(0, pasted.exit(), pasted.out() + pasted.err());
+        var runWithPastedLemmas = Run.of("induct", file.toString(), "--set", "clients=4");
+        assertEquals(
+                0,
+                runWithPastedLemmas.exit(),
+                runWithPastedLemmas.out() + runWithPastedLemmas.err());
     }
 
     private Path copy(String model, String from, String to) throws IOException {
@@ -134,7 +141,7 @@ class InferTest {
     }
 
     @Test
-    void aViolationAtLargerBoundsIsPartOfTheVerdict() throws IOException {
+    void verdictReportsAViolationAtLargerBounds() throws IOException {
         var file =
                 copy("SharedMessages", "new Receipt(round)", "new Receipt(round == 4 ? 5 : round)");
         var run = Run.of("infer", file.toString());
@@ -145,7 +152,7 @@ class InferTest {
 
     /// No lemma can say that a `Ping` exists, so the lemma against alarms is withdrawn.
     @Test
-    void aFailureIsTracedToTheLemmaThatCouldNotBePreserved() throws IOException {
+    void failedInferenceNamesTheLemmaThatWasNotPreserved() throws IOException {
         var file =
                 Files.writeString(
                         folder.resolve("Counted.java"),
@@ -206,22 +213,22 @@ class InferTest {
     }
 
     @Test
-    void expiredTimeLimitGivesUnknown() {
+    void expiredTimeLimitGivesVerdictUnknown() {
         assertEquals(78, run("infer lock --max-time 1ms").exit());
     }
 
     @ParameterizedTest
     @CsvSource({"Nothing, no such claim", "EpochGrows, only state invariants"})
-    void anUnsuitablePropertyIsRejected(String property, String why) {
+    void inferRejectsAPropertyThatIsNotAStateInvariant(String property, String expectedMessage) {
         var run = run("infer lock --property " + property);
         assertEquals(151, run.exit(), run.out() + run.err());
-        assertTrue(run.err().replaceAll("\\s+", " ").contains(why), run::err);
+        assertTrue(run.err().replaceAll("\\s+", " ").contains(expectedMessage), run::err);
     }
 
     /// Restricted to its reachable values, a single record would make every true invariant inductive.
     @ParameterizedTest
     @ValueSource(strings = {"induct", "infer"})
-    void aStateThatIsTooLargeIsNotReducedToItsReachableValues(String command) throws IOException {
+    void inductAndInferRejectAStateTypeWithTooManyValues(String command) throws IOException {
         var run = Run.of(command, copy("SharedMessages", "", "").toString(), "--set", "rounds=12");
         assertEquals(151, run.exit(), run.out() + run.err());
         assertTrue(run.err().replaceAll("\\s+", " ").contains("lower rounds"), run::err);
@@ -230,7 +237,7 @@ class InferTest {
     /// Returns each seeded bug that violates a state invariant, with the invariant's name.
     static Stream<Arguments> safetyBugs() throws IOException {
         var root = Path.of("../samples/src/main/resources/dev/ironwright/samples");
-        var all = new ArrayList<Arguments>();
+        var testCases = new ArrayList<Arguments>();
         for (var model :
                 List.of(
                         "lock",
@@ -245,28 +252,31 @@ class InferTest {
                         "leader-lease",
                         "lamport-mutex",
                         "log-shipping")) {
-            var own = root.resolve(model.replace("-", ""));
+            var variantFolder = root.resolve(model.replace("-", ""));
             var candidates = InductionCheck.candidates(Loader.load(model).model());
-            try (var files = Files.isDirectory(own) ? Files.list(own) : Stream.<Path>empty()) {
+            try (var files =
+                    Files.isDirectory(variantFolder)
+                            ? Files.list(variantFolder)
+                            : Stream.<Path>empty()) {
                 for (var file : files.sorted().toList()) {
                     var expected =
                             Pattern.compile("(?m)^expect: violated (\\w+)")
                                     .matcher(Files.readString(file));
                     if (expected.find() && candidates.contains(expected.group(1))) {
                         var bug = file.getFileName().toString().replace(".variant", "");
-                        all.add(Arguments.of(model + ":" + bug, expected.group(1)));
+                        testCases.add(Arguments.of(model + ":" + bug, expected.group(1)));
                     }
                 }
             }
         }
-        return all.stream();
+        return testCases.stream();
     }
 
     /// The search for a violation is limited to one state, so that it cannot hide a wrong result.
     @Tag("long")
     @ParameterizedTest
     @MethodSource("safetyBugs")
-    void noSeededSafetyBugGetsAnInvariant(String bug, String property) {
+    void inferFindsNoInductiveInvariantForSeededSafetyBugs(String bug, String property) {
         var run =
                 run(
                         "infer %s --property %s --max-states 1 --max-time 20s --format json"
@@ -303,7 +313,7 @@ class InferTest {
                 "transaction-commit",
                 "two-phase-commit"
             })
-    void inductGivesAVerdict(String arguments) {
+    void inductReachesAVerdictOnSampleModels(String arguments) {
         var run = run("induct " + arguments);
         assertTrue(Set.of(0, 16).contains(run.exit()), run.out() + run.err());
     }

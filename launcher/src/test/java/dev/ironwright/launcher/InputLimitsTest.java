@@ -22,15 +22,15 @@ class InputLimitsTest {
 
     @TempDir Path folder;
 
-    private static void assertRejected(String expected, String... words) {
-        var run = Run.of(words);
+    private static void assertRejected(String expected, String... arguments) {
+        var run = Run.of(arguments);
         var error = run.err().replaceAll("\\s+", " ");
         assertEquals(151, run.exit(), error);
         assertTrue(error.contains(expected), error);
         assertTrue(error.length() < 1_000, "the error has " + error.length() + " characters");
     }
 
-    private String sparse(String name, int mebibytes) throws IOException {
+    private String sparseFile(String name, int mebibytes) throws IOException {
         var path = folder.resolve(name).toString();
         try (var file = new RandomAccessFile(path, "rw")) {
             file.setLength(((long) mebibytes << 20) + 1);
@@ -53,16 +53,16 @@ class InputLimitsTest {
 
     @Test
     void oversizedFileIsRejected() throws IOException {
-        var trace = sparse("huge.itf.json", 128);
+        var trace = sparseFile("huge.itf.json", 128);
         assertRejected("limit of 128 MiB", "trace", trace);
         assertRejected("limit of 128 MiB", "reduce", trace);
         assertRejected("limit of 128 MiB", "check", "lock", "--from", trace);
-        assertRejected("limit of 16 MiB", "scenario", sparse("huge.scenario", 16));
+        assertRejected("limit of 16 MiB", "scenario", sparseFile("huge.scenario", 16));
     }
 
     @Test
     void overlongStepLogLineIsRejected() throws IOException {
-        var _ = sparse("host0.steps.jsonl", 128);
+        var _ = sparseFile("host0.steps.jsonl", 128);
         assertRejected(
                 ":1: the line exceeds the limit of 128 MiB", "conform", folder.toString(), "lock");
     }
@@ -70,17 +70,19 @@ class InputLimitsTest {
     @Test
     void tooDeeplyNestedInputIsRejected() throws IOException {
         var expected = "nested deeper than the limit of 255";
-        var deep = nested(20_000);
-        assertRejected(expected, "trace", file("deep.itf.json", trace(deep)));
+        var deeplyNested = nested(20_000);
+        assertRejected(expected, "trace", file("deep.itf.json", trace(deeplyNested)));
         assertRejected(
                 expected,
                 "reduce",
-                file("deep.jsonl", "{\"kind\":\"clock\",\"host\":\"a\",\"step\":1}\n" + deep));
+                file(
+                        "deep.jsonl",
+                        "{\"kind\":\"clock\",\"host\":\"a\",\"step\":1}\n" + deeplyNested));
         assertRejected(
                 expected,
                 "scenario",
-                file("deep.scenario", "Deep\nmodel: lock\ncheck: host0.epoch == " + deep));
-        var _ = file("host0.steps.jsonl", "{\"state\":" + deep + "}\n");
+                file("deep.scenario", "Deep\nmodel: lock\ncheck: host0.epoch == " + deeplyNested));
+        var _ = file("host0.steps.jsonl", "{\"state\":" + deeplyNested + "}\n");
         assertRejected(expected, "conform", folder.toString(), "lock");
     }
 
@@ -116,7 +118,7 @@ class InputLimitsTest {
                 List.of(
                         "", "null", "true", "[]", "{}", "\"a\"", "1", "-1", "1e99999", ",",
                         "\\u0000");
-        int rejected = 0;
+        int rejectedCount = 0;
         for (int seed = 0; seed < 5_000; seed++) {
             var random = Seeds.random(seed);
             int at = random.nextInt(intact.length());
@@ -129,14 +131,14 @@ class InputLimitsTest {
             try {
                 assertTrue(ItfFile.read(text.toString()).story().length() > 0);
             } catch (ItfException _) {
-                rejected++;
+                rejectedCount++;
             }
         }
-        assertTrue(rejected > 0 && rejected < 5_000, "rejected " + rejected);
+        assertTrue(rejectedCount > 0 && rejectedCount < 5_000, "rejected " + rejectedCount);
     }
 
     @Test
-    void runningOutOfMemoryRecommendsOnlyWhatTheCommandAccepts() throws Exception {
+    void outOfMemoryErrorRecommendsOnlyOptionsThatTheCommandAccepts() throws Exception {
         var trace = file("large.itf.json", trace("[" + "{},".repeat(2_000_000) + "{}]"));
         var run =
                 CommandProcess.of(

@@ -66,20 +66,20 @@ class LessonsTest {
     @ParameterizedTest
     @MethodSource("pages")
     void quickLessonCommandsGiveTheDocumentedResults(Path page) throws IOException {
-        follow(page, command -> !SLOW.contains(command));
+        runLessonCommands(page, command -> !SLOW.contains(command));
     }
 
     @Tag("long")
     @ParameterizedTest
     @MethodSource("pages")
     void allLessonCommandsGiveTheDocumentedResults(Path page) throws IOException {
-        follow(page, _ -> true);
+        runLessonCommands(page, _ -> true);
     }
 
-    private void follow(Path page, Predicate<String> wanted) throws IOException {
+    private void runLessonCommands(Path page, Predicate<String> wanted) throws IOException {
         var text = Files.readString(ROOT.resolve(page));
         for (var line : COMMAND.matcher(text).results().toList()) {
-            var words = words(line.group(1), page);
+            var words = parseArguments(line.group(1), page);
             if (!wanted.test(words.getFirst()) || CLASS.matcher(line.group()).find()) {
                 continue;
             }
@@ -89,9 +89,9 @@ class LessonsTest {
             }
             var run = Run.of(words.toArray(String[]::new));
             assertTrue(run.exit() < REFUSED, () -> line.group() + "\n" + run.err());
-            var printed = (run.out() + run.err()).replaceAll("\\s+", " ");
-            var said = line.group(2) == null ? "" : line.group(2).strip();
-            assertTrue(printed.contains(said), () -> line.group() + "\n" + run.out());
+            var output = (run.out() + run.err()).replaceAll("\\s+", " ");
+            var expectedText = line.group(2) == null ? "" : line.group(2).strip();
+            assertTrue(output.contains(expectedText), () -> line.group() + "\n" + run.out());
         }
     }
 
@@ -118,37 +118,43 @@ class LessonsTest {
             }
         }
         text = text.replace("model: ../handout", "model: " + lesson.resolve("handout"));
-        var answered = Files.writeString(folder.resolve("answered.scenario"), text);
-        var run = Run.of("scenario", answered.toString());
+        var answeredScenario = Files.writeString(folder.resolve("answered.scenario"), text);
+        var run = Run.of("scenario", answeredScenario.toString());
         assertEquals(0, run.exit(), run.out());
     }
 
-    /// Returns the code block that starts with `# NAME.scenario`, or else the entire page.
+    /// Returns the code block of the lesson page that starts with the scenario's file name as
+    /// a comment. Returns the entire page if there is no such block.
     private static String answers(String page, Path scenario) {
         int start = page.indexOf("```\n# " + scenario.getFileName() + "\n");
         return start < 0 ? page : page.substring(start, page.indexOf("```", start + 3));
     }
 
-    private List<String> words(String command, Path page) {
+    private List<String> parseArguments(String command, Path page) {
         var words = new ArrayList<String>();
         for (var match : WORD.matcher(command).results().toList()) {
-            var word = match.group(1) == null ? match.group() : match.group(1);
+            var argument = match.group(1) == null ? match.group() : match.group(1);
             var writes = !words.isEmpty() && WRITES.contains(words.getLast());
-            words.add(writes ? folder.resolve(word).toString() : place(word, page));
+            words.add(
+                    writes
+                            ? folder.resolve(argument).toString()
+                            : resolveFileArgument(argument, page));
         }
         return words;
     }
 
-    /// Resolves a command argument that names a file: next to the lesson page, in the
-    /// repository, written by an earlier command, or the reference solution.
-    private String place(String word, Path page) {
-        var beside = ROOT.resolve(page).resolveSibling(word);
-        var solved = SOLUTIONS.resolve(page.getName(1));
-        var solution = word.equals("submission") ? solved : solved.resolve(word);
-        return Stream.of(beside, ROOT.resolve(word), folder.resolve(word), solution)
+    /// Returns the path of the file that a lesson's command argument names, or the argument
+    /// itself if there is no such file. Looks next to the lesson page, in the repository, in
+    /// the temporary folder and among the reference solutions, in that order.
+    private String resolveFileArgument(String argument, Path page) {
+        var nextToPage = ROOT.resolve(page).resolveSibling(argument);
+        var solutionFolder = SOLUTIONS.resolve(page.getName(1));
+        var solution =
+                argument.equals("submission") ? solutionFolder : solutionFolder.resolve(argument);
+        return Stream.of(nextToPage, ROOT.resolve(argument), folder.resolve(argument), solution)
                 .filter(Files::exists)
                 .findFirst()
                 .map(Path::toString)
-                .orElse(word);
+                .orElse(argument);
     }
 }

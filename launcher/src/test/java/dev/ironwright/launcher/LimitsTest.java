@@ -25,12 +25,12 @@ class LimitsTest {
                     --memory     | 999999999g           | 65536g
                     --memory     | 1m                   | 256m
                     """)
-    void optionBeyondItsLimitIsRejected(String option, String value, String limit) {
+    void optionValueOutsideItsRangeIsRejected(String option, String value, String limit) {
         var err = new ByteArrayOutputStream();
         var stream = new PrintStream(err, true, StandardCharsets.UTF_8);
         int exit = Main.run(new String[] {"check", "lock", option, value}, stream, stream);
         assertEquals(151, exit);
-        var said = err.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ");
-        assertTrue(said.contains(limit), said);
+        var errorOutput = err.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ");
+        assertTrue(errorOutput.contains(limit), errorOutput);
     }
 }

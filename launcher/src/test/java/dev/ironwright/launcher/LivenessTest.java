@@ -55,7 +55,7 @@ class LivenessTest {
     }
 
     @Test
-    void jsonListsTheLinksOfALivenessChain() {
+    void jsonListsTheStagesOfALivenessProofChain() {
         var json = liveness("lock", "--set", "fair=true", "--format", "json").json();
         assertEquals("holds", json.get("verdict").getAsString());
         assertTrue(json.get("lasso").isJsonNull());
@@ -91,22 +91,22 @@ class LivenessTest {
     }
 
     @Test
-    void reportsTheActiveChainLinkInEachTraceState() {
-        var run = liveness("lock:goes-nowhere", "--at", goingNowhere());
+    void reportShowsTheCurrentProofStageInEachTraceState() {
+        var run = liveness("lock:goes-nowhere", "--at", writeLassoTrace());
         assertEquals(0, run.exit(), run.out() + run.err());
-        var said = run.out().replaceAll("\\s+", " ");
+        var output = run.out().replaceAll("\\s+", " ");
         assertTrue(
-                said.contains(
+                output.contains(
                         "EveryHostGetsTheLock[host=host1] 1 link 1 of 2: host 0 holds it; waits"
                                 + " for Grant of host0, by weak fairness of Grant 2 link 2 of 2:"),
-                said);
-        assertTrue(said.contains("by fair delivery; cannot be taken:"), said);
-        assertTrue(said.contains("3 in no link"), said);
+                output);
+        assertTrue(output.contains("by fair delivery; cannot be taken:"), output);
+        assertTrue(output.contains("3 in no link"), output);
     }
 
     @Test
-    void jsonReportsTheActiveChainLinkOfOneState() {
-        var at = goingNowhere() + ":1";
+    void jsonReportsTheCurrentProofStageOfOneState() {
+        var at = writeLassoTrace() + ":1";
         var json = liveness("lock:goes-nowhere", "--at", at, "--format", "json").json();
         var chain = json.getAsJsonArray("chains").get(1).getAsJsonObject();
         assertEquals("host1", chain.getAsJsonObject("tuple").get("host").getAsString());
@@ -129,13 +129,14 @@ class LivenessTest {
                     lock,              :2, cannot take step 2
                     peterson,          '', no liveness proof chain
                     """)
-    void unsupportedLivenessQueryIsRejected(String model, String place, String why) {
-        var run = liveness(model, "--at", goingNowhere() + place);
+    void unsupportedLivenessQueryIsRejected(
+            String model, String stateSuffix, String expectedMessage) {
+        var run = liveness(model, "--at", writeLassoTrace() + stateSuffix);
         assertEquals(151, run.exit(), run.out());
-        assertTrue(run.err().replaceAll("\\s+", " ").contains(why), run.err());
+        assertTrue(run.err().replaceAll("\\s+", " ").contains(expectedMessage), run.err());
     }
 
-    private String goingNowhere() {
+    private String writeLassoTrace() {
         var file = folder.resolve("nowhere.itf.json").toString();
         var run = liveness("lock:goes-nowhere", "--trace", file);
         assertEquals(13, run.exit(), run.err());

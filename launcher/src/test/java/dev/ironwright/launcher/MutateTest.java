@@ -54,14 +54,14 @@ class MutateTest {
     @Test
     void savedMutantsCanBeGradedAsPerStudentExercises() throws IOException {
         var names = Files.writeString(folder.resolve("students.txt"), "anna\nben\n\ncarol\n");
-        var broken = folder.resolve("broken");
+        var mutantsFolder = folder.resolve("broken");
         var run =
                 mutate(
                         "lock",
                         "--kind",
                         "update",
                         "--save",
-                        broken.toString(),
+                        mutantsFolder.toString(),
                         "--for",
                         names.toString(),
                         "--format",
@@ -69,29 +69,30 @@ class MutateTest {
         assertEquals(0, run.exit(), run.err());
         var students = run.json().getAsJsonObject("saved").getAsJsonObject("students");
         assertEquals(List.of("anna", "ben", "carol"), List.copyOf(students.keySet()));
-        var own = broken + ":m" + students.get("anna").getAsInt();
-        assertEquals(0, Run.of("check", own, "--expect", "violated").exit());
+        var studentModel = mutantsFolder + ":m" + students.get("anna").getAsInt();
+        assertEquals(0, Run.of("check", studentModel, "--expect", "violated").exit());
 
         // A student keeps the same mutant when other students are added or removed.
         Files.writeString(names, "zoe\ncarol");
-        var later = folder.resolve("later");
-        var again =
+        var secondFolder = folder.resolve("later");
+        var secondRun =
                 mutate(
                         "lock",
                         "--kind",
                         "update",
                         "--save",
-                        later.toString(),
+                        secondFolder.toString(),
                         "--for",
                         names.toString());
-        assertEquals(0, again.exit(), again.err());
+        assertEquals(0, secondRun.exit(), secondRun.err());
         assertArrayEquals(
-                Files.readAllBytes(broken.resolve("carol.jar")),
-                Files.readAllBytes(later.resolve("carol.jar")));
+                Files.readAllBytes(mutantsFolder.resolve("carol.jar")),
+                Files.readAllBytes(secondFolder.resolve("carol.jar")));
 
-        var found = Files.createDirectories(folder.resolve("all/anna")).resolve("found.scenario");
-        var jar = broken.resolve("anna.jar").toString();
-        assertEquals(12, Run.of("check", jar, "--scenario", found.toString()).exit());
+        var studentScenario =
+                Files.createDirectories(folder.resolve("all/anna")).resolve("found.scenario");
+        var jar = mutantsFolder.resolve("anna.jar").toString();
+        assertEquals(12, Run.of("check", jar, "--scenario", studentScenario.toString()).exit());
         Files.writeString(
                 folder.resolve("lab.json"),
                 """
@@ -99,7 +100,7 @@ class MutateTest {
                   {"name": "Break it", "points": 10, "execution": "found.scenario",
                    "model": "broken/*.jar"}]}
                 """);
-        var grade = Run.of("grade", folder.toString(), found.getParent().toString());
+        var grade = Run.of("grade", folder.toString(), studentScenario.getParent().toString());
         assertEquals("10 of 10 points.", grade.verdict(), grade.out() + grade.err());
     }
 
@@ -114,17 +115,18 @@ class MutateTest {
                     --save {}/new --for {}/none    | a file with a name on each line
                     --save {}/new --network lossy  | --network
                     """)
-    void invalidSaveRequestIsRejectedBeforeMutating(String options, String why) throws IOException {
+    void invalidSaveRequestIsRejectedBeforeMutating(String options, String expectedMessage)
+            throws IOException {
         Files.writeString(folder.resolve("mine.txt"), "mine");
         var words = new ArrayList<>(List.of("lock"));
         words.addAll(List.of(options.replace("{}", folder.toString()).split(" ")));
         var run = mutate(words.toArray(String[]::new));
         assertEquals(151, run.exit(), run.out());
-        assertTrue(run.err().replaceAll("\\s+", " ").contains(why), run.err());
+        assertTrue(run.err().replaceAll("\\s+", " ").contains(expectedMessage), run.err());
     }
 
     @Test
-    void duplicateSendIsEquivalentOnADuplicatingNetwork() {
+    void mutantThatSendsTwiceIsEquivalentOnADuplicatingNetwork() {
         var mutants = mutants(mutate("lock", "--kind", "send", "--format", "json"));
         assertEquals(
                 List.of("same-behaviour", "same-behaviour"),
@@ -166,7 +168,7 @@ class MutateTest {
     }
 
     @Test
-    void violatedModelIsReportedLikeACheck() {
+    void mutateReportsTheViolationIfTheOriginalModelFails() {
         var run = mutate("lock:keeps-the-lock", "--format", "json");
         assertEquals(12, run.exit(), run.out());
         assertEquals("violated", run.json().get("verdict").getAsString());
@@ -175,9 +177,11 @@ class MutateTest {
     }
 
     @Test
-    void limitedRunTestsAPrefixOfTheMutants() {
-        var few = mutants(mutate("lock", "--limit", "3", "--format", "json"));
-        assertEquals(List.of(1, 2, 3), few.stream().map(m -> m.get("id").getAsInt()).toList());
+    void limitOptionTestsOnlyTheFirstMutants() {
+        var limitedMutants = mutants(mutate("lock", "--limit", "3", "--format", "json"));
+        assertEquals(
+                List.of(1, 2, 3),
+                limitedMutants.stream().map(m -> m.get("id").getAsInt()).toList());
     }
 
     @Test
@@ -236,7 +240,7 @@ class MutateTest {
                         .formatted(guard));
     }
 
-    /// Writes a model that counts to three, and is unbounded without its guard.
+    /// Writes a model that counts to three. If a mutant removes the guard, it counts forever.
     private Path counter() throws IOException {
         return Files.writeString(
                 folder.resolve("Counter.java"),

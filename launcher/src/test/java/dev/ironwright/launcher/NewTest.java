@@ -46,8 +46,8 @@ class NewTest {
                 project.resolve("src/test/java/protocol/" + type + "Test.java"));
         var summary = new SummaryGeneratingListener();
         var thread = Thread.currentThread();
-        var before = thread.getContextClassLoader();
-        try (var loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, before)) {
+        var originalLoader = thread.getContextClassLoader();
+        try (var loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, originalLoader)) {
             var tests = loader.loadClass("protocol." + type + "Test");
             LauncherFactory.create()
                     .execute(
@@ -90,8 +90,8 @@ class NewTest {
     @Test
     void existingFolderIsNotOverwritten() throws IOException {
         Files.writeString(folder.resolve("precious.txt"), "mine");
-        for (var taken : List.of(folder, folder.resolve("precious.txt"))) {
-            var run = Run.of("new", taken.toString());
+        for (var existingPath : List.of(folder, folder.resolve("precious.txt"))) {
+            var run = Run.of("new", existingPath.toString());
             assertEquals(151, run.exit());
             assertTrue(run.err().contains("Nothing was written"), run.err());
         }
@@ -102,9 +102,10 @@ class NewTest {
     void newPomUsesTheSameVersionsAsTheRootPom() throws IOException {
         assertEquals(0, Run.of("new", folder.resolve("lock").toString()).exit());
         var pom = Files.readString(folder.resolve("lock/pom.xml"));
-        var ours = Files.readString(Path.of("..", "pom.xml"));
+        var rootPom = Files.readString(Path.of("..", "pom.xml"));
         for (var version : List.of("6.1.3", "3.16.0", "3.5.4")) {
-            assertTrue(pom.contains("<version>" + version) && ours.contains(">" + version + "<"));
+            assertTrue(
+                    pom.contains("<version>" + version) && rootPom.contains(">" + version + "<"));
         }
     }
 }

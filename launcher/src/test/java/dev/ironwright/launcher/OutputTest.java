@@ -22,14 +22,14 @@ class OutputTest {
 
     @TempDir private Path folder;
 
-    private Run check(String option, Path file, String... more) {
-        var words = new String[4 + more.length];
-        words[0] = "check";
-        words[1] = "die-hard";
-        words[2] = option;
-        words[3] = file.toString();
-        System.arraycopy(more, 0, words, 4, more.length);
-        return Run.of(words);
+    private Run check(String option, Path file, String... extraArguments) {
+        var arguments = new String[4 + extraArguments.length];
+        arguments[0] = "check";
+        arguments[1] = "die-hard";
+        arguments[2] = option;
+        arguments[3] = file.toString();
+        System.arraycopy(extraArguments, 0, arguments, 4, extraArguments.length);
+        return Run.of(arguments);
     }
 
     @ParameterizedTest
@@ -39,42 +39,44 @@ class OutputTest {
         var file = folder.resolve(name);
         Files.createFile(file);
         assertEquals(FOUND, check(option, file).exit(), "an empty file");
-        var written = Files.readString(file);
+        var originalOutput = Files.readString(file);
         assertEquals(FOUND, check(option, file).exit(), "its own file");
-        assertEquals(written, Files.readString(file));
-        Files.writeString(file, written.replace("\n", "\r\n"));
+        assertEquals(originalOutput, Files.readString(file));
+        Files.writeString(file, originalOutput.replace("\n", "\r\n"));
         assertEquals(FOUND, check(option, file).exit(), "with other line ends");
 
-        for (var foreign : new String[] {written.replace("die", "dye"), "notes\n", "{}", "\0"}) {
-            Files.writeString(file, foreign);
-            var refused = check(option, file);
-            assertEquals(REFUSED, refused.exit(), refused::err);
-            assertTrue(refused.err().contains("--force"), refused.err());
-            assertEquals(foreign, Files.readString(file));
+        for (var foreignContent :
+                new String[] {originalOutput.replace("die", "dye"), "notes\n", "{}", "\0"}) {
+            Files.writeString(file, foreignContent);
+            var rejectedRun = check(option, file);
+            assertEquals(REFUSED, rejectedRun.exit(), rejectedRun::err);
+            assertTrue(rejectedRun.err().contains("--force"), rejectedRun.err());
+            assertEquals(foreignContent, Files.readString(file));
         }
         assertEquals(FOUND, check(option, file, "--force").exit());
-        assertEquals(written, Files.readString(file));
+        assertEquals(originalOutput, Files.readString(file));
     }
 
     /// Earlier releases wrote these files without a checksum.
     @ParameterizedTest
     @CsvSource({"--trace, bug.itf.json", "--scenario, bug.scenario"})
-    void ownFileWithoutChecksumIsRecognizedByItsFormat(String option, String name)
+    void earlierOutputWithoutChecksumIsRecognizedByItsFormat(String option, String name)
             throws IOException {
         var file = folder.resolve(name);
         assertEquals(FOUND, check(option, file).exit());
-        var written = Files.readString(file);
-        var old =
-                written.replaceFirst("\"ironwright-checksum\":\"\\w+\",", "")
+        var originalOutput = Files.readString(file);
+        var withoutChecksum =
+                originalOutput
+                        .replaceFirst("\"ironwright-checksum\":\"\\w+\",", "")
                         .replaceFirst("# ironwright-checksum: .*\\R", "");
-        assertNotEquals(written, old);
-        Files.writeString(file, old);
+        assertNotEquals(originalOutput, withoutChecksum);
+        Files.writeString(file, withoutChecksum);
         assertEquals(FOUND, check(option, file).exit());
-        assertEquals(written, Files.readString(file));
+        assertEquals(originalOutput, Files.readString(file));
     }
 
     @Test
-    void foreignLogFileIsNotOverwritten() throws IOException {
+    void logFileFromAnotherProgramIsNotOverwritten() throws IOException {
         var trace = folder.resolve("bug.itf.json");
         assertEquals(
                 FOUND, Run.of("check", "lock:keeps-the-lock", "--trace", trace.toString()).exit());
@@ -91,11 +93,11 @@ class OutputTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"journal", "states", "lock"})
-    void foreignFilesWithCheckpointNamesAreNotOverwritten(String name) throws IOException {
+    void checkpointDoesNotOverwriteUserFilesWithTheSameNames(String name) throws IOException {
         var file = Files.writeString(folder.resolve(name), "dear diary");
-        var refused = check("--checkpoint", folder);
-        assertEquals(REFUSED, refused.exit(), refused::err);
-        assertTrue(refused.err().contains("--force"), refused.err());
+        var rejectedRun = check("--checkpoint", folder);
+        assertEquals(REFUSED, rejectedRun.exit(), rejectedRun::err);
+        assertTrue(rejectedRun.err().contains("--force"), rejectedRun.err());
         assertEquals("dear diary", Files.readString(file));
         assertEquals(FOUND, check("--checkpoint", folder, "--force").exit());
         assertEquals(REFUSED, check("--checkpoint", folder).exit(), "a checkpoint");

@@ -36,7 +36,9 @@ class PitfallsTest {
 
     @TempDir Path folder;
 
-    /// Writes an example model after replacing pairs of strings in it.
+    /// Copies an example model to the temporary folder with edits, and returns its path.
+    ///
+    /// @param edits pairs of a text to find and its replacement
     private String model(String name, String... edits) throws IOException {
         var resource = Resources.getResource(getClass(), "pitfalls/" + name + ".java.txt");
         var text = Resources.toString(resource, StandardCharsets.UTF_8);
@@ -64,13 +66,14 @@ class PitfallsTest {
         return text;
     }
 
-    /// Returns the window's banner for a model that was reloaded as on a Spark executor.
+    /// Checks a model after reloading it the way a Spark executor does, and returns the result
+    /// banner that the GUI would show.
     private static Banner summary(String model) {
         var loaded = Loader.load(model);
         var local = loaded.model().within(Map.of(), Optional.empty());
         var remote = PortableInstance.of(local).instance();
-        var found = Liveness.check(remote, Plan.DEFAULT, new Control(), Progress.Listener.SILENT);
-        return Banner.of("model", new CheckDocument(found, loaded.sources(), false).summary());
+        var report = Liveness.check(remote, Plan.DEFAULT, new Control(), Progress.Listener.SILENT);
+        return Banner.of("model", new CheckDocument(report, loaded.sources(), false).summary());
     }
 
     @Test
@@ -94,7 +97,7 @@ class PitfallsTest {
                     Node(0))) | Node(0))).faults(new Faults().crashes(Node.class, 1, n -> { assert false : "boom"; return n; }))
                     Node(0))) | Node(0))).shared(b).where(Node.class, Bounds.class, (n, m) -> { assert false : "boom"; return true; })
                     """)
-    void runsAssertionsOutsideSteps(String before, String after) throws IOException {
+    void assertionsInSetupCallbacksAreChecked(String before, String after) throws IOException {
         check(model("Asserts", ASSERT, "", before, after), "error", "boom");
     }
 
@@ -106,7 +109,7 @@ class PitfallsTest {
     }
 
     @Test
-    void rejectsADiscardedSetup() throws IOException {
+    void checkRejectsAModelThatIgnoresTheResultOfASetupMethod() throws IOException {
         check(model("Builder"), "error", "Builder.java:15", "faults(…) is discarded");
         check(model("Builder", "setup.faults", "setup = setup.faults"), "violated");
     }
@@ -122,12 +125,12 @@ class PitfallsTest {
                 "new Faults().drops(1);",
                 "dev.ironwright.protocols.history.History.of(1).invoked(0, 1);"
             })
-    void rejectsOtherDiscardedResults(String statement) throws IOException {
+    void checkRejectsAModelThatIgnoresAnImportantReturnValue(String statement) throws IOException {
         check(withStatement(statement), "error", "Asserts.java:11", "is discarded");
     }
 
     @Test
-    void acceptsHarmlessDiscardedResults() throws IOException {
+    void checkAcceptsAModelThatIgnoresAHarmlessReturnValue() throws IOException {
         var validated = "Objects.requireNonNull(move); valid(move); at.next();";
         assertFalse(check(withStatement(validated), "holds").contains("discarded"));
         check(withStatement("new Setup().symmetric(Node.class);"), "holds", "is discarded");
@@ -157,7 +160,8 @@ class PitfallsTest {
                         + " false; } } }",
                 "HostAction<Node> jump = (self, at) -> Outcome.to(new Node(9));"
             })
-    void rejectsLocalClaimsAndActions(String member) throws IOException {
+    void checkRejectsClaimsAndActionsDeclaredAsLambdasOrLocalClasses(String member)
+            throws IOException {
         check(
                 model("Asserts", ASSERT, "", LAST, member + LAST),
                 "error",
@@ -175,7 +179,7 @@ class PitfallsTest {
     }
 
     @Test
-    void combinesRepeatedFaults() throws IOException {
+    void repeatedFaultDeclarationsAreCombinedWithAWarning() throws IOException {
         check(model("Twice"), "violated", "Twice.java:16: a second .faults");
         assertTrue(summary(model("Twice")).warnings().contains("a second .faults"));
         var second = ".faults(new Faults().drops";
@@ -193,12 +197,12 @@ class PitfallsTest {
                     ).over(Network.ORDERED) | a second .over
                     ).clocks(2).clocks(1) | a second .clocks
                     """)
-    void warnsOfRepeatedSettings(String calls, String warning) throws IOException {
+    void repeatedSetupSettingCausesAWarning(String calls, String warning) throws IOException {
         check(model("Twice", ".drops(1))", calls), "violated", warning);
     }
 
     @Test
-    void warnsOnlyWhenADuplicatePacketWasHiddenFromAClaim() throws IOException {
+    void checkWarnsOnlyIfAClaimCouldNotSeeADuplicatePacket() throws IOException {
         check(model("Window"), "holds", "OneUnderWay saw equal packets");
         assertTrue(summary(model("Window")).warnings().contains("equal packets"));
         assertFalse(check(model("Window", "== 3", "== 1"), "holds").contains("saw equal"));
@@ -227,8 +231,8 @@ class PitfallsTest {
 
     @ParameterizedTest
     @CsvSource({"on, off", "off, on"})
-    void reductionsPreserveViolationsThatCountPacketCopies(String symmetry, String por)
-            throws IOException {
+    void reductionsPreserveViolationsThatCountPacketCopies(
+            String symmetry, String partialOrderOption) throws IOException {
         for (int limit = 5; limit <= 6; limit++) {
             var model =
                     model(
@@ -241,7 +245,7 @@ class PitfallsTest {
                             "Sender.class, 2",
                             ".over(",
                             ".symmetric(Sender.class).over(");
-            var run = Run.of("check", model, "--symmetry", symmetry, "--por", por);
+            var run = Run.of("check", model, "--symmetry", symmetry, "--por", partialOrderOption);
             assertEquals(limit == 6 ? 0 : 12, run.exit(), run::toString);
         }
     }

@@ -74,14 +74,14 @@ class ProjectTest {
         return "--class-path=" + folder + "/*";
     }
 
-    private static void expect(int exit, String text, String... words) {
-        var run = Run.of(words);
+    private static void expect(int exit, String text, String... arguments) {
+        var run = Run.of(arguments);
         assertEquals(exit, run.exit(), run::toString);
         assertTrue((run.out() + run.err()).contains(text), run::toString);
     }
 
     @Test
-    void otherPackagesAreCheckedAndGenerated() throws IOException {
+    void modelThatUsesOtherPackagesIsCheckedAndGenerated() throws IOException {
         write("core/Rules.java", RULES);
         expect(0, "6 states", "check", model);
         expect(0, "", "generate", model, "--out", folder + "/generated");
@@ -90,7 +90,7 @@ class ProjectTest {
     }
 
     @Test
-    void aTraceCarriesTheClassPath() throws IOException {
+    void traceFileRecordsTheClassPath() throws IOException {
         write("checks/Low.java", CLAIM);
         var trace = folder + "/low.itf.json";
         expect(12, "Violated: Low", "check", model, library(RULES), "--trace", trace);
@@ -98,10 +98,19 @@ class ProjectTest {
     }
 
     @Test
-    void aCheckpointCarriesTheClassPath() throws IOException {
-        var saved = folder + "/saved";
-        expect(78, "", "check", model, library(RULES), "--checkpoint", saved, "--max-depth", "2");
-        expect(0, "6 states", "resume", saved, "--max-depth", "99");
+    void checkpointRecordsTheClassPath() throws IOException {
+        var checkpointFolder = folder + "/saved";
+        expect(
+                78,
+                "",
+                "check",
+                model,
+                library(RULES),
+                "--checkpoint",
+                checkpointFolder,
+                "--max-depth",
+                "2");
+        expect(0, "6 states", "resume", checkpointFolder, "--max-depth", "99");
     }
 
     @Test
@@ -112,7 +121,7 @@ class ProjectTest {
     }
 
     @Test
-    void aMissingEntryIsRejected() {
+    void missingClassPathEntryIsRejected() {
         expect(151, "jar or folder: gone.jar", "check", model, "--class-path", "gone.jar");
     }
 
@@ -123,7 +132,7 @@ class ProjectTest {
         "static acme.core.Rules.next, next",
         "static acme.core.Rules.*, next"
     })
-    void generatedCodeCallsOtherPackagesHoweverTheyAreImported(String imported, String call)
+    void generatedCodeCallsOtherPackagesWithEveryKindOfImport(String imported, String call)
             throws IOException {
         write("core/Rules.java", RULES);
         write(

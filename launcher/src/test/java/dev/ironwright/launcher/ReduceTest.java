@@ -40,14 +40,14 @@ class ReduceTest {
                         file("bug.jsonl"));
         assertEquals(0, run.exit(), run.err());
         assertTrue(run.verdict().contains("19 events") && run.verdict().contains("9 atomic steps"));
-        var again = Run.of("reduce", file("bug.jsonl"), "--format", "json").json();
-        assertEquals("reduced", again.get("verdict").getAsString());
-        assertEquals(9, again.getAsJsonArray("steps").size());
-        assertEquals(19, again.getAsJsonArray("events").size());
+        var resultFromLog = Run.of("reduce", file("bug.jsonl"), "--format", "json").json();
+        assertEquals("reduced", resultFromLog.get("verdict").getAsString());
+        assertEquals(9, resultFromLog.getAsJsonArray("steps").size());
+        assertEquals(19, resultFromLog.getAsJsonArray("events").size());
     }
 
     @Test
-    void irreducibleLogIsRejectedNamingBothEvents() throws IOException {
+    void irreducibleLogIsRejectedAndTheConflictingEventsAreNamed() throws IOException {
         Files.writeString(
                 folder.resolve("wrong.jsonl"),
                 """
@@ -146,12 +146,12 @@ class ReduceTest {
                     }
                 }
                 """);
-        var words = new String[] {"check", file("Gappy.java"), "--coverage"};
-        var run = Run.of(words);
+        var arguments = new String[] {"check", file("Gappy.java"), "--coverage"};
+        var run = Run.of(arguments);
         assertEquals(75, run.exit(), run.err());
         assertTrue(run.out().contains("Up not total: "), run.out());
         assertTrue(run.out().contains("Down total: "), run.out());
-        var json = Run.of(words[0], words[1], words[2], "--format", "json").json();
+        var json = Run.of(arguments[0], arguments[1], arguments[2], "--format", "json").json();
         var totality = json.getAsJsonObject("coverage").getAsJsonArray("totality");
         assertEquals(
                 "[false, true]",
@@ -164,7 +164,7 @@ class ReduceTest {
     }
 
     @Test
-    void coverageReportsTotalActions() {
+    void coverageReportsWhichActionsAreTotal() {
         var json = Run.of("check", "lock", "--coverage", "--format", "json").json();
         for (var action : json.getAsJsonObject("coverage").getAsJsonArray("totality")) {
             assertTrue(action.getAsJsonObject().get("total").getAsBoolean());

@@ -61,7 +61,7 @@ class ResumeTest {
     @TempDir Path folder;
 
     @BeforeEach
-    void stopInTheMiddle() throws IOException {
+    void saveCheckpointOfIncompleteSearch() throws IOException {
         Files.writeString(model(), MODEL);
         var run =
                 Run.of(
@@ -100,16 +100,17 @@ class ResumeTest {
                     Near          | Nearby        | claims was Anywhere, Near, is now Anywhere, Nearby
                     Walk(         | Stroll(       | actions was Walk
                     """)
-    void whatHasChangedIsNamed(String before, String after, String named) throws IOException {
+    void resumeRejectsAnIncompatibleModelAndNamesTheChange(
+            String before, String after, String expectedMessage) throws IOException {
         assertTrue(MODEL.contains(before), before);
         Files.writeString(model(), MODEL.replace(before, after));
         var run = Run.of("resume", saved().toString(), "--max-states", "100000");
-        if (named == null) {
+        if (expectedMessage == null) {
             assertEquals(0, run.exit(), run::err);
         } else {
             assertEquals(151, run.exit(), run::out);
-            var said = run.err().replaceAll("\\s+", " ");
-            assertTrue(said.contains(named), said);
+            var errorOutput = run.err().replaceAll("\\s+", " ");
+            assertTrue(errorOutput.contains(expectedMessage), errorOutput);
         }
     }
 
@@ -124,7 +125,7 @@ class ResumeTest {
     }
 
     @Test
-    void aCheckpointWithoutADigestIsRecheckedOnce() throws IOException {
+    void checkpointWithoutACodeDigestIsRecheckedOnlyOnFirstResume() throws IOException {
         var copy = copyOf("saved-leader-vote").toString();
         for (boolean first : List.of(true, false)) {
             var run =
@@ -150,21 +151,21 @@ class ResumeTest {
     }
 
     @Test
-    void aMovedProjectResumes(@TempDir Path elsewhere) throws IOException {
-        Files.move(model(), elsewhere.resolve("Walking.java"));
-        assertFinishes(Files.move(saved(), elsewhere.resolve("saved")));
+    void searchResumesAfterTheProjectIsMoved(@TempDir Path otherFolder) throws IOException {
+        Files.move(model(), otherFolder.resolve("Walking.java"));
+        assertFinishes(Files.move(saved(), otherFolder.resolve("saved")));
     }
 
     @Test
-    void aCopiedProjectUsesItsOwnModel(@TempDir Path elsewhere) throws IOException {
-        Files.copy(model(), elsewhere.resolve("Walking.java"));
+    void resumeInACopiedProjectUsesTheCopiedModel(@TempDir Path otherFolder) throws IOException {
+        Files.copy(model(), otherFolder.resolve("Walking.java"));
         Files.writeString(model(), "not Java");
-        assertFinishes(Files.move(saved(), elsewhere.resolve("saved")));
+        assertFinishes(Files.move(saved(), otherFolder.resolve("saved")));
     }
 
     @Test
-    void aCheckpointMovedWithoutItsModelResumes(@TempDir Path elsewhere) throws IOException {
-        assertFinishes(Files.move(saved(), elsewhere.resolve("saved")));
+    void searchResumesAfterOnlyTheCheckpointIsMoved(@TempDir Path otherFolder) throws IOException {
+        assertFinishes(Files.move(saved(), otherFolder.resolve("saved")));
     }
 
     private static void assertFinishes(Path saved) {
@@ -192,7 +193,7 @@ class ResumeTest {
         var resumed = Run.of("resume", saved, "--max-depth", "9", "--format", "json");
         assertFalse(resumed.err().contains("starts again"), resumed::err);
         assertFalse(resumed.err().contains("Rechecking"), resumed::err);
-        var whole =
+        var uninterruptedRun =
                 Run.of(
                         "check",
                         model,
@@ -203,7 +204,7 @@ class ResumeTest {
                         "--format",
                         "json");
         for (var key : List.of("verdict", "distinctStates", "generatedStates", "stoppedByClocks")) {
-            assertEquals(whole.json().get(key), resumed.json().get(key), key);
+            assertEquals(uninterruptedRun.json().get(key), resumed.json().get(key), key);
         }
     }
 

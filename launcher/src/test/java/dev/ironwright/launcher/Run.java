@@ -10,10 +10,10 @@ import java.nio.charset.StandardCharsets;
 /// The exit code and captured output of a command run by a test.
 record Run(int exit, String out, String err) {
 
-    static Run of(String... words) {
+    static Run of(String... arguments) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-        var exit = Main.run(words, stream(out), stream(err));
+        var exit = Main.run(arguments, stream(out), stream(err));
         return new Run(
                 exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }

@@ -53,14 +53,14 @@ class SaveAsTest {
     }
 
     @Test
-    void aMissingGlyphIsAWarning() throws IOException {
+    void exportWarnsOfCharactersMissingFromTheFont() throws IOException {
         var run = export("host0: Tick\n", "t.pdf");
         assertEquals(0, run.exit());
         assertTrue(run.err().contains("U+0378"), run.err());
     }
 
     @Test
-    void aLaterPageNeverReplacesAnotherFile() throws IOException {
+    void multiPageExportDoesNotOverwriteAnExistingFile() throws IOException {
         var steps = "host0: Tick\n".repeat(260);
         var second = Files.writeString(folder.resolve("t-2.png"), "mine");
         assertTrue(export(steps, "t.png").err().contains("would overwrite " + second));

@@ -62,15 +62,16 @@ class ScenarioTest {
     }
 
     @Test
-    void replaysStepsOutsideTheBoundsButDoesNotSearchFromThem() throws IOException {
+    void scenarioThatExceedsTheBoundsIsReplayedButCannotStartASearch() throws IOException {
         var step = "server0: StartElection\n";
-        var within = "Three terms\nmodel: raft\n" + step + step;
-        assertEquals(17, Run.of("scenario", file(within + step)).exit());
-        var lifted = file(within + "lift bounds\n" + step);
-        var run = Run.of("scenario", lifted);
+        var boundedScenario = "Three terms\nmodel: raft\n" + step + step;
+        assertEquals(17, Run.of("scenario", file(boundedScenario + step)).exit());
+        var unboundedScenario = file(boundedScenario + "lift bounds\n" + step);
+        var run = Run.of("scenario", unboundedScenario);
         assertEquals(0, run.exit());
         assertTrue(run.out().contains("leave the checked bounds"), run.out());
-        assertEquals(151, Run.of("scenario", lifted, "--until", "server0.term == 4").exit());
+        assertEquals(
+                151, Run.of("scenario", unboundedScenario, "--until", "server0.term == 4").exit());
     }
 
     @Test
@@ -111,13 +112,13 @@ class ScenarioTest {
                     ' == true'   | 17 | wrong | my.scenario:9: ask: host0.held == true is wrong
                     """)
     void answerIsGradedWithoutRevealingTheSolution(
-            String answer, int exit, String result, String words) throws IOException {
-        var asked = file(STORY + "ask: host0.held" + answer + "\n");
-        var run = Run.of("scenario", asked);
+            String answer, int exit, String result, String arguments) throws IOException {
+        var scenarioWithQuestion = file(STORY + "ask: host0.held" + answer + "\n");
+        var run = Run.of("scenario", scenarioWithQuestion);
         assertEquals(exit, run.exit(), run.err());
-        assertTrue(run.out().contains(words), run.out());
+        assertTrue(run.out().contains(arguments), run.out());
         assertEquals(exit == 0, run.out().contains("host0.held: true → false"), run.out());
-        var json = Run.of("scenario", asked, "--format", "json").json();
+        var json = Run.of("scenario", scenarioWithQuestion, "--format", "json").json();
         var question = json.getAsJsonArray("questions").get(0).getAsJsonObject();
         assertEquals(result, question.get("result").getAsString());
         assertEquals(exit == 0, json.get("passed").getAsBoolean());
@@ -126,7 +127,7 @@ class ScenarioTest {
     }
 
     @Test
-    void followUpSearchDoesNotRevealAnswers() throws IOException {
+    void searchFromAScenarioDoesNotRevealAnswersToItsQuestions() throws IOException {
         var run =
                 Run.of(
                         "scenario",
@@ -163,11 +164,11 @@ class ScenarioTest {
                     check: host0.held == false | check: violates HolderIsLast | failed: the claim holds
                     model: lock                | model: lock:keeps-the-lock | claim HolderIsLast is violated by
                     """)
-    void outdatedScenarioExitsWithStatus17(String old, String changed, String why)
-            throws IOException {
-        var run = Run.of("scenario", file(STORY.replace(old, changed)));
+    void outdatedScenarioExitsWithStatus17(
+            String original, String replacement, String expectedMessage) throws IOException {
+        var run = Run.of("scenario", file(STORY.replace(original, replacement)));
         assertEquals(17, run.exit(), run.out());
-        assertTrue(run.out().replaceAll("\\s+", " ").contains(why), run.out());
+        assertTrue(run.out().replaceAll("\\s+", " ").contains(expectedMessage), run.out());
     }
 
     @ParameterizedTest
@@ -179,14 +180,16 @@ class ScenarioTest {
                     model: lock  | model: lok      | Did you mean lock?
                     model: lock  | model: lock\\nset: hosts=0  | hosts=0 is out of range
                     """)
-    void malformedScenarioIsRejected(String old, String changed, String why) throws IOException {
-        var run = Run.of("scenario", file(STORY.replace(old, changed.replace("\\n", "\n"))));
+    void malformedScenarioIsRejected(String original, String replacement, String expectedMessage)
+            throws IOException {
+        var run =
+                Run.of("scenario", file(STORY.replace(original, replacement.replace("\\n", "\n"))));
         assertEquals(151, run.exit(), run.out());
         assertTrue(
                 run.err()
                         .replaceAll("\\s+", " ")
                         .toLowerCase(Locale.ROOT)
-                        .contains(why.toLowerCase(Locale.ROOT)),
+                        .contains(expectedMessage.toLowerCase(Locale.ROOT)),
                 run.err());
     }
 
@@ -241,7 +244,7 @@ class ScenarioTest {
 
     @Test
     void savedScenarioKeepsTheGivenBounds() throws IOException {
-        var kept = folder.resolve("kept.scenario");
+        var savedScenario = folder.resolve("kept.scenario");
         var run =
                 Run.of(
                         "scenario",
@@ -251,10 +254,10 @@ class ScenarioTest {
                         "--until",
                         "host4.held == true",
                         "--scenario",
-                        kept.toString());
+                        savedScenario.toString());
         assertEquals(0, run.exit(), run.err());
-        assertTrue(Files.readString(kept).contains("model: lock\nset: hosts=5\n"));
-        assertEquals(0, Run.of("scenario", kept.toString()).exit());
+        assertTrue(Files.readString(savedScenario).contains("model: lock\nset: hosts=5\n"));
+        assertEquals(0, Run.of("scenario", savedScenario.toString()).exit());
     }
 
     @Test
@@ -267,7 +270,7 @@ class ScenarioTest {
 
     @Test
     void counterexampleCanBeSavedAsAScenario() throws IOException {
-        var kept = folder.resolve("bug.scenario");
+        var savedScenario = folder.resolve("bug.scenario");
         var check =
                 Run.of(
                         "check",
@@ -275,27 +278,28 @@ class ScenarioTest {
                         "--property",
                         "MutualExclusion",
                         "--scenario",
-                        kept.toString());
+                        savedScenario.toString());
         assertEquals(12, check.exit(), check.err());
-        var text = Files.readString(kept);
+        var text = Files.readString(savedScenario);
         assertTrue(text.contains("\ncheck: violates MutualExclusion\n"), text);
         assertTrue(text.contains("\nhost1: Accept <- host0 Transfer\n"), text);
-        var run = Run.of("scenario", kept.toString());
+        var run = Run.of("scenario", savedScenario.toString());
         assertEquals(17, run.exit(), run.out());
         assertTrue(run.out().contains("add `check: violates HolderIsLast`"), run.out());
     }
 
     @Test
     void deadlockCanBeSavedAsAScenario() throws IOException {
-        var kept = folder.resolve("stuck.scenario");
-        assertEquals(11, Run.of("check", "philosophers", "--scenario", kept.toString()).exit());
-        assertTrue(Files.readString(kept).contains("\ncheck: stuck\n"));
-        assertEquals(0, Run.of("scenario", kept.toString()).exit());
+        var savedScenario = folder.resolve("stuck.scenario");
+        assertEquals(
+                11, Run.of("check", "philosophers", "--scenario", savedScenario.toString()).exit());
+        assertTrue(Files.readString(savedScenario).contains("\ncheck: stuck\n"));
+        assertEquals(0, Run.of("scenario", savedScenario.toString()).exit());
     }
 
     @Test
     void simulatedTraceCanBeSavedAsAScenario() throws IOException {
-        var kept = folder.resolve("walk.scenario");
+        var savedScenario = folder.resolve("walk.scenario");
         var walk =
                 Run.of(
                         "simulate",
@@ -303,18 +307,18 @@ class ScenarioTest {
                         "--seed",
                         "1",
                         "--scenario",
-                        kept.toString());
+                        savedScenario.toString());
         assertEquals(12, walk.exit(), walk.err());
-        assertEquals(0, Run.of("scenario", kept.toString()).exit());
+        assertEquals(0, Run.of("scenario", savedScenario.toString()).exit());
     }
 
     @Test
     void noScenarioIsSavedWithoutACounterexample() {
-        var kept = folder.resolve("none.scenario");
-        var run = Run.of("check", "lock", "--scenario", kept.toString());
+        var savedScenario = folder.resolve("none.scenario");
+        var run = Run.of("check", "lock", "--scenario", savedScenario.toString());
         assertEquals(0, run.exit());
         assertTrue(run.err().contains("There is no scenario to write"), run.err());
-        assertFalse(Files.exists(kept));
+        assertFalse(Files.exists(savedScenario));
     }
 
     @Test

@@ -16,12 +16,12 @@ class SimulateTest {
 
     @Test
     void sameSeedGivesTheSameRandomWalks() {
-        var once = simulate("lock:keeps-the-lock", "7");
-        var again = simulate("lock:keeps-the-lock", "7");
-        var other = simulate("lock:keeps-the-lock", "8");
-        assertEquals(once.json().get("trace"), again.json().get("trace"));
-        assertEquals(once.json().get("reach"), again.json().get("reach"));
-        assertNotEquals(once.json().get("reach"), other.json().get("reach"));
+        var firstResult = simulate("lock:keeps-the-lock", "7");
+        var repeatedResult = simulate("lock:keeps-the-lock", "7");
+        var otherSeedResult = simulate("lock:keeps-the-lock", "8");
+        assertEquals(firstResult.json().get("trace"), repeatedResult.json().get("trace"));
+        assertEquals(firstResult.json().get("reach"), repeatedResult.json().get("reach"));
+        assertNotEquals(firstResult.json().get("reach"), otherSeedResult.json().get("reach"));
     }
 
     private static Run simulate(String model, String seed) {
@@ -39,7 +39,7 @@ class SimulateTest {
     }
 
     @Test
-    void aTimeLimitEndsTheWalks() {
+    void timeLimitStopsTheSimulation() {
         var walks = String.valueOf(Integer.MAX_VALUE);
         var run = Run.of("simulate", "two-phase-commit", "--walks", walks, "--max-time", "300ms");
         assertEquals(78, run.exit(), run.out() + run.err());
@@ -58,14 +58,14 @@ class SimulateTest {
     void claimsThatSimulationCannotCheckAreNamed() {
         var run = Run.of("simulate", "lock", "--set", "fair=true", "--seed", "1");
         assertEquals(78, run.exit(), run.err());
-        var said = run.out().replaceAll("\\s+", " ");
-        assertTrue(said.contains("the simulation did not decide EveryHostGetsTheLock."), said);
+        var output = run.out().replaceAll("\\s+", " ");
+        assertTrue(output.contains("the simulation did not decide EveryHostGetsTheLock."), output);
         var json =
                 Run.of("simulate", "lock", "--set", "fair=true", "--walks", "1", "--format", "json")
                         .json();
         assertEquals("[\"EveryHostGetsTheLock\"]", json.get("undecided").toString());
         assertEquals(2, json.getAsJsonObject("reach").getAsJsonArray("goals").size());
-        var alone =
+        var singlePropertyRun =
                 Run.of(
                         "simulate",
                         "lock",
@@ -73,11 +73,13 @@ class SimulateTest {
                         "fair=true",
                         "--property",
                         "EveryHostGetsTheLock");
-        assertTrue(alone.out().contains("No claim was checked in 100 random walks"), alone.out());
+        assertTrue(
+                singlePropertyRun.out().contains("No claim was checked in 100 random walks"),
+                singlePropertyRun.out());
     }
 
     @Test
-    void stopsAtTheFirstViolationWithItsWalk() {
+    void simulationStopsAtTheFirstViolationAndReportsItsTrace() {
         var file = folder.resolve("walk.itf.json").toString();
         var run = Run.of("simulate", "lock:keeps-the-lock", "--seed", "3", "--trace", file);
         assertEquals(12, run.exit(), run.err());
@@ -87,8 +89,8 @@ class SimulateTest {
 
     @Test
     void stuckWalkIsADeadlockUnlessDeadlocksAreIgnored() {
-        var stuck = Run.of("simulate", "philosophers", "--walks", "1000", "--seed", "1");
-        assertEquals(11, stuck.exit(), stuck.out());
+        var deadlockRun = Run.of("simulate", "philosophers", "--walks", "1000", "--seed", "1");
+        assertEquals(11, deadlockRun.exit(), deadlockRun.out());
         var ignored = Run.of("simulate", "philosophers", "--walks", "5", "--deadlock", "off");
         assertEquals(78, ignored.exit());
     }

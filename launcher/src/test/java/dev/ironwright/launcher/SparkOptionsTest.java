@@ -27,7 +27,7 @@ class SparkOptionsTest {
         "cluster, unknown, 151, false",
         "client, --version, 0, false"
     })
-    void aSuccessfulDriverReturnsInClusterDeployMode(
+    void successfulDriverReturnsInsteadOfExitingInClusterDeployMode(
             String mode, String command, int exit, boolean returns) throws Exception {
         var options = List.of("-Dspark.submit.deployMode=" + mode);
         var run = CommandProcess.of(List.of(), options, Driver.class, List.of(command)).run();

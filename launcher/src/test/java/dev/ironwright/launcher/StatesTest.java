@@ -60,52 +60,53 @@ class StatesTest {
         assertEquals(states <= Machines.MOST_OF_SYSTEM, subjects.contains(Machines.SYSTEM));
         for (var subject : subjects) {
             var machine = machines.machine(subject, machines.fields(subject));
-            assertEquals(walked(instance, machine), written(machine), subject);
+            assertEquals(
+                    reachableTransitions(instance, machine), diagramTransitions(machine), subject);
         }
     }
 
-    private static Set<String> written(StateMachine machine) {
-        var all = new TreeSet<String>();
+    private static Set<String> diagramTransitions(StateMachine machine) {
+        var transitions = new TreeSet<String>();
         for (int i = 0; i < machine.nodes().size(); i++) {
             int node = i;
             machine.nodes()
                     .get(i)
                     .staying()
-                    .forEach(step -> all.add(node + " " + step.action() + " " + node));
+                    .forEach(step -> transitions.add(node + " " + step.action() + " " + node));
         }
         machine.edges()
                 .forEach(edge ->
                         edge.steps()
                                 .forEach(step ->
-                                        all.add(
+                                        transitions.add(
                                                 edge.from()
                                                         + " "
                                                         + step.action()
                                                         + " "
                                                         + edge.to())));
-        return all;
+        return transitions;
     }
 
-    private static Set<String> walked(Instance instance, StateMachine machine) {
+    private static Set<String> reachableTransitions(Instance instance, StateMachine machine) {
         var stepper = new Stepper(instance);
         var claims = new StateClaims(instance);
         var seen = new HashSet<>(stepper.initial());
         var next = new ArrayDeque<>(seen);
-        var all = new TreeSet<String>();
+        var transitions = new TreeSet<String>();
         while (!next.isEmpty()) {
             var state = next.poll();
             for (var transition : stepper.successors(state)) {
-                boolean admitted = claims.admits(transition.after());
+                boolean withinConstraints = claims.admits(transition.after());
                 // Host states are also recorded for global states that a constraint prunes.
-                if (admitted || !machine.subject().equals(Machines.SYSTEM)) {
-                    add(machine, state, transition, all);
+                if (withinConstraints || !machine.subject().equals(Machines.SYSTEM)) {
+                    add(machine, state, transition, transitions);
                 }
-                if (admitted && seen.add(transition.after())) {
+                if (withinConstraints && seen.add(transition.after())) {
                     next.add(transition.after());
                 }
             }
         }
-        return all;
+        return transitions;
     }
 
     private static void add(
@@ -158,12 +159,12 @@ class StatesTest {
             Transition transition,
             HostId host,
             String name) {
-        int place = state.hosts().stream().map(it -> it.id()).toList().indexOf(host);
-        return machine.nodeOf(state.hosts().get(place).state())
+        int hostIndex = state.hosts().stream().map(it -> it.id()).toList().indexOf(host);
+        return machine.nodeOf(state.hosts().get(hostIndex).state())
                 + " "
                 + name
                 + " "
-                + machine.nodeOf(transition.after().hosts().get(place).state());
+                + machine.nodeOf(transition.after().hosts().get(hostIndex).state());
     }
 
     private static String shared(
@@ -217,28 +218,33 @@ class StatesTest {
         assertEquals("[\"host0\",\"host1\",\"host2\"]", run.json().get("fields").toString());
         assertEquals(11, run.json().getAsJsonArray("nodes").size());
         assertTrue(Files.readString(file).contains("s0 --> s1 : host0 Grant\n"));
-        var large = Run.of("states", "paxos", "--host", "system", "--max-states", "5000");
-        assertEquals(151, large.exit());
-        assertTrue(large.err().contains("too many states for a state diagram"), large.err());
+        var oversizedRun = Run.of("states", "paxos", "--host", "system", "--max-states", "5000");
+        assertEquals(151, oversizedRun.exit());
+        assertTrue(
+                oversizedRun.err().contains("too many states for a state diagram"),
+                oversizedRun.err());
     }
 
     /// A depth limit truncates the graph, but exceeding the state limit is an error.
     @Test
     void depthLimitTruncatesTheGraphButStateLimitIsAnError() {
         var system = List.of("--host", "system", "--format", "json");
-        var levels = Run.of(with(system, "states", "lock", "--max-depth", "3"));
+        var levels = Run.of(concatArguments(system, "states", "lock", "--max-depth", "3"));
         assertEquals(3, levels.json().getAsJsonArray("nodes").size(), levels.err());
-        var large = Run.of(with(system, "states", "paxos", "--max-states", "100"));
-        assertEquals(151, large.exit(), large.err());
-        assertTrue(large.err().contains("too many states for a state diagram"), large.err());
+        var oversizedRun =
+                Run.of(concatArguments(system, "states", "paxos", "--max-states", "100"));
+        assertEquals(151, oversizedRun.exit(), oversizedRun.err());
+        assertTrue(
+                oversizedRun.err().contains("too many states for a state diagram"),
+                oversizedRun.err());
     }
 
-    private static String[] with(List<String> more, String... options) {
-        return Stream.concat(Stream.of(options), more.stream()).toArray(String[]::new);
+    private static String[] concatArguments(List<String> extraArguments, String... options) {
+        return Stream.concat(Stream.of(options), extraArguments.stream()).toArray(String[]::new);
     }
 
     @Test
-    void unknownHostsAndFieldsAreNamed() {
+    void unknownHostOrFieldIsNamedInTheError() {
         var host = Run.of("states", "lock", "--host", "server");
         assertEquals(151, host.exit());
         assertTrue(host.err().contains("one of host, host0, host1, host2, system"), host.err());

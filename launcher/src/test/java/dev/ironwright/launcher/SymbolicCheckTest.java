@@ -126,17 +126,18 @@ class SymbolicCheckTest {
     }
 
     @Test
-    void searchOptionOverridesSearchOrderOfConfiguration() throws IOException {
-        var spec = counters("Many counters.\r\nsearch: symbolic\r\nset: hosts=20\r\n") + ":wide";
+    void searchOptionOverridesTheConfigurationFile() throws IOException {
+        var modelName =
+                counters("Many counters.\r\nsearch: symbolic\r\nset: hosts=20\r\n") + ":wide";
 
-        var wide = Run.of("check", spec);
+        var wide = Run.of("check", modelName);
         assertTrue(
                 wide.verdict().startsWith("Holds: all 100,000,000,000,000,000,000 states"),
                 wide.out());
         var explicit =
                 Run.of(
                         "check",
-                        spec,
+                        modelName,
                         "--search",
                         "breadth-first",
                         "--set",
@@ -147,7 +148,7 @@ class SymbolicCheckTest {
     }
 
     @Test
-    void aMisspelledSearchInAConfigurationIsRejected() throws IOException {
+    void misspelledSearchModeInAConfigurationIsRejected() throws IOException {
         var run = Run.of("check", counters("search: symbolc\nset: hosts=20\n") + ":wide");
 
         assertTrue(run.exit() != 0 && run.err().contains("search: symbolic"), run.err());
@@ -187,7 +188,7 @@ class SymbolicCheckTest {
     }
 
     @Test
-    void generateComparesTheSameStepsAsAfterAnExplicitSearch() {
+    void generateTestsTheSameTransitionsAfterSymbolicAndExplicitSearch() {
         var explicit =
                 Run.of("generate", "two-phase-commit", "--out", folder.resolve("a").toString());
         var symbolic =

@@ -61,14 +61,14 @@ class TraceTest {
                     "action":"Accept"      | "action":"Steal"     | host1 Steal does not lead to this state
                     "index":0},"hosts":{"#map":[["host0",{"held":true | "index":0},"hosts":{"#map":[["host0",{"held":false | has no such initial state
                     """)
-    void editedTraceIsRejectedWithAReason(String old, String changed, String why)
-            throws IOException {
+    void editedTraceIsRejectedWithAReason(
+            String original, String replacement, String expectedMessage) throws IOException {
         var text = Files.readString(file);
-        assertTrue(text.contains(old), text);
-        Files.writeString(file, text.replace(old, changed));
+        assertTrue(text.contains(original), text);
+        Files.writeString(file, text.replace(original, replacement));
         var run = Run.of("trace", file.toString());
         assertEquals(17, run.exit(), run.out());
-        assertTrue(run.out().replaceAll("\\s+", " ").contains(why), run.out());
+        assertTrue(run.out().replaceAll("\\s+", " ").contains(expectedMessage), run.out());
     }
 
     @Test
@@ -76,8 +76,8 @@ class TraceTest {
         var text = Files.readString(file);
         var lines = text.lines().toList();
         var states = lines.subList(4, 7);
-        var twice = states.get(1).replace("\"index\":1", "\"index\":2");
-        Files.writeString(file, text.replace(states.get(2), onlyGrantedByHost2(twice)));
+        var repeatedState = states.get(1).replace("\"index\":1", "\"index\":2");
+        Files.writeString(file, text.replace(states.get(2), onlyGrantedByHost2(repeatedState)));
         var run = Run.of("trace", file.toString());
         assertEquals(17, run.exit(), run.out());
         assertTrue(
@@ -103,11 +103,11 @@ class TraceTest {
                     {"states":[{"x":{"#bigint":"1"}}]}             | expected the key "hosts"
                     nonsense                                       | expected a JSON object
                     """)
-    void malformedTraceFileIsRejected(String text, String why) throws IOException {
+    void malformedTraceFileIsRejected(String text, String expectedMessage) throws IOException {
         Files.writeString(file, text);
         var run = Run.of("trace", file.toString());
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains(why), run.err());
+        assertTrue(run.err().contains(expectedMessage), run.err());
     }
 
     @Test
@@ -136,7 +136,7 @@ class TraceTest {
 
     @ParameterizedTest
     @CsvSource({"die-hard", "missionaries", "philosophers", "paxos:forgets-vote"})
-    void everyKindOfTraceIsAcceptedAsItWasWritten(String model) {
+    void everyKindOfWrittenTraceFileIsAcceptedUnchanged(String model) {
         var check = Run.of("check", model, "--trace", file.toString());
         assertTrue(check.exit() == 11 || check.exit() == 12, check.err());
         var run = Run.of("trace", file.toString());

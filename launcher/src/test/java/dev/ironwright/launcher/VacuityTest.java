@@ -108,18 +108,19 @@ class VacuityTest {
 
     @TempDir private Path folder;
 
-    private Run check(String line, String instead) throws IOException {
-        return check(line, instead, "");
+    private Run check(String line, String replacement) throws IOException {
+        return check(line, replacement, "");
     }
 
     /// Checks the lamp model with one line replaced.
     ///
-    /// @param more the source of an additional record
-    private Run check(String line, String instead, String more) throws IOException {
+    /// @param extraRecord the source of an additional record
+    private Run check(String line, String replacement, String extraRecord) throws IOException {
         assertTrue(LAMPS.contains(line), line);
         var file = folder.resolve("Lamps.java");
         var start = "public record Dark()";
-        Files.writeString(file, LAMPS.replace(line, instead).replace(start, more + start));
+        Files.writeString(
+                file, LAMPS.replace(line, replacement).replace(start, extraRecord + start));
         return Run.of("check", file.toString(), "--workers", "1", "--format", "json");
     }
 
@@ -136,10 +137,10 @@ class VacuityTest {
         assertEquals(0, run.exit(), run.out() + run.err());
         assertEquals(List.of(), warnings(run));
         assertEquals("[]", run.json().get("idleFairness").toString());
-        assertEquals("[]", unneeded(run));
+        assertEquals("[]", unneededFairness(run));
     }
 
-    private static String unneeded(Run run) {
+    private static String unneededFairness(Run run) {
         var claim = run.json().getAsJsonArray("temporal").get(0).getAsJsonObject();
         return claim.get("unneeded").toString();
     }
@@ -154,9 +155,9 @@ class VacuityTest {
                     if (!self.on())               | if (true)                             | 0  | never-enabled Hear
                     allMatch(Lamp::on)            | allMatch(lamp -> lamps.size() > 2)    | 18 | not-reached AllOn
                     """)
-    void eachKindOfVacuityGetsAWarning(String line, String instead, int exit, String warning)
+    void eachKindOfVacuityGetsAWarning(String line, String replacement, int exit, String warning)
             throws IOException {
-        var run = check(line, instead);
+        var run = check(line, replacement);
         assertEquals(exit, run.exit(), run.out() + run.err());
         assertEquals(List.of(warning), warnings(run));
     }
@@ -178,9 +179,9 @@ class VacuityTest {
                                 """),
                 obstacle::toString);
         var file = folder.resolve("Lamps.java").toString();
-        var told = Run.of("check", file, "--workers", "1").out().replaceAll("\\s+", " ");
-        assertTrue(told.contains("Closest to AllOn, after 1 step: 2 lamp0 Switch"), told);
-        assertTrue(told.contains("Switch of lamp0, lamp1: is on"), told);
+        var output = Run.of("check", file, "--workers", "1").out().replaceAll("\\s+", " ");
+        assertTrue(output.contains("Closest to AllOn, after 1 step: 2 lamp0 Switch"), output);
+        assertTrue(output.contains("Switch of lamp0, lamp1: is on"), output);
     }
 
     @Test
@@ -199,7 +200,7 @@ class VacuityTest {
     void unnecessaryFairnessGetsAWarning() throws IOException {
         var run = check(".weaklyFair(Switch.class)", ".weaklyFair(Switch.class, Hear.class)");
         assertEquals(0, run.exit(), run.out() + run.err());
-        assertEquals("[\"weak fairness of Hear\"]", unneeded(run));
+        assertEquals("[\"weak fairness of Hear\"]", unneededFairness(run));
         assertEquals("[]", run.json().get("idleFairness").toString());
     }
 

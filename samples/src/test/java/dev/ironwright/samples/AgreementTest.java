@@ -49,8 +49,8 @@ class AgreementTest {
         var expected = ReferenceExplorer.explore(instance, RandomProtocols.plan(seed));
         for (int workers = 1; workers <= 2; workers++) {
             var plan = RandomProtocols.plan(seed).withWorkers(workers);
-            var found = check(instance, plan);
-            assertEquals(expected, found, "seed=%d workers=%d".formatted(seed, workers));
+            var checkerReport = check(instance, plan);
+            assertEquals(expected, checkerReport, "seed=%d workers=%d".formatted(seed, workers));
         }
     }
 

@@ -67,8 +67,9 @@ record DiagramGeometry(SequenceLayout layout) {
         }
     }
 
-    /// Asserts that a line starts at its sending step and ends at its receiving step, unless
-    /// a symbol marks that end as open.
+    /// Asserts that a message arrow starts at the box of its sending step and ends at the box
+    /// of its receiving step. An end that has a special symbol, such as for a lost packet, is
+    /// not checked.
     private void assertAttached(Wire wire) {
         var arrow = wire.arrow();
         if (wire.start() == Tip.NONE) {
@@ -87,7 +88,8 @@ record DiagramGeometry(SequenceLayout layout) {
         assertTrue(box.getMinX() < point.getX() && point.getX() < box.getMaxX(), box::toString);
     }
 
-    /// Asserts that two lines do not overlap, unless they start or end at the same step.
+    /// Asserts that two message arrows do not overlap, unless they start or end at the same
+    /// step.
     private static void assertDistinct(Wire one, Wire other) {
         if (one.arrow().sentAt() == other.arrow().sentAt()
                 || one.arrow().endsAt() == other.arrow().endsAt() && one.end() == Tip.HEAD) {
@@ -95,10 +97,10 @@ record DiagramGeometry(SequenceLayout layout) {
         }
         for (var a : segments(one)) {
             for (var b : segments(other)) {
-                var common =
+                var overlap =
                         expand(a.getBounds2D(), 1).createIntersection(expand(b.getBounds2D(), 1));
                 assertFalse(
-                        !common.isEmpty() && Math.max(common.getWidth(), common.getHeight()) > 3,
+                        !overlap.isEmpty() && Math.max(overlap.getWidth(), overlap.getHeight()) > 3,
                         () -> one + " runs along " + other);
             }
         }
@@ -123,11 +125,11 @@ record DiagramGeometry(SequenceLayout layout) {
     /// Asserts that wrapping has lost nothing but spaces.
     void assertComplete() {
         for (var label : layout.bands().stream().flatMap(Band::labels).toList()) {
-            var shown =
+            var labelText =
                     label.runs().stream()
                             .map(SequenceLayout.Run::text)
                             .collect(Collectors.joining());
-            assertEquals(label.text().replace(" ", ""), shown.replace(" ", ""));
+            assertEquals(label.text().replace(" ", ""), labelText.replace(" ", ""));
         }
     }
 

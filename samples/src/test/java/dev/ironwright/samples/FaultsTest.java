@@ -32,17 +32,17 @@ class FaultsTest {
                     log-shipping:trusts-the-connection, partitions=0, holds,    49,     69,  7
                     """)
     void samplesWithPartitionsHaveExpectedStateCounts(
-            String spec,
+            String modelName,
             String settings,
             String verdict,
             long distinct,
             long generated,
             int depth) {
-        var found = check(instance(spec, settings), 2);
-        assertEquals(verdict, found.verdict());
-        assertEquals(distinct, found.distinct());
-        assertEquals(generated, found.generated());
-        assertEquals(depth, found.depth());
+        var report = check(instance(modelName, settings), 2);
+        assertEquals(verdict, report.verdict());
+        assertEquals(distinct, report.distinct());
+        assertEquals(generated, report.generated());
+        assertEquals(depth, report.depth());
     }
 
     @ParameterizedTest
@@ -69,8 +69,8 @@ class FaultsTest {
                     leader-lease,                  1
                     leader-lease:ignores-the-skew, 1
                     """)
-    void checkerAgreesWithReferenceOnLeaderLease(String spec, int partitions) {
-        assertAgreement(instance(spec, "lastTick=3;length=1;partitions=" + partitions));
+    void checkerAgreesWithReferenceOnLeaderLease(String modelName, int partitions) {
+        assertAgreement(instance(modelName, "lastTick=3;length=1;partitions=" + partitions));
     }
 
     @ParameterizedTest
@@ -81,8 +81,8 @@ class FaultsTest {
                     log-shipping,                       2
                     log-shipping:trusts-the-connection, 1
                     """)
-    void checkerAgreesWithReferenceOnLogShipping(String spec, int partitions) {
-        assertAgreement(instance(spec, "entries=2;partitions=" + partitions));
+    void checkerAgreesWithReferenceOnLogShipping(String modelName, int partitions) {
+        assertAgreement(instance(modelName, "entries=2;partitions=" + partitions));
     }
 
     private static void assertAgreement(Instance instance) {
@@ -96,8 +96,8 @@ class FaultsTest {
         return Findings.of(Checker.check(instance, plan, new Control(), Progress.Listener.SILENT));
     }
 
-    private static Instance instance(String spec, String settings) {
+    private static Instance instance(String modelName, String settings) {
         var bounds = Splitter.on(';').withKeyValueSeparator('=').split(settings);
-        return Loader.load(spec).model().within(bounds, Optional.empty());
+        return Loader.load(modelName).model().within(bounds, Optional.empty());
     }
 }

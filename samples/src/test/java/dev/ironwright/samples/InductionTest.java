@@ -72,8 +72,8 @@ class InductionTest {
                 Induction.Listener.SILENT);
     }
 
-    private static List<String> without(List<String> all, String one) {
-        return all.stream().filter(each -> !each.equals(one)).toList();
+    private static List<String> without(List<String> all, String omitted) {
+        return all.stream().filter(each -> !each.equals(omitted)).toList();
     }
 
     /// Lists the proof obligations that do not hold, each as `claim after action`.
@@ -114,7 +114,7 @@ class InductionTest {
     }
 
     @Test
-    void lockedWasTransferredIsNotImpliedByOtherLockInvariants() {
+    void lockTransferInvariantIsNotImpliedByTheOtherInvariants() {
         var report =
                 checkInduction(
                         Lock.class,
@@ -147,7 +147,7 @@ class InductionTest {
     }
 
     @Test
-    void paxosLemmasImplyChosenIsProposedButNotOtherExtraLemmas() {
+    void paxosLemmasImplyOnlyOneOfTheExtraLemmas() {
         var report =
                 checkInduction(
                         PaxosProof.class,

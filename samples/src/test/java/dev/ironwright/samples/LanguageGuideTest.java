@@ -65,9 +65,10 @@ class LanguageGuideTest {
         Files.writeString(folder.resolve("Token.keeps-it.variant"), text);
         var loaded = Loader.load(folder.resolve("Token.java") + ":keeps-it");
         var variant = loaded.variant().orElseThrow();
-        var found = check(loaded.model().within(variant.settings(), Optional.empty())).verdict();
-        assertEquals("violated", found.label());
-        assertEquals(3, found.counterexample().orElseThrow().length());
+        var variantReport =
+                check(loaded.model().within(variant.settings(), Optional.empty())).verdict();
+        assertEquals("violated", variantReport.label());
+        assertEquals(3, variantReport.counterexample().orElseThrow().length());
     }
 
     @Test
@@ -113,8 +114,8 @@ class LanguageGuideTest {
         if (setting == null) {
             return Map.of();
         }
-        var parts = setting.split("=", 2);
-        return Map.of(parts[0], parts[1]);
+        var nameAndValue = setting.split("=", 2);
+        return Map.of(nameAndValue[0], nameAndValue[1]);
     }
 
     private static Report check(Instance instance) {

@@ -51,10 +51,10 @@ class LivenessTest {
             delimiter = '|')
     void sampleHasExpectedLivenessVerdictAndStateCount(
             String model, String settings, String verdict, @Nullable Long states) {
-        var found = check(model, settings);
-        assertEquals(verdict, found.report().verdict().label());
+        var report = check(model, settings);
+        assertEquals(verdict, report.report().verdict().label());
         if (states != null) {
-            assertEquals(states, found.report().census().distinct());
+            assertEquals(states, report.report().census().distinct());
         }
     }
 
@@ -98,7 +98,7 @@ class LivenessTest {
                     iron-rsl:needs-everybody,            DISABLED
                     leader-lease:lends-for-longer,       LATE
                     """)
-    void brokenProofChainLinkReportsKindOfFlaw(String model, LinkReport.Kind kind) {
+    void failedStageOfProofChainReportsWhyItFailed(String model, LinkReport.Kind kind) {
         var flaws =
                 check(model, "").claims().stream()
                         .flatMap(claim -> claim.chains().stream())
@@ -119,7 +119,7 @@ class LivenessTest {
                     iron-kv:hears-no-ack, true,  false
                     iron-kv:lossy,        true,  true
                     """)
-    void seededBugBreaksExpectedProofChainLinks(String model, boolean taken, boolean acked) {
+    void seededBugBreaksExpectedStagesOfProofChain(String model, boolean taken, boolean acked) {
         var links =
                 check(model, "keys=1").claims().stream()
                         .flatMap(claim -> claim.chains().stream())
@@ -132,13 +132,13 @@ class LivenessTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"two-phase-commit:waits-for-somebody", "iron-rsl:forgets-the-requests"})
-    void brokenProofChainIsReportedAsBrokenRatherThanViolated(String model) {
+    void failedLivenessProofIsNotReportedAsAViolation(String model) {
         var claim = check(model, "").claims().getFirst();
         assertTrue(claim.answer() instanceof LivenessVerdict.Broken);
     }
 
     @Test
-    void timedProofChainLinkReportsItsTimingAssumption() {
+    void timedStageOfProofChainReportsItsTimingAssumption() {
         var timings =
                 check("leader-lease:in-time", "").claims().getFirst().chains().stream()
                         .map(ChainReport::links)
@@ -158,15 +158,15 @@ class LivenessTest {
     @Tag("long")
     @Test
     void ironRslViewChangeLivenessHoldsWithSoundProofChain() {
-        var found = check("iron-rsl:next-leader", "");
-        assertEquals("holds", found.report().verdict().label());
-        var chain = found.claims().getFirst().chains().getFirst();
+        var report = check("iron-rsl:next-leader", "");
+        assertEquals("holds", report.report().verdict().label());
+        var chain = report.claims().getFirst().chains().getFirst();
         assertTrue(chain.sound());
         assertEquals(26, chain.links().stream().filter(link -> link.states() > 0).count());
     }
 
     @Test
-    void soundProofChainReportsFairnessUsedByEachLink() {
+    void validProofChainReportsFairnessUsedByEachStage() {
         var chains = check("lock", "fair=true").claims().getFirst().chains();
         assertTrue(chains.stream().allMatch(ChainReport::sound));
         assertEquals(
@@ -184,8 +184,8 @@ class LivenessTest {
         Map<String, String> all = new TreeMap<>();
         loaded.variant().ifPresent(variant -> all.putAll(variant.settings()));
         for (var setting : settings.isEmpty() ? new String[0] : settings.split(";")) {
-            var parts = setting.split("=", 2);
-            all.put(parts[0], parts[1]);
+            var nameAndValue = setting.split("=", 2);
+            all.put(nameAndValue[0], nameAndValue[1]);
         }
         var goals = loaded.variant().map(variant -> variant.goals()).orElse(List.of());
         var instance = loaded.model().aiming(goals).within(all, Optional.empty());

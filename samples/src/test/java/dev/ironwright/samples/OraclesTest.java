@@ -58,15 +58,15 @@ class OraclesTest {
     private static Report checkAgainstOracle(Oracle row) {
         var report =
                 Checker.check(row.instance(), row.plan(), new Control(), Progress.Listener.SILENT);
-        var found = ReferenceExplorer.Findings.of(report);
+        var findings = ReferenceExplorer.Findings.of(report);
         assertAll(
-                () -> assertEquals(row.verdict(), found.verdict()),
-                () -> row.distinct().ifPresent(it -> assertEquals(it, found.distinct())),
-                () -> row.generated().ifPresent(it -> assertEquals(it, found.generated())),
-                () -> row.depth().ifPresent(it -> assertEquals(it, found.depth())),
+                () -> assertEquals(row.verdict(), findings.verdict()),
+                () -> row.distinct().ifPresent(it -> assertEquals(it, findings.distinct())),
+                () -> row.generated().ifPresent(it -> assertEquals(it, findings.generated())),
+                () -> row.depth().ifPresent(it -> assertEquals(it, findings.depth())),
                 () ->
                         row.shortestTrace()
-                                .ifPresent(it -> assertEquals(it, found.length().orElse(0))));
+                                .ifPresent(it -> assertEquals(it, findings.length().orElse(0))));
         return report;
     }
 

@@ -140,7 +140,7 @@ class PicturesTest {
 
     @Test
     void addingPictureChangesNeitherStateCountNorCheckpointCompatibility(@TempDir Path folder) {
-        var plain = token("", "", "");
+        var withoutPicture = token("", "", "");
         var picturesInterface = "interface Pictures { " + PICTURE + " }";
         var withPictures =
                 List.of(
@@ -150,12 +150,14 @@ class PicturesTest {
         for (var instance : withPictures) {
             assertTrue(StatePictures.isDrawn(instance));
             var saved = folder.resolve("saved" + withPictures.indexOf(instance));
-            assertTrue(states(plain, withCheckpoints(saved, Origin.ANEW).withMaxDepth(2)) < 6);
+            assertTrue(
+                    states(withoutPicture, withCheckpoints(saved, Origin.ANEW).withMaxDepth(2))
+                            < 6);
             assertEquals(6, states(instance, withCheckpoints(saved, Origin.SAVED)));
             assertEquals(6, states(instance, Plan.DEFAULT));
         }
         var other = token(", Other", "", "interface Other { int SIZE = 3; }");
-        assertNotEquals(Subject.of(plain, Plan.DEFAULT), Subject.of(other, Plan.DEFAULT));
+        assertNotEquals(Subject.of(withoutPicture, Plan.DEFAULT), Subject.of(other, Plan.DEFAULT));
     }
 
     private static Plan withCheckpoints(Path folder, Origin origin) {

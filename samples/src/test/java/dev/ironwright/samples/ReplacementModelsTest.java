@@ -22,8 +22,8 @@ class ReplacementModelsTest {
                 "raft/RaftReplacement.java:empty-disk",
                 "raft/RaftReplacement.java:write-and-read"
             })
-    void diskReplacementModelHasExpectedVerdict(String spec) {
-        var loaded = Loader.load("replacement/" + spec, List.of(Path.of("target/classes")));
+    void diskReplacementModelHasExpectedVerdict(String modelName) {
+        var loaded = Loader.load("replacement/" + modelName, List.of(Path.of("target/classes")));
         var variant = loaded.variant().orElseThrow();
         var instance = loaded.model().within(variant.settings(), Optional.empty());
         assertEquals(
@@ -41,7 +41,7 @@ class ReplacementModelsTest {
                 "rsl/RslReplacement.java:empty-disk",
                 "rsl/RslReplacement.java:no-fence"
             })
-    void largeDiskReplacementModelHasExpectedVerdict(String spec) {
-        diskReplacementModelHasExpectedVerdict(spec);
+    void largeDiskReplacementModelHasExpectedVerdict(String modelName) {
+        diskReplacementModelHasExpectedVerdict(modelName);
     }
 }

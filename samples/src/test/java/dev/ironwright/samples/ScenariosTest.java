@@ -55,7 +55,7 @@ class ScenariosTest {
 
     @ParameterizedTest
     @MethodSource("scenarios")
-    void everyScenarioHasDescriptionNoteAndAssertion(Scenario scenario) {
+    void everyScenarioHasADescriptionANoteAndAnAssertion(Scenario scenario) {
         assertFalse(scenario.story().isBlank());
         assertTrue(scenario.lines().stream().anyMatch(Line.Note.class::isInstance));
         assertTrue(scenario.lines().stream().anyMatch(Line.Check.class::isInstance));

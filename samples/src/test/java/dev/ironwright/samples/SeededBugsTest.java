@@ -99,7 +99,7 @@ abstract class SeededBugsTest {
     abstract Stream<String> variants();
 
     Stream<String> smallVariants() {
-        return variants().filter(spec -> !LARGE.contains(spec));
+        return variants().filter(modelName -> !LARGE.contains(modelName));
     }
 
     Stream<String> largeVariants() {
@@ -109,15 +109,15 @@ abstract class SeededBugsTest {
     /// A variant that exceeds the state limit fails here, and belongs in [#LARGE].
     @ParameterizedTest
     @MethodSource("smallVariants")
-    void smallVariantHasItsExpectedVerdict(String spec) {
-        assertFound(spec, MAX_DEFAULT_STATES);
+    void smallVariantHasItsExpectedVerdict(String modelName) {
+        assertFound(modelName, MAX_DEFAULT_STATES);
     }
 
     @Tag("long")
     @ParameterizedTest
     @MethodSource("largeVariants")
-    void largeVariantHasItsExpectedVerdict(String spec) {
-        assertFound(spec, Long.MAX_VALUE);
+    void largeVariantHasItsExpectedVerdict(String modelName) {
+        assertFound(modelName, Long.MAX_VALUE);
     }
 
     /// Returns the variants with an expected verdict. The others may be too large for tests.
@@ -131,50 +131,51 @@ abstract class SeededBugsTest {
 
     /// Returns whether the variant belongs to IronRSL or IronKV, which have half of all
     /// variants.
-    static boolean isIronFleetVariant(String spec) {
-        return spec.startsWith("iron-");
+    static boolean isIronFleetVariant(String modelName) {
+        return modelName.startsWith("iron-");
     }
 
     /// Asserts that the variant has its expected verdict, also with partial-order reduction
     /// and symmetry reduction where they apply.
     ///
     /// @param maxStates the maximum number of states to search
-    private static void assertFound(String spec, long maxStates) {
+    private static void assertFound(String modelName, long maxStates) {
         var plan = Plan.DEFAULT.withMaxStates(maxStates);
-        var loaded = Loader.load(spec);
+        var loaded = Loader.load(modelName);
         var variant = loaded.variant().orElseThrow();
         var instance = loaded.model().within(variant.settings(), Optional.empty());
         var expected = variant.expect().orElseThrow();
         assertEquals(List.of(), loaded.warnings());
-        var found = Liveness.check(instance, plan, new Control(), SILENT);
-        assertEquals(expected, formatVerdict(found.report()), spec);
+        var defaultReport = Liveness.check(instance, plan, new Control(), SILENT);
+        assertEquals(expected, formatVerdict(defaultReport.report()), modelName);
         // Liveness is checked only after safety holds, and the reduced searches skip it.
-        var safetyVerdict = found.claims().isEmpty() ? expected : "holds";
+        var safetyVerdict = defaultReport.claims().isEmpty() ? expected : "holds";
         if (PartialOrderSupport.obstacle(instance).isEmpty()) {
             var reduced = Plan.DEFAULT.withPartialOrder(PartialOrder.ON);
             assertEquals(
                     safetyVerdict,
                     formatVerdict(check(instance, reduced)),
-                    () -> spec + " reduced");
+                    () -> modelName + " reduced");
         }
-        if (SymmetricSamplesTest.isSmall(spec) && !instance.setup().symmetries().isEmpty()) {
-            assertFoundBySymmetry(instance, safetyVerdict, found.report());
+        if (SymmetricSamplesTest.isSmall(modelName) && !instance.setup().symmetries().isEmpty()) {
+            assertFoundBySymmetry(instance, safetyVerdict, defaultReport.report());
         }
     }
 
     /// Asserts that symmetry reduction gives the same verdict and counterexample length, and
     /// that its traces are valid executions.
     ///
-    /// @param found the report of the default search, which enables symmetry for large state
-    ///     spaces
-    private static void assertFoundBySymmetry(Instance instance, String expected, Report found) {
-        if (found.symmetry().reduced()) {
-            var plain = Plan.DEFAULT.withSymmetry(Symmetry.OFF);
-            assertEquals(expected, formatVerdict(check(instance, plain)));
+    /// @param defaultReport the report of the default search, which enables symmetry for large
+    ///     state spaces
+    private static void assertFoundBySymmetry(
+            Instance instance, String expected, Report defaultReport) {
+        if (defaultReport.symmetry().reduced()) {
+            var unreducedPlan = Plan.DEFAULT.withSymmetry(Symmetry.OFF);
+            assertEquals(expected, formatVerdict(check(instance, unreducedPlan)));
         }
         var reduced = check(instance, Plan.DEFAULT.withSymmetry(Symmetry.ON));
         assertEquals(expected, formatVerdict(reduced));
-        assertEquals(Findings.of(found).unreached(), Findings.of(reduced).unreached());
+        assertEquals(Findings.of(defaultReport).unreached(), Findings.of(reduced).unreached());
         SymmetricSamplesTest.assertTracesAreValid(reduced);
     }
 

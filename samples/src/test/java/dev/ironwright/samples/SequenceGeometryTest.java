@@ -83,7 +83,8 @@ class SequenceGeometryTest {
         assertEquals(sequence.rows().size(), exported.layout().bands().size());
     }
 
-    /// Returns a trace with lost, delayed, undated and self-addressed packets, and a specification.
+    /// Returns a random sequence diagram that also has specification steps. Its packets may be
+    /// lost, delayed, sent at an unknown time or addressed to their sender.
     private static Sequence random(SplittableRandom random) {
         int hosts = random.nextInt(1, 7);
         int length = 40;

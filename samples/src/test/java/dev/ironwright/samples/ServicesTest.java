@@ -36,8 +36,8 @@ class ServicesTest {
                     iron-rsl:exactly-once      | RepliesAreOneMachines | requests=1          | 2   | [1]
                     """)
     void linearizabilityViolationReportsActualAndPossibleResults(
-            String spec, String claim, String setting, String found, String possible) {
-        var loaded = Loader.load(spec);
+            String modelName, String claim, String setting, String actualResult, String possible) {
+        var loaded = Loader.load(modelName);
         var settings = new HashMap<String, String>();
         loaded.variant().ifPresent(variant -> settings.putAll(variant.settings()));
         settings.put(setting.split("=", 2)[0], setting.split("=", 2)[1]);
@@ -46,7 +46,7 @@ class ServicesTest {
         var violated = assertInstanceOf(Verdict.Violated.class, report.verdict());
         var broken = new StateClaims(instance).broken(violated.trace());
         var why = assertInstanceOf(Why.NoOrder.class, broken.getFirst().tuples().getFirst().why());
-        assertEquals(found, why.stuck().result().toString());
+        assertEquals(actualResult, why.stuck().result().toString());
         assertEquals(possible, why.possible().toString());
     }
 }

@@ -76,8 +76,8 @@ class SymbolicSamplesTest {
     @Tag("long")
     @ParameterizedTest
     @MethodSource("variants")
-    void symbolicSearchFindsEverySeededSafetyBug(String spec) {
-        var loaded = Loader.load(spec);
+    void symbolicSearchFindsEverySeededSafetyBug(String modelName) {
+        var loaded = Loader.load(modelName);
         var expected = loaded.variant().flatMap(Variant::expect).orElseThrow();
         var report = SeededBugsTest.check(instance(loaded), SYMBOLIC);
 
@@ -105,8 +105,9 @@ class SymbolicSamplesTest {
                     iron-rsl:full-view-change, slots,      1, 968848996
                     """)
     void largeConfigurationHoldsWithExpectedStateCount(
-            String spec, String bound, String value, long states) {
-        var report = SeededBugsTest.check(instance(Loader.load(spec)).with(bound, value), SYMBOLIC);
+            String modelName, String bound, String value, long states) {
+        var report =
+                SeededBugsTest.check(instance(Loader.load(modelName)).with(bound, value), SYMBOLIC);
 
         assertEquals(new Verdict.Holds(), report.verdict());
         assertEquals(states, report.census().distinct());

@@ -45,12 +45,13 @@ class SymmetricSamplesTest {
     }
 
     static Stream<Named<Instance>> largeBugs() {
-        return bugs().filter(spec -> !isSmall(spec)).flatMap(SymmetricSamplesTest::symmetric);
+        return bugs().filter(modelName -> !isSmall(modelName))
+                .flatMap(SymmetricSamplesTest::symmetric);
     }
 
     /// Returns whether [VariantsTest] already searches the variant with symmetry reduction.
-    static boolean isSmall(String spec) {
-        return !spec.startsWith("iron") && !spec.startsWith("viewstamped");
+    static boolean isSmall(String modelName) {
+        return !modelName.startsWith("iron") && !modelName.startsWith("viewstamped");
     }
 
     private static Stream<String> bugs() {
@@ -61,27 +62,28 @@ class SymmetricSamplesTest {
                                 .map(variant -> entry.name() + ":" + variant.name()));
     }
 
-    /// Returns the variant's instance if it declares a symmetry, and otherwise nothing.
-    private static Stream<Named<Instance>> symmetric(String spec) {
-        var loaded = Loader.load(spec);
+    /// Returns the model instance of the named variant, or an empty stream if it declares no
+    /// symmetry.
+    private static Stream<Named<Instance>> symmetric(String modelName) {
+        var loaded = Loader.load(modelName);
         var settings = loaded.variant().orElseThrow().settings();
         return Stream.of(loaded.model().within(settings, Optional.empty()))
                 .filter(instance -> !instance.setup().symmetries().isEmpty())
-                .map(instance -> Named.of(spec, instance));
+                .map(instance -> Named.of(modelName, instance));
     }
 
     @Tag("long")
     @ParameterizedTest
     @MethodSource("largeBugs")
     void symmetryReductionPreservesCounterexampleLengthInLargeProtocols(Instance instance) {
-        var plain = check(instance, Plan.Symmetry.OFF);
+        var unreduced = check(instance, Plan.Symmetry.OFF);
         var reduced = check(instance, Plan.Symmetry.ON);
-        var expected = Findings.of(plain);
-        var found = Findings.of(reduced);
-        assertEquals(expected.verdict(), found.verdict(), () -> reduced.verdict().toString());
-        assertEquals(expected.property(), found.property());
-        assertEquals(expected.length(), found.length());
-        assertEquals(expected.unreached(), found.unreached());
+        var expected = Findings.of(unreduced);
+        var findings = Findings.of(reduced);
+        assertEquals(expected.verdict(), findings.verdict(), () -> reduced.verdict().toString());
+        assertEquals(expected.property(), findings.property());
+        assertEquals(expected.length(), findings.length());
+        assertEquals(expected.unreached(), findings.unreached());
         assertTracesAreValid(reduced);
     }
 

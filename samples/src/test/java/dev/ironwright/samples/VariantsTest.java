@@ -21,7 +21,7 @@ class VariantsTest extends SeededBugsTest {
 
     @Override
     Stream<String> variants() {
-        return all().filter(spec -> !isIronFleetVariant(spec));
+        return all().filter(modelName -> !isIronFleetVariant(modelName));
     }
 
     /// Each bug violates the protocol's main claim when the lemmas are not checked.
@@ -38,10 +38,11 @@ class VariantsTest extends SeededBugsTest {
                     paxos:breaks-promise,          Agreement,       lastBallot=2,       17
                     two-phase-commit:commits-early, Consistent,     resourceManagers=3,  6
                     """)
-    void seededBugViolatesMainSafetyClaim(String spec, String claim, String setting, int length) {
-        var model = Loader.load(spec).model().claiming(List.of(claim));
-        var parts = setting.split("=", 2);
-        var instance = model.within(Map.of(parts[0], parts[1]), Optional.empty());
+    void seededBugViolatesMainSafetyClaim(
+            String modelName, String claim, String setting, int length) {
+        var model = Loader.load(modelName).model().claiming(List.of(claim));
+        var nameAndValue = setting.split("=", 2);
+        var instance = model.within(Map.of(nameAndValue[0], nameAndValue[1]), Optional.empty());
         assertEquals(
                 "violated " + claim + " " + length, formatVerdict(check(instance, Plan.DEFAULT)));
     }
@@ -54,7 +55,7 @@ class VariantsTest extends SeededBugsTest {
                     paxos,            4
                     two-phase-commit, 2
                     """)
-    void courseProtocolHasEnoughVariants(String protocol, int minVariants) {
+    void eachCourseProtocolHasAMinimumNumberOfVariants(String protocol, int minVariants) {
         var bugs = Library.builtIn().entry(protocol).orElseThrow().variants();
         assertTrue(bugs.size() >= minVariants, bugs::toString);
     }

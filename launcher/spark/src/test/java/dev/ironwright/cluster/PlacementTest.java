@@ -17,15 +17,17 @@ class PlacementTest {
     private static final Executor LARGE = new Executor("1", "b", 3);
     private static final Executor LATE = new Executor("2", "b", 4);
 
-    private final List<Executor> live = new ArrayList<>(List.of(SMALL, LARGE));
-    private final Placement placement = new Placement(8, () -> List.copyOf(live));
+    private final List<Executor> liveExecutors = new ArrayList<>(List.of(SMALL, LARGE));
+    private final Placement placement = new Placement(8, () -> List.copyOf(liveExecutors));
 
     private List<Executor> owners() {
         return IntStream.range(0, 8).mapToObj(it -> placement.owner(it).orElseThrow()).toList();
     }
 
     private List<Integer> loads() {
-        return live.stream().map(executor -> Collections.frequency(owners(), executor)).toList();
+        return liveExecutors.stream()
+                .map(executor -> Collections.frequency(owners(), executor))
+                .toList();
     }
 
     private long changedSince(List<Executor> before) {
@@ -40,14 +42,14 @@ class PlacementTest {
     @Test
     void executorJoiningOrLeavingMovesOnlyItsOwnPartitions() {
         var before = owners();
-        live.add(LATE);
+        liveExecutors.add(LATE);
         assertEquals(List.of(1, 3, 4), loads());
         assertEquals(4, changedSince(before));
         before = owners();
-        live.remove(SMALL);
+        liveExecutors.remove(SMALL);
         assertFalse(owners().contains(SMALL));
         assertEquals(1, changedSince(before));
-        live.clear();
+        liveExecutors.clear();
         assertEquals(Optional.empty(), placement.owner(0));
     }
 

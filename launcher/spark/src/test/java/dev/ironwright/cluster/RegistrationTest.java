@@ -22,7 +22,7 @@ class RegistrationTest {
         "'local-cluster[2,2,1024]', unused, 1 9, 9",
         "local[2], unused, 0, 0",
     })
-    void registrationCompletesAtExpectedSizeOrAfterTimeout(
+    void waitForExecutorsEndsWhenAllHaveRegisteredOrOnTimeout(
             String master, String setting, String arrivals, int start) {
         var settings = new SparkConf(false).setMaster(master);
         var keyAndValue = setting.split("=", 2);

@@ -34,12 +34,12 @@ final class Searches {
 
     private Searches() {}
 
-    static Instance instance(String spec, Map<String, String> settings) {
-        var loaded = Loader.load(spec);
-        var all = new LinkedHashMap<String, String>();
-        loaded.variant().ifPresent(variant -> all.putAll(variant.settings()));
-        all.putAll(settings);
-        return loaded.model().within(all, Optional.empty());
+    static Instance instance(String modelName, Map<String, String> settings) {
+        var loaded = Loader.load(modelName);
+        var allSettings = new LinkedHashMap<String, String>();
+        loaded.variant().ifPresent(variant -> allSettings.putAll(variant.settings()));
+        allSettings.putAll(settings);
+        return loaded.model().within(allSettings, Optional.empty());
     }
 
     static SparkCluster connect(String master, Instance instance, SparkConf settings) {

@@ -92,7 +92,7 @@ class SparkClusterTest {
         }
     }
 
-    /// Kills one of the processes that expand states.
+    /// Kills one of the Spark executor processes.
     private static void killWorker() {
         var worker =
                 ProcessHandle.current()

@@ -41,8 +41,8 @@ final class StandaloneCluster implements AutoCloseable {
                 appender.console.type = Console
                 appender.console.name = console
                 """);
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
+        try (var freePortSocket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = freePortSocket.getLocalPort();
         }
         var master =
                 start(
@@ -77,9 +77,9 @@ final class StandaloneCluster implements AutoCloseable {
         return "spark://" + HOST + ":" + port;
     }
 
-    /// Starts a worker, whose drivers and executors write to the folder `work`.
+    /// Starts a worker, whose drivers and executors write to the folder `workFolder`.
     void addWorker(int cores) {
-        var work = folder.resolve("work").toString();
+        var workFolder = folder.resolve("work").toString();
         var _ =
                 start(
                         "worker",
@@ -91,7 +91,7 @@ final class StandaloneCluster implements AutoCloseable {
                         "--memory",
                         "4g",
                         "--work-dir",
-                        work,
+                        workFolder,
                         "--webui-port",
                         "0",
                         url());
@@ -132,12 +132,12 @@ final class StandaloneCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        var all =
+        var allProcesses =
                 processes.stream()
                         .flatMap(process ->
                                 Stream.concat(Stream.of(process.toHandle()), process.descendants()))
                         .toList();
-        all.forEach(ProcessHandle::destroyForcibly);
+        allProcesses.forEach(ProcessHandle::destroyForcibly);
         processes.forEach(process -> process.onExit().join());
     }
 }

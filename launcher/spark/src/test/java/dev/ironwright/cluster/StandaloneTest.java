@@ -35,14 +35,14 @@ class StandaloneTest {
                 .set("spark.executor.extraJavaOptions", "-XX:TieredStopAtLevel=1");
     }
 
-    /// Returns a listener that adds a worker once the search is running and has the given
-    /// number of executors.
+    /// Returns a listener that starts one more Spark worker when the running search has the
+    /// given number of executors.
     private static Progress.Listener addWorker(StandaloneCluster spark, int executors, int cores) {
-        var added = new AtomicBoolean();
+        var workerAdded = new AtomicBoolean();
         return progress -> {
             if (progress instanceof Progress.Snapshot now
                     && ExecutorListener.executors().size() == executors
-                    && !added.getAndSet(true)) {
+                    && !workerAdded.getAndSet(true)) {
                 assertEquals(0, now.census().distinct(), "the search must wait");
                 spark.addWorker(cores);
             }
@@ -55,12 +55,12 @@ class StandaloneTest {
         try (var spark = new StandaloneCluster(folder)) {
             try (var cluster = Searches.connect(spark.url(), Searches.COMMIT, settings())) {
                 var plan = Searches.saved(url, Origin.ANEW);
-                var idle =
+                var reportWithoutWorkers =
                         Searches.checkCommit(
                                 cluster,
                                 plan.withMaxTime(Duration.ofMillis(200)),
                                 Progress.Listener.SILENT);
-                assertInstanceOf(Verdict.HoldsWithin.class, idle.verdict());
+                assertInstanceOf(Verdict.HoldsWithin.class, reportWithoutWorkers.verdict());
                 var report =
                         Searches.checkCommit(cluster, plan.withMaxDepth(4), addWorker(spark, 0, 3));
                 assertEquals(4, report.census().depth());
@@ -69,11 +69,11 @@ class StandaloneTest {
                     Files.newDirectoryStream(folder.resolve("search/levels/00004"), "*.found")) {
                 assertEquals(6, Iterables.size(found));
             }
-            var larger =
+            var largerSettings =
                     settings()
                             .set("spark.cores.max", "5")
                             .set("spark.scheduler.maxRegisteredResourcesWaitingTime", "10min");
-            try (var cluster = Searches.connect(spark.url(), Searches.COMMIT, larger)) {
+            try (var cluster = Searches.connect(spark.url(), Searches.COMMIT, largerSettings)) {
                 var plan = Searches.saved(url, Origin.SAVED);
                 Searches.assertComplete(
                         Searches.checkCommit(cluster, plan, addWorker(spark, 1, 2)));

@@ -107,7 +107,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void frontEndsRunEnginesOnlyThroughOperations() {
+    void frontEndsCallEnginesOnlyThroughTheOperationsLayer() {
         noClasses()
                 .that()
                 .resideInAnyPackage(Part.LAUNCHER.packages(), Part.WORKBENCH.packages())

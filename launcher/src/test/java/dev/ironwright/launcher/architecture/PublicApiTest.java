@@ -20,7 +20,7 @@ import java.util.TreeSet;
 /// for the latest release. This class is public so that its nested examples count as API.
 public class PublicApiTest {
     @Test
-    void theReleasedApiIsCompatible() throws IOException {
+    void currentApiIsCompatibleWithTheReleasedApi() throws IOException {
         var breaks = new ArrayList<String>();
         released()
                 .forEach((name, facts) -> {

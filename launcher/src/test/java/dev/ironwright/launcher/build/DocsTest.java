@@ -41,7 +41,7 @@ class DocsTest {
     }
 
     @Test
-    void aPackageHasEverythingThatItsPagesLinkTo(@TempDir Path home) throws IOException {
+    void distributionIncludesEveryFileThatItsDocsLinkTo(@TempDir Path home) throws IOException {
         var files = Documentation.files(ROOT);
         for (var file : files) {
             Files.createDirectories(home.resolve(file).getParent());
@@ -59,7 +59,7 @@ class DocsTest {
         return LINK.matcher(CODE.matcher(withoutBlocks(page)).replaceAll(""))
                 .results()
                 .map(match -> match.group(1))
-                .filter(link -> !link.startsWith("http") && !leads(page, link))
+                .filter(link -> !link.startsWith("http") && !linkResolves(page, link))
                 .toList();
     }
 
@@ -92,7 +92,7 @@ class DocsTest {
     }
 
     @Test
-    void theReferenceHasTheExitCodesOfTheProgram() throws IOException {
+    void referencePageListsTheExitCodesOfTheProgram() throws IOException {
         var text = Files.readString(ROOT.resolve("docs/reference.md"));
         var section = text.substring(text.indexOf("## Exit codes"), text.indexOf("## JSON"));
         assertEquals(
@@ -114,10 +114,14 @@ class DocsTest {
         return pages;
     }
 
-    private static boolean leads(Path page, String link) {
-        var parts = link.split("#", 2);
-        var file = parts[0].isEmpty() ? page : page.resolveSibling(Path.of(parts[0])).normalize();
-        return Files.exists(file) && (parts.length == 1 || headings(file).contains(parts[1]));
+    private static boolean linkResolves(Path page, String link) {
+        var pathAndAnchor = link.split("#", 2);
+        var file =
+                pathAndAnchor[0].isEmpty()
+                        ? page
+                        : page.resolveSibling(Path.of(pathAndAnchor[0])).normalize();
+        return Files.exists(file)
+                && (pathAndAnchor.length == 1 || headings(file).contains(pathAndAnchor[1]));
     }
 
     /// Returns the link anchors of a page's headings: lower case, with hyphens for spaces and

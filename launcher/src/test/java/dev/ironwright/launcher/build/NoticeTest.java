@@ -14,7 +14,7 @@ import java.util.List;
 class NoticeTest {
 
     @Test
-    void everyLibraryHasAnEntryAndEveryShippedEntryALibrary() throws IOException {
+    void noticeFileListsEveryLibraryAndNoUnusedOnes() throws IOException {
         var jars =
                 Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                         .filter(entry -> entry.endsWith(".jar"))
@@ -25,7 +25,7 @@ class NoticeTest {
     }
 
     @Test
-    void anUnknownLibraryIsDetected() throws IOException {
+    void libraryMissingFromTheNoticeFileIsDetected() throws IOException {
         assertEquals(
                 List.of("guava-extras-1.0.jar"),
                 Notice.shipped().missing(List.of("guava-1.0.jar", "guava-extras-1.0.jar")));

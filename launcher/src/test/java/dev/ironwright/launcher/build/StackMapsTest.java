@@ -19,8 +19,8 @@ final class StackMapsTest {
 
     @Test
     void java5LibraryStillRunsAfterStackMapsAreAdded(@TempDir Path folder) throws Exception {
-        var place = CommandLine.class.getProtectionDomain().getCodeSource().getLocation();
-        var library = Files.copy(Path.of(place.toURI()), folder.resolve("picocli.jar"));
+        var jarLocation = CommandLine.class.getProtectionDomain().getCodeSource().getLocation();
+        var library = Files.copy(Path.of(jarLocation.toURI()), folder.resolve("picocli.jar"));
         StackMaps.add(library);
         try (var jar = new JarFile(library.toFile())) {
             for (var entry : jar.stream().filter(it -> it.getName().endsWith(".class")).toList()) {
@@ -36,9 +36,10 @@ final class StackMapsTest {
             var command = spec.getMethod("create").invoke(null);
             spec.getMethod("name", String.class).invoke(command, "grade");
             var line = loader.loadClass("picocli.CommandLine");
-            var made = line.getConstructor(Object.class).newInstance(command);
+            var commandLine = line.getConstructor(Object.class).newInstance(command);
             assertEquals(
-                    "Usage: grade%n".formatted(), line.getMethod("getUsageMessage").invoke(made));
+                    "Usage: grade%n".formatted(),
+                    line.getMethod("getUsageMessage").invoke(commandLine));
         }
     }
 }

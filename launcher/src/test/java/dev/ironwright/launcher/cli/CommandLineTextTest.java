@@ -45,8 +45,9 @@ class CommandLineTextTest {
         "gen, generate",
         "wndow, window"
     })
-    void misspelledNameGetsTheClosestSuggestion(String written, String meant) {
-        assertEquals(Optional.of(meant), ClosestName.to(written, Commands.names()));
+    void misspelledNameGetsTheClosestSuggestion(String misspelling, String expectedSuggestion) {
+        assertEquals(
+                Optional.of(expectedSuggestion), ClosestName.to(misspelling, Commands.names()));
     }
 
     @Test

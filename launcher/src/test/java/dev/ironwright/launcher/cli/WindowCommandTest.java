@@ -22,12 +22,12 @@ class WindowCommandTest {
     void waylandWithoutX11IsExplained() {
         var err = new ByteArrayOutputStream();
         var stream = new PrintStream(err, true, StandardCharsets.UTF_8);
-        var around =
+        var environment =
                 new ProcessEnvironment(
                         Map.of("WAYLAND_DISPLAY", "wayland-0"),
                         Set.of(),
                         ProcessEnvironment.Display.MISSING);
-        assertEquals(153, new Commands(new Console(stream, stream, around)).run(List.of()));
+        assertEquals(153, new Commands(new Console(stream, stream, environment)).run(List.of()));
         assertTrue(err.toString(StandardCharsets.UTF_8).contains("install Xwayland"));
     }
 

@@ -12,20 +12,20 @@ class InterruptionTest {
     private final List<String> events = new ArrayList<>();
     private final Interruption process = new Interruption(() -> events.add("ended"));
 
-    private boolean farewell() {
+    private boolean reportNoResult() {
         return events.add("no result");
     }
 
     @Test
     void interruptBeforeWorkExitsWithAMessage() {
-        process.setReporter(this::farewell);
+        process.setReporter(this::reportNoResult);
         process.interrupt();
         assertEquals(List.of("no result", "ended"), events);
     }
 
     @Test
-    void firstInterruptRequestsAStopAndSecondExits() {
-        process.setReporter(this::farewell);
+    void firstInterruptStopsTheWorkAndSecondExitsTheProcess() {
+        process.setReporter(this::reportNoResult);
         process.setStopAction(() -> events.add("stopped"));
         process.interrupt();
         process.setStopAction(() -> events.add("the next one too"));
@@ -36,7 +36,7 @@ class InterruptionTest {
 
     @Test
     void interruptDoesNotTruncateAReportBeingPrinted() {
-        process.setReporter(this::farewell);
+        process.setReporter(this::reportNoResult);
         process.end();
         process.interrupt();
         assertEquals(List.of(), events);

@@ -18,27 +18,27 @@ class ProcessEnvironmentTest {
 
     @Test
     void onlyTerminalStreamsUseColours() {
-        var around =
+        var environment =
                 new ProcessEnvironment(Map.of(), Set.of(ERR), ProcessEnvironment.Display.THERE);
-        assertEquals(AnsiStyle.ANSI, around.style(ERR));
-        assertEquals(AnsiStyle.NONE, around.style(OUT));
+        assertEquals(AnsiStyle.ANSI, environment.style(ERR));
+        assertEquals(AnsiStyle.NONE, environment.style(OUT));
     }
 
     @ParameterizedTest
     @CsvSource({"NO_COLOR, 1", "TERM, dumb"})
     void noColorVariableDisablesColours(String name, String value) {
-        var around =
+        var environment =
                 new ProcessEnvironment(
                         Map.of(name, value), Set.of(OUT), ProcessEnvironment.Display.THERE);
-        assertEquals(AnsiStyle.NONE, around.style(OUT));
+        assertEquals(AnsiStyle.NONE, environment.style(OUT));
     }
 
     @Test
     void emptyNoColorVariableKeepsColours() {
-        var around =
+        var environment =
                 new ProcessEnvironment(
                         Map.of("NO_COLOR", ""), Set.of(OUT), ProcessEnvironment.Display.THERE);
-        assertEquals(AnsiStyle.ANSI, around.style(OUT));
+        assertEquals(AnsiStyle.ANSI, environment.style(OUT));
     }
 
     @ParameterizedTest

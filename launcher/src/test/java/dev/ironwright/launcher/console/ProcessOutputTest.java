@@ -14,13 +14,13 @@ import java.nio.charset.StandardCharsets;
 
 class ProcessOutputTest {
 
-    private static PrintStream failing(String why) {
+    private static PrintStream failingStream(String errorMessage) {
         return new PrintStream(
                 new ProcessOutput(
                         new OutputStream() {
                             @Override
-                            public void write(int one) throws IOException {
-                                throw new IOException(why);
+                            public void write(int value) throws IOException {
+                                throw new IOException(errorMessage);
                             }
                         }),
                 true,
@@ -29,21 +29,21 @@ class ProcessOutputTest {
 
     @Test
     void brokenPipeIsIgnoredButFullDiskIsAFailure() {
-        var pipe = failing("Broken pipe");
+        var pipe = failingStream("Broken pipe");
         pipe.println("more");
         assertFalse(pipe.checkError());
-        var disk = failing("No space left on device");
+        var disk = failingStream("No space left on device");
         disk.println("more");
         assertTrue(disk.checkError());
     }
 
     @Test
-    void claimedOutputDiscardsOtherWriters() throws Exception {
+    void outputReservedByOneThreadDiscardsWritesOfOtherThreads() throws Exception {
         var bytes = new ByteArrayOutputStream();
         var out = new ProcessOutput(bytes);
         assertTrue(out.claim());
-        var other = Thread.ofPlatform().start(() -> new PrintStream(out, true).print("late"));
-        other.join();
+        var otherThread = Thread.ofPlatform().start(() -> new PrintStream(out, true).print("late"));
+        otherThread.join();
         out.write("{}".getBytes(StandardCharsets.UTF_8));
         assertEquals("{}", bytes.toString(StandardCharsets.UTF_8));
         assertFalse(out.claim());

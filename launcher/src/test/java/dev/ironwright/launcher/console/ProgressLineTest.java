@@ -27,11 +27,11 @@ class ProgressLineTest {
             line.print(() -> "second " + now);
         }
         line.done();
-        assertEquals("second 5%nsecond 10%n".formatted(), written());
+        assertEquals("second 5%nsecond 10%n".formatted(), output());
     }
 
     @Test
-    void onATerminalTheLineIsReplacedAndRemovedInTheEnd() {
+    void progressLineOnATerminalIsUpdatedInPlaceAndFinallyErased() {
         var line = new ProgressLine(console(Set.of(ProcessEnvironment.Stream.ERR)), clock::get);
         clock.set(Duration.ofMillis(50).toNanos());
         line.print(() -> "too soon");
@@ -41,15 +41,17 @@ class ProgressLineTest {
         line.print(() -> "two");
         line.done();
         line.done();
-        assertEquals("\r\033[K\033[?7lone\033[?7h\r\033[K\033[?7ltwo\033[?7h\r\033[K", written());
+        assertEquals("\r\033[K\033[?7lone\033[?7h\r\033[K\033[?7ltwo\033[?7h\r\033[K", output());
     }
 
-    private Console console(Set<ProcessEnvironment.Stream> watched) {
-        var around = new ProcessEnvironment(Map.of(), watched, ProcessEnvironment.Display.MISSING);
-        return new Console(stream, stream, around);
+    private Console console(Set<ProcessEnvironment.Stream> terminalStreams) {
+        var environment =
+                new ProcessEnvironment(
+                        Map.of(), terminalStreams, ProcessEnvironment.Display.MISSING);
+        return new Console(stream, stream, environment);
     }
 
-    private String written() {
+    private String output() {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 }

@@ -17,8 +17,8 @@ record Answers(String name, Lab lab, String file, String solution, Plan plan) {
 
     private static final Path SOLUTIONS = Path.of("src/test/resources/course");
 
-    /// @param most a state limit that exceeds the size of every level
-    static Answers to(String name, long most) throws IOException {
+    /// @param maxStates a state limit that exceeds the size of every level
+    static Answers to(String name, long maxStates) throws IOException {
         var lab = Lab.read(Path.of("../course", name));
         var file = lab.files().getFirst();
         var solution = Files.readString(SOLUTIONS.resolve(name).resolve(file));
@@ -27,13 +27,13 @@ record Answers(String name, Lab lab, String file, String solution, Plan plan) {
                 lab,
                 file,
                 solution,
-                Plan.DEFAULT.withMaxStates(most).withMany(GradedProcess.MANY));
+                Plan.DEFAULT.withMaxStates(maxStates).withMany(GradedProcess.MANY));
     }
 
     /// Returns the reference solution with one text replaced by another.
-    String with(String right, String wrong) {
-        assertTrue(solution.contains(right), right);
-        return solution.replace(right, wrong);
+    String with(String original, String replacement) {
+        assertTrue(solution.contains(original), original);
+        return solution.replace(original, replacement);
     }
 
     List<Outcome> outcomes(String answer) {

@@ -30,19 +30,20 @@ class BrokenPaxosLabTest {
                     11 | 100 | The scenario violates PromiseIsTruthful, as required.
                     10 | 0   | The scenario must violate a claim, but does not.
                     """)
-    void anExecutionMustReachTheViolation(
+    void submittedTraceEarnsPointsOnlyIfItReachesTheViolation(
             int steps, int points, String message, @TempDir Path folder) throws IOException {
         var lines = Files.readAllLines(LAB.resolve("forgotten.scenario"));
-        var taken = lines.stream().filter(it -> it.matches("[a-z]+\\d: .*")).limit(steps).toList();
-        var outcome = grade(folder, "forgets-vote", String.join("\n", taken));
+        var stepLines =
+                lines.stream().filter(it -> it.matches("[a-z]+\\d: .*")).limit(steps).toList();
+        var outcome = grade(folder, "forgets-vote", String.join("\n", stepLines));
         assertEquals(message, outcome.message());
         assertEquals(points, outcome.of(100));
     }
 
     @ParameterizedTest
     @CsvSource({"small-quorum, 100", "forgets-vote, 0"})
-    void anExecutionCountsOnlyForItsOwnBug(String bug, int points, @TempDir Path folder)
-            throws IOException {
+    void submittedTraceEarnsPointsOnlyForTheBugThatItExposes(
+            String bug, int points, @TempDir Path folder) throws IOException {
         var steps =
                 """
                 proposer0: StartBallot
@@ -65,7 +66,7 @@ class BrokenPaxosLabTest {
     }
 
     @Test
-    void anExecutionMustStayWithinTheBounds(@TempDir Path folder) throws IOException {
+    void submittedTraceEarnsPointsOnlyWithinTheBounds(@TempDir Path folder) throws IOException {
         var steps =
                 Files.readAllLines(LAB.resolve("forgotten.scenario")).stream()
                         .filter(it -> it.matches("[a-z]+\\d: .*"))

@@ -70,7 +70,7 @@ class ClassExportTest {
                     s1234/Rules.java                                      | s1234 | s1234     | false
                     anna.java.txt                                         | anna  | anna      | false
                     """)
-    void identifiesTheStudent(String path, String id, String name, boolean late)
+    void studentIsIdentifiedFromTheUploadName(String path, String id, String name, boolean late)
             throws IOException {
         for (var export :
                 List.of(read("paxos", Map.of(path, CODE)), readZip(zip(Map.of(path, CODE))))) {
@@ -142,7 +142,7 @@ class ClassExportTest {
 
     @ParameterizedTest
     @ValueSource(strings = {".java", "/Rules.java", ".zip"})
-    void separatesNamesThatOnlyResembleCanvas(String suffix) throws IOException {
+    void fileNamesThatMerelyResembleCanvasUploadsAreNotMerged(String suffix) throws IOException {
         var isZip = suffix.equals(".zip");
         var export =
                 read(
@@ -157,7 +157,7 @@ class ClassExportTest {
     }
 
     @Test
-    void gradesTheLatestCanvasUploadAndReportsTheOther() throws IOException {
+    void gradesTheLatestCanvasUploadAndReportsTheEarlierOne() throws IOException {
         var export =
                 read("paxos", Map.of("a_1_99_Rules.java", CODE, "a_1_100_Rules-1.java", NEWER));
         assertEquals(List.of(NEWER), texts(export));
@@ -180,7 +180,7 @@ class ClassExportTest {
     }
 
     @Test
-    void looksInsideAnEnclosingFolderOrArchive() throws IOException {
+    void submissionsAreFoundInsideAnEnclosingFolderOrArchive() throws IOException {
         var canvas = zip(Map.of("a_1_11_Rules.java", CODE, "b_2_12_Rules.java", NEWER));
         assertEquals(List.of("1", "2"), ids(read("paxos", Map.of("submissions.zip", canvas))));
         var plain = zip(Map.of("week5/anna/Rules.java", CODE, "week5/ben.java", NEWER));
@@ -188,7 +188,7 @@ class ClassExportTest {
     }
 
     @Test
-    void doesNotGradeTheExportBesideItsExtractedFiles() throws IOException {
+    void exportArchiveIsSkippedIfItsFilesAreAlreadyExtracted() throws IOException {
         var files = Map.of("a_1_11_Rules.java", CODE, "b_2_12_Rules.java", NEWER);
         Zips.write(folder.resolve("class"), files);
         var export = read("paxos", Map.of("submissions.zip", zip(files)));
@@ -201,7 +201,7 @@ class ClassExportTest {
     }
 
     @Test
-    void readsLegacyEntryNamesAndBackslashes() throws IOException {
+    void zipEntryNamesMayUseLegacyEncodingsAndBackslashes() throws IOException {
         var path = "Jürgen_7_assignsubmission_file\\src\\Rules.java";
         var export = readZip(zip(Map.of(path, CODE), Charset.forName("IBM437")));
         assertEquals(List.of(CODE), texts(export));
@@ -210,7 +210,7 @@ class ClassExportTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"17", "Ann Alpha", "Ann Alpha_17_assignsubmission_file"})
-    void findsTheStudentsOwnModel(String jar) throws IOException {
+    void perStudentModelIsFoundByStudentIdOrName(String jar) throws IOException {
         var definition =
                 """
                 {"title": "Own", "files": ["found.scenario"], "levels": [{"name": "Break it",

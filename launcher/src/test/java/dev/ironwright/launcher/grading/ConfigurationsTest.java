@@ -23,16 +23,17 @@ class ConfigurationsTest {
         return new LabJson("lab.json", json).levels().getFirst();
     }
 
-    /// Checks a lock that accepts duplicate grants, which is harmless with a single transfer.
+    /// Grades a buggy lock that accepts duplicate grants, with the given bounds. The bug shows
+    /// only if the bounds allow more than one transfer.
     private static Outcome check(String bounds) throws IOException {
         var lab = Answers.to("lock", 20_000);
-        var wrong = lab.with("turn <= self.turn()", "turn < self.turn()");
-        var model = GradedModel.of(lab.lab(), Map.of(lab.file(), wrong));
+        var buggySource = lab.with("turn <= self.turn()", "turn < self.turn()");
+        var model = GradedModel.of(lab.lab(), Map.of(lab.file(), buggySource));
         return model.check(level("\"bounds\": " + bounds), lab.plan()).outcome();
     }
 
     @Test
-    void aLevelPassesIfEveryConfigurationDoes() throws IOException {
+    void labLevelPassesIfAllItsConfigurationsPass() throws IOException {
         var outcome = check("[{hosts: 2, lastTurn: 2}, {hosts: 3, lastTurn: 2}]");
         assertTrue(outcome.passed());
         assertEquals("Holds in all 2 configurations.", outcome.message());

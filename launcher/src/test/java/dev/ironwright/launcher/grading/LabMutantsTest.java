@@ -30,7 +30,7 @@ class LabMutantsTest {
 
     @ParameterizedTest
     @FieldSource("dev.ironwright.launcher.grading.LabsTest#LABS")
-    void everyMutantLosesPointsOrIsRecordedAsCorrect(String name) throws IOException {
+    void everyMutantOfALabSolutionLosesPointsUnlessListedAsCorrect(String name) throws IOException {
         var lab = Answers.to(name, LabsTest.MAX_STATES);
         boolean claims = lab.lab().levels().getFirst().task() instanceof Task.Claims;
         var reference = GradedModel.of(lab.lab(), Map.of(lab.file(), lab.solution())).submitted();
@@ -46,10 +46,11 @@ class LabMutantsTest {
             }
         }
         System.out.printf("%s: %d mutants, %d correct%n", name, mutants.size(), survivors.size());
-        assertEquals(String.join("\n\n", recorded(name)), String.join("\n\n", survivors));
+        assertEquals(String.join("\n\n", recordedSurvivors(name)), String.join("\n\n", survivors));
     }
 
-    /// Stops at the first failed level. A mutant that does not compile fails the test.
+    /// Returns true if the mutant passes every level of the lab. Grading stops at the first
+    /// failed level. A mutant that does not compile fails the test.
     private static boolean getsFullMarks(Answers lab, Mutant mutant) {
         var source =
                 mutant.sources().stream().filter(it -> it.name().equals(lab.file())).findFirst();
@@ -72,19 +73,20 @@ class LabMutantsTest {
 
     private static boolean satisfiesClaims(Answers lab, Mutant mutant) {
         var instance = Loader.compile(mutant.sources()).model().within(Map.of(), Optional.empty());
-        var found =
+        var report =
                 new ModelCheck(instance, lab.plan()).run(new Control(), Progress.Listener.SILENT);
-        var verdict = found.report().verdict();
+        var verdict = report.report().verdict();
         return verdict instanceof Verdict.Holds || verdict instanceof Verdict.HoldsWithin;
     }
 
-    /// Returns the method, the change and the first changed line, which identify the mutant.
+    /// Returns a text that identifies the mutant: its method, its mutation and its first
+    /// changed line.
     private static String describe(Mutant mutant) {
         var line = mutant.diff().getFirst().substring(1).strip();
         return "%s: %s\n- %s".formatted(mutant.where(), mutant.what(), line);
     }
 
-    private static List<String> recorded(String name) throws IOException {
+    private static List<String> recordedSurvivors(String name) throws IOException {
         var entries = LabsTest.entries(LabsTest.DATA.resolve(name).resolve("correct-mutants.txt"));
         for (var lines : entries) {
             assertTrue(lines.size() > 2, () -> "no reason is given for " + lines);

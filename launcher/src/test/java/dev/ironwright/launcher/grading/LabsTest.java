@@ -91,15 +91,15 @@ class LabsTest {
     @FieldSource("LABS")
     void aDifferentSolutionPassesEveryLevel(String name) throws IOException {
         var lab = Answers.to(name, MAX_STATES);
-        var other = Files.readString(DATA.resolve(name).resolve(lab.file()));
-        assertNotEquals(lab.solution(), other);
-        assertAllPassed(lab.outcomes(other));
+        var alternativeSolution = Files.readString(DATA.resolve(name).resolve(lab.file()));
+        assertNotEquals(lab.solution(), alternativeSolution);
+        assertAllPassed(lab.outcomes(alternativeSolution));
     }
 
     @Tag("long")
     @ParameterizedTest
     @FieldSource("LABS")
-    void theHandoutPassesNoLevelThatChecksCode(String name) throws IOException {
+    void uneditedStarterCodeFailsEveryLevelThatChecksCode(String name) throws IOException {
         var lab = Answers.to(name, MAX_STATES);
         var starter = Files.readString(lab.lab().folder().resolve("handout").resolve(lab.file()));
         var outcomes = lab.outcomes(starter);
@@ -114,7 +114,7 @@ class LabsTest {
     @Tag("long")
     @ParameterizedTest
     @MethodSource("mistakes")
-    void aMistakeCostsTheLevelsThatDetectIt(Mistake mistake) throws IOException {
+    void buggySolutionFailsExactlyTheExpectedLevels(Mistake mistake) throws IOException {
         var lab = Answers.to(mistake.lab(), MAX_STATES);
         var outcomes = lab.outcomes(mistake.applyTo(lab.solution()));
         var first = outcomes.stream().filter(it -> !it.passed()).findFirst();
@@ -128,7 +128,7 @@ class LabsTest {
 
     @ParameterizedTest
     @FieldSource("LABS")
-    void theLessonListsNoMoreMistakesThanAreTested(String name) throws IOException {
+    void lessonListsNoMoreTypicalErrorsThanTheTestsCover(String name) throws IOException {
         var lesson = Files.readString(Path.of("../course", name, "lesson.md"));
         var table = lesson.substring(lesson.indexOf("## Typical mistakes"));
         long listed = table.lines().filter(line -> line.startsWith("| ")).count() - 1;

@@ -56,7 +56,7 @@ class PublicLabTest {
 
     @ParameterizedTest
     @MethodSource("labs")
-    void aCourseLabKeepsItsPublicLevelsAndLeaksNothing(Path path) throws IOException {
+    void studentCopyOfALabKeepsPublicLevelsAndOmitsHiddenContent(Path path) throws IOException {
         var lab = Lab.read(path);
         var handout = Handout.of(lab);
         var contents = contents(handout);
@@ -89,7 +89,7 @@ class PublicLabTest {
     }
 
     @Test
-    void keepsOnlyPublicBugsWithTheirPointsAndHints() throws IOException {
+    void studentCopyKeepsOnlyPublicBugsWithTheirPointsAndHints() throws IOException {
         var handout =
                 pack(
                         """
@@ -112,7 +112,7 @@ class PublicLabTest {
     }
 
     @Test
-    void keepsOnlyExecutionsWhoseModelStudentsHave() throws IOException {
+    void studentCopyKeepsTraceExercisesOnlyIfTheirModelIsAvailable() throws IOException {
         var level =
                 "{\"name\": \"L\", \"points\": 1, \"execution\": \"a.scenario\", \"model\":"
                         + " \"%s\"}";
@@ -129,7 +129,7 @@ class PublicLabTest {
     }
 
     @Test
-    void explainsThatALabHasNoPublicLevels() throws IOException {
+    void studentCopyExplainsWhenALabHasNoPublicLevels() throws IOException {
         var handout = pack("{\"name\": \"L\", \"points\": 1, \"hidden\": true}", Map.of());
         assertTrue(handout.notes().getLast().startsWith("Students cannot grade this lab"));
         var error = assertThrows(LabException.class, () -> unpack(handout));
@@ -139,7 +139,7 @@ class PublicLabTest {
     }
 
     @Test
-    void omitsBackupsAndHiddenFolders() throws IOException {
+    void studentCopyOmitsBackupsAndHiddenFolders() throws IOException {
         var files =
                 Map.of(
                         "handout/A.java~", "secret",

@@ -28,16 +28,17 @@ class SandboxTest {
     void sandboxedProcessCanWriteOnlyToItsOwnFolder() throws IOException, InterruptedException {
         var sandbox = Sandbox.find();
         assumeTrue(sandbox.isAvailable(), "bubblewrap does not work here");
-        var own = Files.createDirectory(folder.resolve("own"));
+        var writableFolder = Files.createDirectory(folder.resolve("own"));
         var process =
                 new ProcessBuilder(
                                 sandbox.wrap(
-                                        own, List.of("sh", "-c", "echo 1 > in; echo 1 > ../out")))
+                                        writableFolder,
+                                        List.of("sh", "-c", "echo 1 > in; echo 1 > ../out")))
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start();
         assertTrue(process.waitFor() != 0);
-        assertTrue(Files.exists(own.resolve("in")));
+        assertTrue(Files.exists(writableFolder.resolve("in")));
         assertFalse(Files.exists(folder.resolve("out")));
     }
 }

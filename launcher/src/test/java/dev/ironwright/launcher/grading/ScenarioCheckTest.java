@@ -54,29 +54,32 @@ class ScenarioCheckTest {
         Files.writeString(folder.resolve("lab.json"), description);
         var handout = Files.createDirectories(folder.resolve("handout"));
         Files.writeString(handout.resolve("explain.scenario"), ASKED);
-        var theirs = Files.createDirectories(folder.resolve("anna"));
-        Files.writeString(theirs.resolve(file), text);
+        var studentFolder = Files.createDirectories(folder.resolve("anna"));
+        Files.writeString(studentFolder.resolve(file), text);
         var lab = Lab.read(folder);
         var outcomes = new ArrayList<Outcome>();
-        new SubmissionCheck(lab, Submission.read(theirs, lab), Plan.DEFAULT).run(outcomes::add);
+        new SubmissionCheck(lab, Submission.read(studentFolder, lab), Plan.DEFAULT)
+                .run(outcomes::add);
         return outcomes;
     }
 
-    private static String answered(String... answers) {
+    private static String scenarioWithAnswers(String... answers) {
         var text = ASKED;
         for (var answer : answers) {
-            var place = answer.split(" ", 2)[0];
-            text = text.replaceFirst("(?m)^ask: " + place + "$", "ask: " + answer);
+            var expression = answer.split(" ", 2)[0];
+            text = text.replaceFirst("(?m)^ask: " + expression + "$", "ask: " + answer);
         }
         return text;
     }
 
     @Test
     void eachRightAnswerGivesItsShareOfThePoints() throws IOException {
-        var all = answered("host0.held == false", "host1.epoch == 2", "host0.held == false");
-        assertEquals(10, outcomes("explain.scenario", all).getFirst().of(10));
-        var some = answered("host0.held == false", "host1.epoch == 1");
-        var outcome = outcomes("explain.scenario", some).getFirst();
+        var allCorrect =
+                scenarioWithAnswers(
+                        "host0.held == false", "host1.epoch == 2", "host0.held == false");
+        assertEquals(10, outcomes("explain.scenario", allCorrect).getFirst().of(10));
+        var partlyCorrect = scenarioWithAnswers("host0.held == false", "host1.epoch == 1");
+        var outcome = outcomes("explain.scenario", partlyCorrect).getFirst();
         assertEquals(3, outcome.of(10));
         assertEquals("1 of 3 answers are correct.", outcome.message());
         assertEquals("Which epoch did the transfer name?", outcome.hint());
@@ -88,19 +91,19 @@ class ScenarioCheckTest {
                 outcome.detail());
         assertEquals(
                 "The submission is incomplete.",
-                outcomes("explain.scenario", all).get(1).message());
+                outcomes("explain.scenario", allCorrect).get(1).message());
     }
 
     @Test
     void deletingAQuestionOrChangingTheModelEarnsNoPoints() throws IOException {
         var deleted = ASKED.replaceAll("ask: .*\n", "");
         assertEquals(0, outcomes("explain.scenario", deleted).getFirst().of(10));
-        var other = "Mine\n\nmodel: lock\nset: hosts=5\n\nask: host0.held == true\n";
-        assertEquals(0, outcomes("explain.scenario", other).getFirst().of(10));
+        var editedScenario = "Mine\n\nmodel: lock\nset: hosts=5\n\nask: host0.held == true\n";
+        assertEquals(0, outcomes("explain.scenario", editedScenario).getFirst().of(10));
     }
 
     @Test
-    void aScenarioThatCannotBeReadNamesItsLine() throws IOException {
+    void malformedScenarioIsReportedWithItsLineNumber() throws IOException {
         var outcome = outcomes("explain.scenario", ASKED + "ask host0").getFirst();
         assertTrue(outcome.isRefused());
         assertTrue(outcome.detail().getFirst().startsWith("explain.scenario:10: "));
@@ -126,13 +129,13 @@ class ScenarioCheckTest {
 
     @Test
     void perStudentModelIsSelectedByStudentName() throws IOException {
-        var own = LAB.replace("lock:keeps-the-lock", "broken/*.jar");
-        var outcome = outcomes(own, "found.scenario", "Found\n\nmodel: lock\n").getLast();
+        var perStudentLab = LAB.replace("lock:keeps-the-lock", "broken/*.jar");
+        var outcome = outcomes(perStudentLab, "found.scenario", "Found\n\nmodel: lock\n").getLast();
         assertEquals(List.of("the lab has no broken/anna.jar for anna"), outcome.detail());
     }
 
     @Test
-    void unanswerableQuestionIsALabError() throws IOException {
+    void unanswerableQuestionIsReportedAsAnInvalidLab() throws IOException {
         var outcome =
                 outcomes(
                                 LAB.replace(

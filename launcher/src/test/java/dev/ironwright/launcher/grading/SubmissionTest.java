@@ -106,13 +106,14 @@ class SubmissionTest {
     @Test
     void usesThePackageOfTheStarterFile() {
         for (var text : List.of(CODE, "package mine;" + CODE, "package lab;" + CODE)) {
-            var moved = new SubmittedText(text, List.of()).inPackageOf("package lab;\n" + OTHER);
-            assertEquals("package lab;" + CODE, moved.text());
+            var repackaged =
+                    new SubmittedText(text, List.of()).inPackageOf("package lab;\n" + OTHER);
+            assertEquals("package lab;" + CODE, repackaged.text());
         }
     }
 
     @Test
-    void prefersTheExactNameAndReportsADifferentVersion() throws IOException {
+    void fileWithTheExactNameIsPreferredAndOtherVersionsAreReported() throws IOException {
         var submission = read(Map.of(FILE, CODE, "Rules (1).java", OTHER, "old/Rules.java", CODE));
         assertEquals(Map.of(FILE, CODE), submission.files());
         assertEquals(
@@ -130,7 +131,7 @@ class SubmissionTest {
     }
 
     @Test
-    void doesNotGuessBetweenEquallyNamedVersions() throws IOException {
+    void conflictingFilesWithTheSameNameAreReportedAsAmbiguous() throws IOException {
         var submission = read(Map.of("a/Rules.java", CODE, "b/Rules.java", OTHER));
         assertEquals(
                 Map.of(
@@ -165,10 +166,10 @@ class SubmissionTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void doesNotFollowLinks() throws IOException {
-        var other = Files.writeString(folder.resolve("ben.java"), CODE);
+    void symbolicLinksInASubmissionAreNotFollowed() throws IOException {
+        var otherStudentsFile = Files.writeString(folder.resolve("ben.java"), CODE);
         Files.createSymbolicLink(
-                Files.createDirectory(folder.resolve("anna")).resolve(FILE), other);
+                Files.createDirectory(folder.resolve("anna")).resolve(FILE), otherStudentsFile);
         assertRejected(read(Map.of()), "links and special files are not read");
     }
 
@@ -189,7 +190,7 @@ class SubmissionTest {
     }
 
     @Test
-    void limitsTheNumberOfEntries() throws IOException {
+    void archiveWithTooManyEntriesIsRejected() throws IOException {
         var files = new HashMap<String, String>();
         for (int i = 0; i <= 10_000; i++) {
             files.put(i + ".txt", "");
@@ -207,14 +208,14 @@ class SubmissionTest {
     }
 
     @Test
-    void rejectsARepeatedEntryName() throws IOException {
+    void archiveWithADuplicateEntryNameIsRejected() throws IOException {
         var archive = new String(zip(Map.of(FILE, CODE, "Rulez.java", OTHER)), ISO_8859_1);
-        var repeated = archive.replace("Rulez", "Rules").getBytes(ISO_8859_1);
-        assertRejected(read(Map.of("a.zip", repeated)), "repeats this name");
+        var archiveWithDuplicate = archive.replace("Rulez", "Rules").getBytes(ISO_8859_1);
+        assertRejected(read(Map.of("a.zip", archiveWithDuplicate)), "repeats this name");
     }
 
     @Test
-    void detectsAWrongChecksum() throws IOException {
+    void archiveWithAWrongChecksumIsRejected() throws IOException {
         var archive = zip(Map.of(FILE, CODE));
         // The checksum is at offset 16 of the entry's central directory header.
         archive[new String(archive, ISO_8859_1).indexOf("PK\1\2") + 16] ^= 1;

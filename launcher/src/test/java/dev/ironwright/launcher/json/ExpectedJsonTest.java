@@ -71,7 +71,7 @@ class ExpectedJsonTest {
                     mutate-failing     | mutate IN/Counter.java --set throwsAt=1
                     states             | states lock --set hosts=2 --set lastEpoch=2
                     """)
-    void searchOutputMatchesItsFile(String name, String command) throws IOException {
+    void jsonOfSearchCommandsMatchesGoldenFile(String name, String command) throws IOException {
         assertMatchesFile(name, run(command + " --workers 1 --format json"));
     }
 
@@ -94,23 +94,25 @@ class ExpectedJsonTest {
                     sarif-undecided   | check IN/Counter.java --max-depth 1 --workers 1 --format sarif
                     sarif-error       | check IN/Uncompilable.java --format sarif
                     """)
-    void otherOutputMatchesItsFile(String name, String command) throws IOException {
+    void jsonOfNonSearchCommandsMatchesGoldenFile(String name, String command) throws IOException {
         assertMatchesFile(name, run(command));
     }
 
     /// Compares only one entry, so that a new sample does not change the file.
     @ParameterizedTest(name = "{0}")
     @CsvSource({"list, models, lock", "scenario, scenarios, two-holders"})
-    void listEntryMatchesItsFile(String command, String key, String name) throws IOException {
-        var all = JsonParser.parseString(run(command + " --format json")).getAsJsonObject();
-        all.getAsJsonArray(key)
+    void jsonOfAListedModelMatchesGoldenFile(String command, String key, String name)
+            throws IOException {
+        var fullOutput = JsonParser.parseString(run(command + " --format json")).getAsJsonObject();
+        fullOutput
+                .getAsJsonArray(key)
                 .asList()
                 .removeIf(it -> !it.getAsJsonObject().get("name").getAsString().equals(name));
-        assertMatchesFile("built-in-" + key, all.toString());
+        assertMatchesFile("built-in-" + key, fullOutput.toString());
     }
 
     @Test
-    void chainPositionsMatchTheirFile() throws IOException {
+    void jsonOfLivenessProofStagesMatchesGoldenFile() throws IOException {
         run("liveness lock:goes-nowhere --workers 1 --trace TMP/lasso.itf.json");
         assertMatchesFile(
                 "liveness-at",
@@ -118,21 +120,21 @@ class ExpectedJsonTest {
     }
 
     @Test
-    void eventLogMatchesItsFile() throws IOException {
+    void eventLogMatchesGoldenFile() throws IOException {
         run("check lock:ignores-epochs --workers 1 --trace TMP/bug.itf.json");
         run("reduce TMP/bug.itf.json --seed 1 --events TMP/events.jsonl");
         assertEqualsFile("event-log", Files.readString(folder.resolve("events.jsonl")));
     }
 
     @Test
-    void gradeAndGradescopeResultsMatchTheirFiles() throws IOException {
+    void gradeAndGradescopeResultsMatchGoldenFiles() throws IOException {
         var grade = run("grade ../course/lock IN/steps --gradescope TMP/out.json --format json");
         assertMatchesFile("grade", grade);
         assertMatchesFile("gradescope", Files.readString(folder.resolve("out.json")).strip());
     }
 
     @Test
-    void timeoutsDuringLoadingMatchTheirFiles() throws IOException {
+    void jsonOfLoadingTimeoutsMatchesGoldenFiles() throws IOException {
         var elapsed = Duration.ofSeconds(1);
         assertMatchesFile(
                 "induct-timeout",
@@ -178,7 +180,8 @@ class ExpectedJsonTest {
         assertEquals(Files.readString(file).replace("\r\n", "\n"), actual);
     }
 
-    /// Replaces paths, versions and measurements. Integers and decimals remain distinguishable.
+    /// Replaces paths, versions and measurements in the JSON with placeholders, so that it is
+    /// the same in every run. Integers and decimals get different placeholders.
     private String normalize(String json) {
         return json.replace(folder.toString().replace("\\", "\\\\"), "TMP")
                 .replace("\\\\", "/")

@@ -34,7 +34,7 @@ class CoverageTextTest {
                             new ClaimCoverage("SomeConstraint", 0)));
 
     @Test
-    void listsActionsDisabledReasonsAndClaims() {
+    void coverageListsActionsClaimsAndWhyActionsWereDisabled() {
         assertEquals(
                 """
                   action         enabled      new states
@@ -84,7 +84,7 @@ class CoverageTextTest {
 
     @ParameterizedTest
     @EnumSource
-    void limitedSearchWarnsButCancelledSearchDoesNot(Verdict.Limit limit) {
+    void coverageWarningsAppearAfterALimitButNotAfterCancellation(Verdict.Limit limit) {
         var lines = limit == Verdict.Limit.CANCELLED ? 0 : 2;
         var verdict = new Verdict.HoldsWithin(limit, 3, List.of());
         assertEquals(lines, warnings(Reports.of(verdict, COVERAGE, Reports.LOCK)).size());

@@ -28,10 +28,11 @@ class ProgressTextTest {
 
     /// Returns the progress lines of a search that completes one level per second, with the
     /// given cumulative state counts.
-    private List<String> written(long... totals) {
+    private List<String> progressLines(long... totals) {
         var stream = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-        var around = new ProcessEnvironment(Map.of(), Set.of(), ProcessEnvironment.Display.MISSING);
-        var line = new ProgressLine(new Console(stream, stream, around), clock::get);
+        var environment =
+                new ProcessEnvironment(Map.of(), Set.of(), ProcessEnvironment.Display.MISSING);
+        var line = new ProgressLine(new Console(stream, stream, environment), clock::get);
         var text = new ProgressText(line);
         for (int level = 1; level <= totals.length; level++) {
             var elapsed = Duration.ofSeconds(level);
@@ -46,7 +47,7 @@ class ProgressTextTest {
     @Test
     void fastGrowingSearchShowsASizeForecast() {
         var lines =
-                written(
+                progressLines(
                         1,
                         11,
                         110,
@@ -66,7 +67,7 @@ class ProgressTextTest {
 
     @Test
     void nearlyFinishedSearchShowsNoSizeForecast() {
-        var lines = written(1, 11, 60, 200, 500, 900, 1_200, 1_400, 1_500, 1_540);
+        var lines = progressLines(1, 11, 60, 200, 500, 900, 1_200, 1_400, 1_500, 1_540);
         assertTrue(lines.stream().noneMatch(line -> line.contains("in all")), lines::toString);
     }
 }

@@ -34,7 +34,7 @@ class VerdictSentenceTest {
 
     static Stream<Row> rows() {
         var tuple = new Claimed(new At<>(new HostId("host", 2), 7), 3);
-        var mistake =
+        var modelError =
                 new Mistake(Mistake.Kind.UNSTABLE, Mistake.Site.of(Claimed.class), "it varies", "");
         return Stream.of(
                 new Row(
@@ -68,7 +68,7 @@ class VerdictSentenceTest {
                         new Verdict.Unreached(List.of("One", "Two")),
                         "Not reached: One and Two are true in none of the 288 states within the"
                                 + " bounds."),
-                new Row(new Verdict.Failed(mistake, Optional.empty()), "Error: it varies."));
+                new Row(new Verdict.Failed(modelError, Optional.empty()), "Error: it varies."));
     }
 
     @ParameterizedTest
@@ -88,10 +88,10 @@ class VerdictSentenceTest {
     @Test
     void verdictMentionsThatTheModelHasNoClaims() {
         var lock = Reports.LOCK.model();
-        var silent =
+        var modelWithoutClaims =
                 new Model(lock.type(), lock.bounds(), lock.actions(), List.of())
                         .within(Map.of(), Optional.empty());
-        var report = Reports.of(new Verdict.Holds(), Reports.EVERYTHING, silent);
+        var report = Reports.of(new Verdict.Holds(), Reports.EVERYTHING, modelWithoutClaims);
         assertEquals(
                 "Holds: all 288 states within the bounds were explored without a deadlock; the"
                         + " model has no claims to check.",

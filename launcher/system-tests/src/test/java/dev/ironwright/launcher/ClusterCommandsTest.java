@@ -43,8 +43,10 @@ class ClusterCommandsTest {
         assertTrue(text.contains(expected), text);
     }
 
-    private static void assertRejected(String reason, OperatedCluster cluster, String... words) {
-        assertContains(reason, assertThrows(Exception.class, () -> cluster.run(words)).toString());
+    private static void assertRejected(
+            String reason, OperatedCluster cluster, String... arguments) {
+        assertContains(
+                reason, assertThrows(Exception.class, () -> cluster.run(arguments)).toString());
     }
 
     private static void assertCannotJoin(OperatedCluster cluster, int index) throws Exception {
@@ -64,21 +66,21 @@ class ClusterCommandsTest {
             assertRejected("is running", cluster, "replace", "0");
             int leader = cluster.leader();
             for (int i = 0; i < 3; i++) {
-                int lost = (leader + i) % 3;
+                int lostServer = (leader + i) % 3;
                 load.awaitProgress();
-                var old = cluster.loseDisk(lost);
+                var oldDirectory = cluster.loseDisk(lostServer);
                 if (i == 1) {
-                    assertCannotJoin(cluster, lost);
-                    assertRejected("contains data", cluster, "replace", cluster.name(lost));
-                    cluster.loseDisk(lost);
-                    cluster.run("replace", cluster.name(lost));
-                    cluster.loseDisk(lost);
-                    Files.move(old, cluster.directory(lost));
-                    assertCannotJoin(cluster, lost);
-                    cluster.loseDisk(lost);
+                    assertCannotJoin(cluster, lostServer);
+                    assertRejected("contains data", cluster, "replace", cluster.name(lostServer));
+                    cluster.loseDisk(lostServer);
+                    cluster.run("replace", cluster.name(lostServer));
+                    cluster.loseDisk(lostServer);
+                    Files.move(oldDirectory, cluster.directory(lostServer));
+                    assertCannotJoin(cluster, lostServer);
+                    cluster.loseDisk(lostServer);
                 }
-                cluster.run("replace", cluster.name(lost));
-                cluster.start(lost);
+                cluster.run("replace", cluster.name(lostServer));
+                cluster.start(lostServer);
                 cluster.awaitHealthy();
             }
             load.awaitProgress();
@@ -87,7 +89,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void anEmptyMemberIsRejectedByAServerThatNeverMetIt() throws Exception {
+    void serverThatLostItsDiskIsRejectedEvenByAPeerThatNeverContactedIt() throws Exception {
         try (var cluster = new OperatedCluster(folder, code(Service.IRON_RSL), 3, Map.of())) {
             cluster.start(0, 1);
             assertEquals("1", cluster.run("request", "x"));
@@ -103,11 +105,11 @@ class ClusterCommandsTest {
     @EnumSource
     void aBackupOfAMajorityRestoresEveryServer(Service service) throws Exception {
         var backup = folder.resolve("a backup").toString();
-        var large = "x".repeat(600_000);
+        var largeValue = "x".repeat(600_000);
         try (var cluster = start(code(service), 3, service.parameters(300))) {
             cluster.stop(2);
-            cluster.run("request", service.put("a", large));
-            cluster.run("request", service.put("b", large));
+            cluster.run("request", service.put("a", largeValue));
+            cluster.run("request", service.put("b", largeValue));
             assertContains(cluster.name(2), cluster.run("backup", backup));
             assertRejected("already exists", cluster, "backup", backup);
             assertRejected("contains data", cluster, "restore", backup);
@@ -121,13 +123,13 @@ class ClusterCommandsTest {
             cluster.run("restore", backup, "1", "--token=a");
             cluster.run("restore", backup, "2", "--token=a");
             cluster.start(1, 2);
-            assertTrue(large.equals(cluster.run("request", service.get("b"))));
+            assertTrue(largeValue.equals(cluster.run("request", service.get("b"))));
             assertCannotJoin(cluster, 0);
         }
     }
 
     @Test
-    void aDirectoryOfAnEarlierRestoreStopsOnlyItsOwnServer() throws Exception {
+    void dataDirectoryFromAnEarlierRestoreStopsOnlyTheServerUsingIt() throws Exception {
         var service = Service.RAFT_SERVICE;
         var backup = folder.resolve("backup").toString();
         try (var cluster = start(code(service), 3, service.parameters(300))) {
@@ -141,10 +143,10 @@ class ClusterCommandsTest {
             cluster.run("request", "put x rehearsal");
             cluster.loseDisk(0);
             cluster.loseDisk(1);
-            var stale = cluster.loseDisk(2);
+            var staleDirectory = cluster.loseDisk(2);
             cluster.run("restore", backup);
             cluster.loseDisk(2);
-            Files.move(stale, cluster.directory(2));
+            Files.move(staleDirectory, cluster.directory(2));
             cluster.start(0, 1);
             cluster.run("request", "put x real");
             cluster.start(2);
@@ -223,7 +225,7 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void theCommandLineAndMetricsReportOnACluster() throws Exception {
+    void commandLineAndMetricsReportTheClusterStatus() throws Exception {
         try (var cluster = start(code(Service.IRON_RSL), 3, Map.of())) {
             var config = "--config=" + cluster.file;
             assertEquals("1", Run.of("cluster", "iron-rsl", "request", "x", config).out().strip());

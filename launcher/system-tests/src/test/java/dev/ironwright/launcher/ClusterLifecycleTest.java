@@ -73,11 +73,11 @@ class ClusterLifecycleTest {
 
             upgrade(cluster, load, upgraded);
 
-            int lost = (corrupted + 1) % 3;
-            kill(lost);
-            cluster.loseDisk(lost);
-            assertRefusesToRun(cluster, lost, 1, "replace command");
-            replace(cluster, lost);
+            int lostServer = (corrupted + 1) % 3;
+            kill(lostServer);
+            cluster.loseDisk(lostServer);
+            assertRefusesToRun(cluster, lostServer, 1, "replace command");
+            replace(cluster, lostServer);
             startStopped(cluster, load);
 
             kill((corrupted + 2) % 3); // Only the two replacements remain.
@@ -94,7 +94,8 @@ class ClusterLifecycleTest {
         }
     }
 
-    /// Compiles the model with a changed text, which gives it another code digest.
+    /// Generates servers from the model with one string literal changed, so that they count as
+    /// a new version of the code.
     private GeneratedServers upgraded(Service service, String model) throws IOException {
         var text = service == Service.IRON_RSL ? "nothing is decided" : "does not lead";
         var loaded = Loader.load(model);
@@ -173,14 +174,14 @@ class ClusterLifecycleTest {
     }
 
     private Process launch(OperatedCluster cluster, int index, String action) throws IOException {
-        var words = new ArrayList<>(command);
-        words.add(1, "-XX:TieredStopAtLevel=1");
-        words.addAll(List.of(action, cluster.name(index), "--config", cluster.file.toString()));
+        var arguments = new ArrayList<>(command);
+        arguments.add(1, "-XX:TieredStopAtLevel=1");
+        arguments.addAll(List.of(action, cluster.name(index), "--config", cluster.file.toString()));
         if (action.equals("--host")) {
-            words.addAll(List.of("--ends-with-input", "true"));
+            arguments.addAll(List.of("--ends-with-input", "true"));
         }
         var process =
-                new ProcessBuilder(words)
+                new ProcessBuilder(arguments)
                         .redirectErrorStream(true)
                         .redirectOutput(
                                 ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))

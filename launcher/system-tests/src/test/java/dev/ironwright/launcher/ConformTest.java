@@ -104,14 +104,14 @@ class ConformTest {
         } finally {
             launched.process().destroyForcibly();
         }
-        var without = Run.of("conform", logs().toString());
-        assertEquals(151, without.exit(), without::err);
-        assertTrue(without.err().contains("--app Longest.java"), without::err);
-        var with = Run.of("conform", logs().toString(), "--app", file.toString());
-        assertEquals(0, with.exit(), () -> with.out() + with.err());
+        var runWithoutApp = Run.of("conform", logs().toString());
+        assertEquals(151, runWithoutApp.exit(), runWithoutApp::err);
+        assertTrue(runWithoutApp.err().contains("--app Longest.java"), runWithoutApp::err);
+        var runWithApp = Run.of("conform", logs().toString(), "--app", file.toString());
+        assertEquals(0, runWithApp.exit(), () -> runWithApp.out() + runWithApp.err());
         Files.writeString(file, LONGEST.replace(">", ">="));
-        var other = Run.of("conform", logs().toString(), "--app", file.toString());
-        assertEquals(17, other.exit(), () -> other.out() + other.err());
+        var editedAppRun = Run.of("conform", logs().toString(), "--app", file.toString());
+        assertEquals(17, editedAppRun.exit(), () -> editedAppRun.out() + editedAppRun.err());
     }
 
     @Test
@@ -188,15 +188,18 @@ class ConformTest {
 
     @ParameterizedTest
     @CsvSource({"true, 0", "false, 17"})
-    void restartedHostsContinueFromTheirLoggedState(boolean remember, int exit) throws IOException {
+    void restartedHostsContinueFromTheirLoggedState(boolean restoreState, int exit)
+            throws IOException {
         try (var system = new SimulatedSystem("lock", Map.of(), logs())) {
             system.run(20);
-            system.restart(remember);
+            system.restart(restoreState);
             system.run(20);
         }
         var run = Run.of("conform", logs().toString());
         assertEquals(exit, run.exit(), () -> run.out() + run.err());
         assertEquals(
-                !remember, run.verdict().contains("restarted in a different state"), run::verdict);
+                !restoreState,
+                run.verdict().contains("restarted in a different state"),
+                run::verdict);
     }
 }

@@ -195,7 +195,8 @@ class FaultIsolationTest {
         }
     }
 
-    /// Each answer starts with the number of requests executed so far.
+    /// Asserts that no request was executed twice. This relies on each reply starting with the
+    /// number of requests executed so far.
     private static void assertAtMostOnce(Simulation simulation) {
         var counts =
                 answers(simulation).stream()
@@ -264,25 +265,25 @@ class FaultIsolationTest {
                         Faults.NONE);
         simulation.isolate(Set.of(PAIR.getLast()), 0, 2000);
         simulation.run(_ -> true);
-        var agrees = Run.of("conform", steps.toString(), model);
-        assertEquals(0, agrees.exit(), () -> agrees.out() + agrees.err());
+        var conformingRun = Run.of("conform", steps.toString(), model);
+        assertEquals(0, conformingRun.exit(), () -> conformingRun.out() + conformingRun.err());
         var log = steps.resolve("primary0.steps.jsonl");
         Files.writeString(
                 log, Files.readString(log).replaceAll("(\"(?:delivery|number)\": ?)2", "$11"));
-        var differs = Run.of("conform", steps.toString(), model);
-        assertEquals(17, differs.exit());
-        assertTrue(differs.out().contains("twice"), differs::out);
+        var divergingRun = Run.of("conform", steps.toString(), model);
+        assertEquals(17, divergingRun.exit());
+        assertTrue(divergingRun.out().contains("twice"), divergingRun::out);
     }
 
     @Test
-    void anOversizedRequestFailsWithoutAServer() throws Exception {
+    void clientRejectsAnOversizedRequestLocally() throws Exception {
         var code = GeneratedSamples.code("iron-rsl");
-        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (var unresponsiveServer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var file =
                     Files.writeString(
                             folder.resolve("cluster.conf"),
                             "set.maxRequestSize = 4\nhost.replica0 = 127.0.0.1:"
-                                    + silent.getLocalPort());
+                                    + unresponsiveServer.getLocalPort());
             try (var client = Client.connect(code, ClusterConfiguration.read(file, code))) {
                 assertFalse(client.ask("éééé".getBytes(UTF_8)).isDone());
                 // A truncated UTF-8 sequence counts as one character per byte.

@@ -21,31 +21,31 @@ class FullDiskTest {
 
     @Test
     void checkpointedSearchStopsOnFullDiskAndResumesLater() throws Exception {
-        var saved = folder.resolve("saved").toString();
-        var full =
-                little(
+        var checkpointFolder = folder.resolve("saved").toString();
+        var fullDiskRun =
+                runOnSmallDisk(
                         "check",
                         "two-phase-commit",
                         "--set",
                         "resourceManagers=6",
                         "--checkpoint",
-                        saved,
+                        checkpointFolder,
                         "--every",
                         "50ms",
                         "--format",
                         "json");
-        assertStopped(full);
-        var whole = CommandProcess.of(List.of("resume", saved)).run();
-        assertEquals(0, whole.exit(), whole.out());
-        assertEquals(50_816, whole.json().get("distinctStates").getAsLong());
-        assertEquals(402_306, whole.json().get("generatedStates").getAsLong());
-        assertEquals(20, whole.json().get("depth").getAsLong());
+        assertStopped(fullDiskRun);
+        var resumedRun = CommandProcess.of(List.of("resume", checkpointFolder)).run();
+        assertEquals(0, resumedRun.exit(), resumedRun.out());
+        assertEquals(50_816, resumedRun.json().get("distinctStates").getAsLong());
+        assertEquals(402_306, resumedRun.json().get("generatedStates").getAsLong());
+        assertEquals(20, resumedRun.json().get("depth").getAsLong());
     }
 
     @Test
     void searchThatSpillsToAFullDiskStops() throws Exception {
         assertStopped(
-                little(
+                runOnSmallDisk(
                         "check",
                         "two-phase-commit",
                         "--set",
@@ -62,7 +62,8 @@ class FullDiskTest {
         assertFalse(run.json().get("complete").getAsBoolean());
     }
 
-    private static Run little(String... words) throws IOException, InterruptedException {
-        return CommandProcess.of(LITTLE, List.of(words)).run();
+    private static Run runOnSmallDisk(String... arguments)
+            throws IOException, InterruptedException {
+        return CommandProcess.of(LITTLE, List.of(arguments)).run();
     }
 }

@@ -46,7 +46,7 @@ class GenerateTest {
     }
 
     @Test
-    void foreignOutputFolderIsNotOverwritten() throws IOException {
+    void outputFolderThatWasNotGeneratedIsNotOverwritten() throws IOException {
         Files.writeString(folder.resolve("precious.txt"), "mine");
         var run = Run.of("generate", "lock", "--out", folder.toString());
         assertEquals(151, run.exit(), run.out());
@@ -96,12 +96,14 @@ class GenerateTest {
             """;
 
     @Test
-    void shipsChosenParametersAndListsTheOthers() throws IOException {
+    void generatedProjectUsesTheGivenParametersAndListsTheRest() throws IOException {
         var model = Files.writeString(folder.resolve("Hand.java"), SWITCHED).toString();
         var out = folder.resolve("out");
-        var plain = Run.of("generate", model, "--out", out.toString());
-        assertTrue(plain.out().contains("eager=true (checked: false)"), plain.out() + plain.err());
-        assertFalse(plain.out().contains("Never compared"), plain.out());
+        var defaultRun = Run.of("generate", model, "--out", out.toString());
+        assertTrue(
+                defaultRun.out().contains("eager=true (checked: false)"),
+                defaultRun.out() + defaultRun.err());
+        assertFalse(defaultRun.out().contains("Never compared"), defaultRun.out());
 
         var set = Run.of("generate", model, "--out", out.toString(), "--set", "eager=false");
         assertFalse(set.out().contains("Not checked"), set.out());
@@ -192,13 +194,14 @@ class GenerateTest {
         Files.writeString(host, PACKED);
         Files.writeString(host.resolveSibling("Sign.java"), SIGN);
 
-        var refused = Run.of("generate", "lock", "--out", out.toString());
-        assertEquals(151, refused.exit());
-        assertTrue(refused.err().contains("--keep"), refused.err());
+        var rejectedRun = Run.of("generate", "lock", "--out", out.toString());
+        assertEquals(151, rejectedRun.exit());
+        assertTrue(rejectedRun.err().contains("--keep"), rejectedRun.err());
 
-        var kept = Run.of("generate", "lock", "--out", out.toString(), "--keep", "--walks", "2");
-        assertEquals(0, kept.exit(), kept.out() + kept.err());
-        assertTrue(kept.out().contains("src/main/java/lock/Host.java"), kept.out());
+        var keepEditsRun =
+                Run.of("generate", "lock", "--out", out.toString(), "--keep", "--walks", "2");
+        assertEquals(0, keepEditsRun.exit(), keepEditsRun.out() + keepEditsRun.err());
+        assertTrue(keepEditsRun.out().contains("src/main/java/lock/Host.java"), keepEditsRun.out());
         assertEquals(PACKED, Files.readString(host));
         assertEquals(SIGN, Files.readString(host.resolveSibling("Sign.java")));
     }
@@ -208,14 +211,14 @@ class GenerateTest {
         var out = folder.resolve("lock");
         var host = out.resolve("src/main/java/lock/Host.java");
         assertEquals(0, Run.of("generate", "lock", "--out", out.toString()).exit());
-        var wrong =
+        var buggySource =
                 PACKED.replace("epoch <= packed", "epoch < packed")
                         .replace("Sign.of(held, epoch)", "held ? -epoch : epoch");
-        Files.writeString(host, wrong);
+        Files.writeString(host, buggySource);
         var run = Run.of("generate", "lock", "--out", out.toString(), "--keep");
         assertEquals(17, run.exit(), run.out() + run.err());
         assertTrue(run.out().contains("Accept"), run.out());
         assertTrue(run.out().contains("the transfer is stale"), run.out());
-        assertEquals(wrong, Files.readString(host));
+        assertEquals(buggySource, Files.readString(host));
     }
 }

@@ -123,10 +123,11 @@ class JUnitTraceCommandTest {
     }
 
     private static void compile(Path classes, String classPath, Path... sources) {
-        var words = new ArrayList<>(List.of("-proc:none", "-d", "" + classes, "-cp", classPath));
-        Arrays.stream(sources).map(Path::toString).forEach(words::add);
+        var compilerArguments =
+                new ArrayList<>(List.of("-proc:none", "-d", "" + classes, "-cp", classPath));
+        Arrays.stream(sources).map(Path::toString).forEach(compilerArguments::add);
         var compiler = ToolProvider.getSystemJavaCompiler();
-        assertEquals(0, compiler.run(null, null, null, words.toArray(String[]::new)));
+        assertEquals(0, compiler.run(null, null, null, compilerArguments.toArray(String[]::new)));
     }
 
     private static String run(Path directory, String... command) throws Exception {

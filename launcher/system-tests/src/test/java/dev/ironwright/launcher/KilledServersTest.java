@@ -61,7 +61,8 @@ class KilledServersTest {
             return IntStream.range(0, CLIENTS).mapToObj(writer -> write(writer, 1)).toList();
         }
 
-        /// Writes consecutive numbers until stopped, and returns the last one written.
+        /// Writes consecutive numbers to the writer's key until the test stops it, and returns
+        /// the last number written.
         private CompletableFuture<Integer> write(int writer, int number) {
             return ask(service.put("k" + writer, "" + number))
                     .thenCompose(before -> {
@@ -79,10 +80,10 @@ class KilledServersTest {
         }
     }
 
-    private static void await(String what, Condition condition) throws Exception {
+    private static void await(String description, Condition condition) throws Exception {
         long end = System.nanoTime() + PATIENCE_NANOS;
         while (!condition.holds()) {
-            assertTrue(System.nanoTime() < end, () -> "this never came: " + what);
+            assertTrue(System.nanoTime() < end, () -> "this never came: " + description);
             Thread.sleep(10);
         }
     }
@@ -111,39 +112,42 @@ class KilledServersTest {
         try (var servers = start(service, 300);
                 var client = Client.connect(generated(service).code(), servers.configuration())) {
             var writers = new Writers(service, client);
-            var ends = writers.start();
+            var writerResults = writers.start();
             var random = Seeds.random(seed);
-            var all = servers.configuration().servers();
+            var allServers = servers.configuration().servers();
             for (int time = 0; time < times; time++) {
-                awaitProgress(writers, ends);
+                awaitProgress(writers, writerResults);
                 // Kill one server, or all of them as in a power failure.
-                var dying = random.nextInt(4) == 0 ? all : List.of(all.get(random.nextInt(3)));
-                for (var server : dying) {
+                var serversToKill =
+                        random.nextInt(4) == 0
+                                ? allServers
+                                : List.of(allServers.get(random.nextInt(3)));
+                for (var server : serversToKill) {
                     servers.kill(server);
                 }
-                if (dying.size() == 1) {
-                    awaitProgress(writers, ends);
+                if (serversToKill.size() == 1) {
+                    awaitProgress(writers, writerResults);
                 }
-                for (var server : dying) {
+                for (var server : serversToKill) {
                     servers.start(server);
                 }
             }
-            awaitProgress(writers, ends);
+            awaitProgress(writers, writerResults);
             writers.over.set(true);
             for (int writer = 0; writer < CLIENTS; writer++) {
-                var last = ends.get(writer).join();
+                var last = writerResults.get(writer).join();
                 assertEquals("" + last, writers.ask(service.get("k" + writer)).join());
             }
         }
     }
 
-    private static void awaitProgress(Writers writers, List<CompletableFuture<Integer>> ends)
-            throws Exception {
+    private static void awaitProgress(
+            Writers writers, List<CompletableFuture<Integer>> writerResults) throws Exception {
         long before = writers.written.get();
         await(
                 "an answer",
                 () -> {
-                    ends.stream()
+                    writerResults.stream()
                             .filter(CompletableFuture::isDone)
                             .forEach(CompletableFuture::join);
                     return writers.written.get() > before + 10L * CLIENTS;
@@ -165,26 +169,26 @@ class KilledServersTest {
     /// The state is larger than the frame limit for other messages.
     @Test
     void restartedServerCatchesUpWithALargeState() throws Exception {
-        comeBack(3, 900_000);
+        assertRestartedServerCatchesUp(3, 900_000);
     }
 
     @Tag("long")
     @Test
     void restartedServerCatchesUpWithAHugeState() throws Exception {
-        comeBack(110, 900_000);
+        assertRestartedServerCatchesUp(110, 900_000);
     }
 
     /// Checks that a restarted server catches up by state transfer.
     ///
     /// @param size the length of each value, in characters
-    private void comeBack(int values, int size) throws Exception {
+    private void assertRestartedServerCatchesUp(int values, int size) throws Exception {
         var service = Service.IRON_RSL;
         try (var servers = start(service, 2000);
                 var client = Client.connect(generated(service).code(), servers.configuration())) {
             var writers = new Writers(service, client);
-            var all = servers.configuration().servers();
+            var allServers = servers.configuration().servers();
             writers.ask(service.put("k", "v")).join();
-            servers.kill(all.getLast());
+            servers.kill(allServers.getLast());
             var value = "x".repeat(size);
             for (int number = 0; number < values; number++) {
                 writers.ask(service.put("large" + number, value)).join();
@@ -193,8 +197,8 @@ class KilledServersTest {
             for (int number = 0; number < AFTERWARDS; number++) {
                 writers.ask(service.put("k", "" + number)).join();
             }
-            servers.start(all.getLast());
-            await("level", () -> executed(servers, all.getLast()) > values + AFTERWARDS);
+            servers.start(allServers.getLast());
+            await("level", () -> executed(servers, allServers.getLast()) > values + AFTERWARDS);
         }
     }
 

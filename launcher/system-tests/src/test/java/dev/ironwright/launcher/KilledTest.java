@@ -58,14 +58,14 @@ class KilledTest {
         }
         var last = start(home).run();
         assertEquals(0, last.exit(), last.out());
-        var found = last.json();
-        assertEquals("holds", found.get("verdict").getAsString());
-        assertEquals(EXPECTED_COUNTS, counts(found));
-        assertTrue(found.get("complete").getAsBoolean());
+        var result = last.json();
+        assertEquals("holds", result.get("verdict").getAsString());
+        assertEquals(EXPECTED_COUNTS, counts(result));
+        assertTrue(result.get("complete").getAsBoolean());
     }
 
-    /// Guarantees one kill in the middle of the search. A kill at a random time may come before the
-    /// search starts or after it ends.
+    /// Starts the search and kills it as soon as it has written a checkpoint. Unlike a kill at
+    /// a random time, this always interrupts a running search.
     private static void killAfterFirstCheckpoint(Path home) throws Exception {
         var process = start(home).process();
         while (!Files.exists(home.resolve("manifest"))) {
@@ -74,11 +74,11 @@ class KilledTest {
         assertNotEquals(0, process.destroyForcibly().waitFor(), "the search ended before the kill");
     }
 
-    private static List<Long> counts(JsonObject found) {
+    private static List<Long> counts(JsonObject result) {
         return List.of(
-                found.get("distinctStates").getAsLong(),
-                found.get("generatedStates").getAsLong(),
-                found.get("depth").getAsLong());
+                result.get("distinctStates").getAsLong(),
+                result.get("generatedStates").getAsLong(),
+                result.get("depth").getAsLong());
     }
 
     /// Starts the search, or resumes it if a checkpoint exists.
@@ -86,9 +86,9 @@ class KilledTest {
         if (Files.exists(home.resolve("manifest"))) {
             return CommandProcess.of(List.of("resume", home.toString()));
         }
-        var words = new ArrayList<>(List.of("check"));
-        words.addAll(ARGUMENTS);
-        words.addAll(List.of("--checkpoint", home.toString(), "--every", "50ms"));
-        return CommandProcess.of(words);
+        var arguments = new ArrayList<>(List.of("check"));
+        arguments.addAll(ARGUMENTS);
+        arguments.addAll(List.of("--checkpoint", home.toString(), "--every", "50ms"));
+        return CommandProcess.of(arguments);
     }
 }

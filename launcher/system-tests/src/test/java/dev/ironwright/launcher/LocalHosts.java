@@ -32,7 +32,7 @@ final class LocalHosts {
                 .toList();
     }
 
-    static List<Letter> told(Host host, HostName self, Optional<Letter> letter, long now) {
+    static List<Letter> deliverAndAct(Host host, HostName self, Optional<Letter> letter, long now) {
         letter.filter(each -> each.to().equals(self))
                 .ifPresent(each -> host.receive(each.from(), each.message(), now));
         host.act(now);

@@ -37,18 +37,20 @@ class ManyRequestsTest {
         return number + PADDING;
     }
 
-    /// Writes the client's remaining numbers, and checks the previous value of each key.
+    /// Sends one client's remaining write requests, starting at `number`. Asserts that each
+    /// write returns the previous value of its key.
     private static CompletableFuture<Void> write(Client client, int writer, int number) {
-        int keysOfEach = KEYS / CLIENTS;
+        int keysPerClient = KEYS / CLIENTS;
         if (number == REQUESTS / CLIENTS) {
             return CompletableFuture.completedFuture(null);
         }
-        var key = writer + "." + number % keysOfEach;
+        var key = writer + "." + number % keysPerClient;
         var request = Service.IRON_RSL.put(key, value(number));
-        var before = number < keysOfEach ? Service.IRON_RSL.nothing() : value(number - keysOfEach);
+        var expectedPrevious =
+                number < keysPerClient ? Service.IRON_RSL.nothing() : value(number - keysPerClient);
         return client.ask(request.getBytes(UTF_8))
                 .thenCompose(answer -> {
-                    assertEquals(before, new String(answer, UTF_8));
+                    assertEquals(expectedPrevious, new String(answer, UTF_8));
                     return write(client, writer, number + 1);
                 });
     }

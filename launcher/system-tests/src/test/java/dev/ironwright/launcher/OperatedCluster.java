@@ -73,10 +73,10 @@ final class OperatedCluster implements AutoCloseable {
         }
     }
 
-    static void await(String what, Callable<Boolean> condition) throws Exception {
+    static void await(String description, Callable<Boolean> condition) throws Exception {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.call()) {
-            assertTrue(System.nanoTime() < end, "timed out waiting for " + what);
+            assertTrue(System.nanoTime() < end, "timed out waiting for " + description);
             Thread.sleep(50);
         }
     }
@@ -111,10 +111,12 @@ final class OperatedCluster implements AutoCloseable {
         return Files.move(directory(index), file.resolveSibling("lost" + System.nanoTime()));
     }
 
-    String run(String... words) throws Exception {
+    String run(String... arguments) throws Exception {
         var out = new ByteArrayOutputStream();
-        var all = Stream.concat(Stream.of(words), Stream.of("--config", file.toString())).toList();
-        var _ = ClusterCommands.run(code, all, new PrintStream(out, true, UTF_8));
+        var allArguments =
+                Stream.concat(Stream.of(arguments), Stream.of("--config", file.toString()))
+                        .toList();
+        var _ = ClusterCommands.run(code, allArguments, new PrintStream(out, true, UTF_8));
         return out.toString(UTF_8).strip();
     }
 

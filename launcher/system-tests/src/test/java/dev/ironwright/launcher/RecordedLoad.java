@@ -38,7 +38,7 @@ final class RecordedLoad implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, String> values = new HashMap<>();
     private final AtomicLong rounds = new AtomicLong();
-    private Future<?> work = CompletableFuture.completedFuture(null);
+    private Future<?> runningLoad = CompletableFuture.completedFuture(null);
     private History history = History.of(CLIENTS);
     private volatile boolean paused;
 
@@ -60,7 +60,7 @@ final class RecordedLoad implements AutoCloseable {
 
     void resume() {
         paused = false;
-        work =
+        runningLoad =
                 threads.submit(() -> {
                     while (!paused) {
                         round();
@@ -71,14 +71,14 @@ final class RecordedLoad implements AutoCloseable {
 
     void pause() throws Exception {
         paused = true;
-        work.get();
+        runningLoad.get();
     }
 
     void awaitProgress() throws Exception {
         long goal = rounds.get() + KEYS;
-        OperatedCluster.await("responses", () -> work.isDone() || rounds.get() > goal);
-        if (work.isDone()) {
-            work.get();
+        OperatedCluster.await("responses", () -> runningLoad.isDone() || rounds.get() > goal);
+        if (runningLoad.isDone()) {
+            runningLoad.get();
         }
     }
 

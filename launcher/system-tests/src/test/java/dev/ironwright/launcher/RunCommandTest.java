@@ -41,12 +41,13 @@ class RunCommandTest {
                     lock --bench 1s              | requires a protocol that serves clients
                     peterson                     | shared variables
                     """)
-    void saysWhatItCannotDo(String words, String why) {
-        var all = new ArrayList<>(List.of("run"));
-        all.addAll(Splitter.on(' ').splitToList(words));
-        var run = Run.of(all.toArray(String[]::new));
+    void runRejectsUnsupportedModelsAndOptionsWithAReason(
+            String arguments, String expectedMessage) {
+        var commandLine = new ArrayList<>(List.of("run"));
+        commandLine.addAll(Splitter.on(' ').splitToList(arguments));
+        var run = Run.of(commandLine.toArray(String[]::new));
         var err = run.err().replaceAll("\\s+", " ");
-        assertTrue(err.contains(why), err);
+        assertTrue(err.contains(expectedMessage), err);
         assertEquals(151, run.exit(), err);
     }
 

@@ -1,8 +1,8 @@
 package dev.ironwright.launcher;
 
 import static dev.ironwright.launcher.LocalHosts.NOW;
+import static dev.ironwright.launcher.LocalHosts.deliverAndAct;
 import static dev.ironwright.launcher.LocalHosts.servers;
-import static dev.ironwright.launcher.LocalHosts.told;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -52,8 +52,9 @@ class RunningSamplesTest {
         var last = Iterables.getLast(servers);
         var state = code.start(first, servers, Map.of()).state().get();
         assertThrows(IOException.class, () -> code.restore(last, servers, Map.of(), state));
-        var cut = Arrays.copyOf(state, state.length - 1);
-        assertThrows(IOException.class, () -> code.restore(first, servers, Map.of(), cut));
+        var truncatedState = Arrays.copyOf(state, state.length - 1);
+        assertThrows(
+                IOException.class, () -> code.restore(first, servers, Map.of(), truncatedState));
     }
 
     /// The source of a user-defined state machine.
@@ -103,15 +104,18 @@ class RunningSamplesTest {
                         "only 5",
                         "failed: java.lang.NumberFormatException: For input string: \"x\""),
                 answers(servers.code(), parameters, List.of("ann 5", "ann -6", "ann x")));
-        var own = Files.writeString(folder.resolve("Longest.java"), LONGEST);
+        var customAppFile = Files.writeString(folder.resolve("Longest.java"), LONGEST);
         assertEquals(
                 List.of(
                         "longer than ",
                         "failed: java.lang.IllegalArgumentException: say something",
                         "shorter than hello"),
-                answers(servers.with(own, folder).code(), parameters, List.of("hello", "", "you")));
-        Files.writeString(own, "public class Longest {}");
-        assertThrows(GenerationException.class, () -> servers.with(own, folder));
+                answers(
+                        servers.with(customAppFile, folder).code(),
+                        parameters,
+                        List.of("hello", "", "you")));
+        Files.writeString(customAppFile, "public class Longest {}");
+        assertThrows(GenerationException.class, () -> servers.with(customAppFile, folder));
     }
 
     /// Two clients write and read their own keys while a third moves the keys between hosts,
@@ -129,12 +133,12 @@ class RunningSamplesTest {
                         .toList();
         var letters = new ArrayList<Letter>();
         for (int step = 0; step < 10 * STEPS; step++) {
-            clients.forEach(each -> letters.addAll(each.goOn()));
+            clients.forEach(each -> letters.addAll(each.sendNextRequestIfIdle()));
             if (letters.isEmpty() || step % 50 == 0) {
                 clients.forEach(each -> letters.addAll(each.letters(each.session.askAgain())));
                 long now = NOW + 10L * step;
-                hosts.forEach(
-                        (self, host) -> letters.addAll(told(host, self, Optional.empty(), now)));
+                hosts.forEach((self, host) ->
+                        letters.addAll(deliverAndAct(host, self, Optional.empty(), now)));
                 continue;
             }
             var letter = letters.remove(random.nextInt(letters.size()));
@@ -145,7 +149,8 @@ class RunningSamplesTest {
             letters.addAll(
                     host == null
                             ? clients.get(letter.to().index()).hear(letter)
-                            : told(host, letter.to(), Optional.of(letter), NOW + 10L * step));
+                            : deliverAndAct(
+                                    host, letter.to(), Optional.of(letter), NOW + 10L * step));
         }
         assertTrue(clients.get(0).answers > 100, () -> "writes: " + clients.get(0).answers);
         assertTrue(clients.get(2).answers > 20, () -> "moves: " + clients.get(2).answers);
@@ -156,9 +161,9 @@ class RunningSamplesTest {
         final HostName name;
         final ClientSession session;
         final Random random;
-        final Map<Integer, String> written = new HashMap<>();
+        final Map<Integer, String> writtenValues = new HashMap<>();
         String expected = "";
-        boolean waits;
+        boolean awaitingReply;
         int answers;
 
         KvClient(HostCode code, List<HostName> servers, int index, Random random) {
@@ -167,11 +172,11 @@ class RunningSamplesTest {
             this.random = random;
         }
 
-        List<Letter> goOn() {
-            if (waits) {
+        List<Letter> sendNextRequestIfIdle() {
+            if (awaitingReply) {
                 return List.of();
             }
-            waits = true;
+            awaitingReply = true;
             return letters(session.ask(request().getBytes(UTF_8)));
         }
 
@@ -183,11 +188,11 @@ class RunningSamplesTest {
             }
             int key = 10 * name.index() + random.nextInt(3);
             if (random.nextBoolean()) {
-                expected = written.getOrDefault(key, "nothing");
+                expected = writtenValues.getOrDefault(key, "nothing");
                 return "" + key;
             }
             expected = "" + random.nextInt(1000);
-            written.put(key, expected);
+            writtenValues.put(key, expected);
             return key + "=" + expected;
         }
 
@@ -197,7 +202,7 @@ class RunningSamplesTest {
                     .ifPresent(answer -> {
                         assertEquals(expected, new String(answer, UTF_8));
                         answers++;
-                        waits = false;
+                        awaitingReply = false;
                     });
             return letters(heard.next());
         }
@@ -226,14 +231,15 @@ class RunningSamplesTest {
             for (int step = 0; step < STEPS && answer.isEmpty(); step++) {
                 if (letters.isEmpty()) {
                     hosts.forEach((self, host) ->
-                            letters.addAll(told(host, self, Optional.empty(), NOW)));
+                            letters.addAll(deliverAndAct(host, self, Optional.empty(), NOW)));
                 }
                 var letter = letters.removeFirst();
                 if (letter.to().equals(client)) {
                     answer = session.hear(letter.from(), letter.message()).answer();
                 } else {
                     letters.addAll(
-                            told(hosts.get(letter.to()), letter.to(), Optional.of(letter), NOW));
+                            deliverAndAct(
+                                    hosts.get(letter.to()), letter.to(), Optional.of(letter), NOW));
                 }
             }
             answers.add(new String(answer.orElseThrow(), UTF_8));

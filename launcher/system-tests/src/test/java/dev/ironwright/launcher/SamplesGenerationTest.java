@@ -1,9 +1,9 @@
 package dev.ironwright.launcher;
 
 import static dev.ironwright.launcher.LocalHosts.NOW;
+import static dev.ironwright.launcher.LocalHosts.deliverAndAct;
 import static dev.ironwright.launcher.LocalHosts.sent;
 import static dev.ironwright.launcher.LocalHosts.servers;
-import static dev.ironwright.launcher.LocalHosts.told;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -132,10 +132,12 @@ class SamplesGenerationTest {
         var loaded = Loader.load(name);
         var settings = settings(MADE_OF_HOSTS.getOrDefault(name, ""));
         var report = explored(loaded, settings);
-        var checked = check(loaded, GeneratedSamples.of(name), report);
-        var counts = assertInstanceOf(Conformance.Same.class, checked, checked::toString).counts();
+        var conformance = check(loaded, GeneratedSamples.of(name), report);
+        var counts =
+                assertInstanceOf(Conformance.Same.class, conformance, conformance::toString)
+                        .counts();
         assertEquals(cells(report), counts.cells());
-        assertEquals(names(loaded.model().actions()), taken(report));
+        assertEquals(names(loaded.model().actions()), enabledActions(report));
     }
 
     @ParameterizedTest
@@ -143,8 +145,10 @@ class SamplesGenerationTest {
     void generatedCodeMatchesEveryTransitionOfAPartialSearch(String name) {
         var loaded = Loader.load(name);
         var report = explored(loaded, Map.of(), STATES);
-        var checked = check(loaded, GeneratedSamples.of(name), report);
-        var counts = assertInstanceOf(Conformance.Same.class, checked, checked::toString).counts();
+        var conformance = check(loaded, GeneratedSamples.of(name), report);
+        var counts =
+                assertInstanceOf(Conformance.Same.class, conformance, conformance::toString)
+                        .counts();
         assertEquals(cells(report), counts.cells());
     }
 
@@ -155,8 +159,8 @@ class SamplesGenerationTest {
     void generatedCodeOfAVariantMatchesEveryTransition(String name) {
         var loaded = Loader.load(name);
         var report = explored(loaded, loaded.variant().orElseThrow().settings(), 10 * STATES);
-        var checked = check(loaded, Generator.generate(loaded), report);
-        assertTrue(checked.passed(), checked::toString);
+        var conformance = check(loaded, Generator.generate(loaded), report);
+        assertTrue(conformance.passed(), conformance::toString);
     }
 
     /// A seeded bug differs in only a few lines from the code that the other tests compare.
@@ -166,8 +170,8 @@ class SamplesGenerationTest {
     void generatedCodePreservesASeededBug(String name) {
         var loaded = Loader.load(name);
         var report = explored(loaded, loaded.variant().orElseThrow().settings());
-        var checked = check(loaded, Generator.generate(loaded), report);
-        assertTrue(checked.passed(), checked::toString);
+        var conformance = check(loaded, Generator.generate(loaded), report);
+        assertTrue(conformance.passed(), conformance::toString);
     }
 
     /// The generated tests are compiled too.
@@ -201,33 +205,34 @@ class SamplesGenerationTest {
         var letters = new ArrayList<Letter>();
         hosts.forEach((self, host) -> letters.addAll(sent(host, self)));
         // Some copies will be lost.
-        Collections.nCopies(20, asked(name, code, servers)).forEach(letters::addAll);
+        Collections.nCopies(20, firstRequestPackets(name, code, servers)).forEach(letters::addAll);
         var changes = 0;
         for (int step = 0; step < STEPS; step++) {
             var self = servers.get(random.nextInt(servers.size()));
             var host = hosts.get(self);
             var state = host.state().get();
-            var twin = code.restore(self, servers, Map.of(), state);
-            assertArrayEquals(state, twin.state().get());
+            var restoredHost = code.restore(self, servers, Map.of(), state);
+            assertArrayEquals(state, restoredHost.state().get());
             var letter =
                     letters.isEmpty() || random.nextBoolean()
                             ? Optional.<Letter>empty()
                             : Optional.of(letters.remove(random.nextInt(letters.size())));
-            var sent = told(host, self, letter, NOW + step);
-            var sentAgain = told(twin, self, letter, NOW + step);
+            var sent = deliverAndAct(host, self, letter, NOW + step);
+            var sentAgain = deliverAndAct(restoredHost, self, letter, NOW + step);
             assertEquals(texts(sent), texts(sentAgain));
-            assertArrayEquals(host.state().get(), twin.state().get());
-            assertEquals(host.fields(), twin.fields());
+            assertArrayEquals(host.state().get(), restoredHost.state().get());
+            assertEquals(host.fields(), restoredHost.fields());
             changes += Arrays.equals(state, host.state().get()) ? 0 : 1;
             letters.addAll(sent);
             letters.removeIf(each -> !hosts.containsKey(each.to()));
-            hosts.put(self, twin);
+            hosts.put(self, restoredHost);
         }
         assertTrue(changes > 0, "nothing has happened");
     }
 
     /// Returns a client's first request packets, or none if the protocol has no clients.
-    private static List<Letter> asked(String name, HostCode code, List<HostName> servers) {
+    private static List<Letter> firstRequestPackets(
+            String name, HostCode code, List<HostName> servers) {
         var model = Model.of(Library.builtIn().entry(name).orElseThrow().type());
         if (!model.within(Map.of(), Optional.empty()).setup().serves()) {
             return List.of();
@@ -259,10 +264,10 @@ class SamplesGenerationTest {
                 "token-termination",
                 "transaction-commit"
             })
-    void sharedVariablesAreRefusedByName(String name) {
+    void generatorRejectsSharedVariablesAndNamesThem(String name) {
         var loaded = Loader.load(name);
-        var refused = assertThrows(GenerationException.class, () -> Generator.generate(loaded));
-        assertTrue(refused.getMessage().contains(": action "), refused::getMessage);
+        var rejection = assertThrows(GenerationException.class, () -> Generator.generate(loaded));
+        assertTrue(rejection.getMessage().contains(": action "), rejection::getMessage);
     }
 
     @Test
@@ -285,13 +290,13 @@ class SamplesGenerationTest {
                     register-paxos   | out.send(in.source(), new Accepted(vote.ballot())); | ; | Vouch
                     """)
     void transitionComparisonDetectsABrokenGeneratedMethod(
-            String name, String right, String wrong, String action) {
+            String name, String original, String replacement, String action) {
         var loaded = Loader.load(name);
         var report = explored(loaded, settings(MADE_OF_HOSTS.getOrDefault(name, "")));
-        var broken = broken(GeneratedSamples.of(name), right, wrong);
-        var different =
+        var broken = withInjectedBug(GeneratedSamples.of(name), original, replacement);
+        var mismatches =
                 assertInstanceOf(Conformance.Different.class, check(loaded, broken, report));
-        assertTrue(different.first().getFirst().where().startsWith(action), different::toString);
+        assertTrue(mismatches.first().getFirst().where().startsWith(action), mismatches::toString);
     }
 
     private static boolean isGenerated(String name) {
@@ -320,8 +325,8 @@ class SamplesGenerationTest {
         return Conformance.check(loaded, project, report.cells(), report.instance());
     }
 
-    /// Counts the explored transitions of actions that are generated, as opposed to
-    /// model-only.
+    /// Counts the explored transitions, except those of actions that exist only in the model
+    /// and have no generated code.
     private static long cells(Report report) {
         var model = report.instance().model();
         return StreamSupport.stream(report.cells().spliterator(), false)
@@ -335,7 +340,7 @@ class SamplesGenerationTest {
     }
 
     /// Returns the actions that are enabled in at least one explored transition.
-    private static List<String> taken(Report report) {
+    private static List<String> enabledActions(Report report) {
         return StreamSupport.stream(report.cells().spliterator(), false)
                 .filter(cell -> !(cell.outcome() instanceof Outcome.Skip<?>))
                 .map(cell -> cell.action().getClass().getSimpleName())
@@ -344,19 +349,21 @@ class SamplesGenerationTest {
                 .toList();
     }
 
-    private static GeneratedProject broken(GeneratedProject project, String right, String wrong) {
-        var found =
+    private static GeneratedProject withInjectedBug(
+            GeneratedProject project, String original, String replacement) {
+        var matchingFiles =
                 project.files().stream()
-                        .filter(file -> file.text().contains(right))
+                        .filter(file -> file.text().contains(original))
                         .map(GeneratedFile::path)
                         .collect(Collectors.toSet());
-        assertEquals(1, found.size(), () -> right + " in " + found);
+        assertEquals(1, matchingFiles.size(), () -> original + " in " + matchingFiles);
         var files =
                 project.files().stream()
                         .map(file ->
-                                found.contains(file.path())
+                                matchingFiles.contains(file.path())
                                         ? new GeneratedFile(
-                                                file.path(), file.text().replace(right, wrong))
+                                                file.path(),
+                                                file.text().replace(original, replacement))
                                         : file)
                         .toList();
         return new GeneratedProject(

@@ -83,7 +83,7 @@ class ServerRecoveryTest {
 
     @TempDir private static Path cache;
     private static GeneratedServers rsl;
-    private static HostCode free;
+    private static HostCode withoutFee;
     private static HostCode withFee;
 
     @TempDir private Path folder;
@@ -91,7 +91,7 @@ class ServerRecoveryTest {
     @BeforeAll
     static void compile() throws IOException {
         rsl = GeneratedServers.compile(GeneratedSamples.of("iron-rsl"), cache.resolve("rsl"));
-        free = app(TILL);
+        withoutFee = app(TILL);
         withFee = app(TILL.replace("- 0", "- 1"));
     }
 
@@ -104,7 +104,7 @@ class ServerRecoveryTest {
         return GeneratedServers.cached(Loader.load(file.toString()), cache).code();
     }
 
-    private SteppedCluster till(HostCode code, int size) throws IOException {
+    private SteppedCluster startTillCluster(HostCode code, int size) throws IOException {
         var cluster = new SteppedCluster(folder, code, size);
         cluster.start(code, CUSTOM);
         assertEquals("100", cluster.ask("100"));
@@ -112,8 +112,8 @@ class ServerRecoveryTest {
         return cluster;
     }
 
-    private static void assertContains(String part, String text) {
-        assertTrue(text.contains(part), text);
+    private static void assertContains(String expectedPart, String text) {
+        assertTrue(text.contains(expectedPart), text);
     }
 
     private static void assertRejected(String reason, Executable start) {
@@ -121,8 +121,8 @@ class ServerRecoveryTest {
     }
 
     @Test
-    void upgradeNeedsACleanShutdownButACommentDoesNot() throws IOException {
-        try (var cluster = till(free, 3)) {
+    void codeChangeRequiresACleanShutdownButCommentChangeDoesNot() throws IOException {
+        try (var cluster = startTillCluster(withoutFee, 3)) {
             cluster.kill();
             assertRejected("the code has changed", () -> cluster.start(withFee, CUSTOM));
             cluster.start(app("// A comment.\n\n" + TILL.replace("next", "total")), CUSTOM);
@@ -137,7 +137,7 @@ class ServerRecoveryTest {
 
     @Test
     void rollingUpgradeIsRejectedAndCanBeRolledBack() throws IOException {
-        try (var cluster = till(free, 3)) {
+        try (var cluster = startTillCluster(withoutFee, 3)) {
             cluster.stop(1);
             cluster.start(withFee, CUSTOM);
             assertContains("replica1 is rejected: its code", cluster.reports());
@@ -147,7 +147,7 @@ class ServerRecoveryTest {
             cluster.start(withFee, CUSTOM);
             assertContains("upgraded at another state", cluster.reports());
             cluster.stop();
-            cluster.start(free, CUSTOM);
+            cluster.start(withoutFee, CUSTOM);
             cluster.stop(0);
             assertEquals("200", cluster.ask("balance"));
         }
@@ -157,30 +157,30 @@ class ServerRecoveryTest {
     @CsvSource({"time, output", "hidden, state"})
     void nondeterministicReplayIsRejectedUnlessForced(String request, String digest)
             throws IOException {
-        try (var cluster = till(free, 1)) {
+        try (var cluster = startTillCluster(withoutFee, 1)) {
             cluster.ask(request);
             for (int i = 0; i < 30; i++) {
                 cluster.run(20);
                 cluster.ask("order");
             }
             cluster.kill();
-            assertRejected("different " + digest, () -> cluster.start(free, CUSTOM));
+            assertRejected("different " + digest, () -> cluster.start(withoutFee, CUSTOM));
             var force = Files.createFile(folder.resolve("replica0/force-recovery"));
-            cluster.start(free, CUSTOM);
+            cluster.start(withoutFee, CUSTOM);
             assertFalse(Files.exists(force));
             cluster.kill();
-            cluster.start(free, CUSTOM);
+            cluster.start(withoutFee, CUSTOM);
         }
     }
 
     @Test
-    void releasedJournalsReplayInHashOrder() throws IOException {
+    void journalsOfEarlierReleasesReplayWithHashIterationOrder() throws IOException {
         var source =
                 TILL.replace(
                         "- 0", "+ new HashMap<>(Map.of(16, 0, 1, 5)).values().iterator().next()");
         // ConcurrentHashMap is not rewritten, so it iterates as HashMap did in the release.
         var released = app(source.replace("HashMap", "java.util.concurrent.ConcurrentHashMap"));
-        try (var cluster = till(released, 1)) {
+        try (var cluster = startTillCluster(released, 1)) {
             cluster.kill();
             var identity = folder.resolve("replica0/identity");
             var text = Files.readString(identity).replaceAll("(?m)^(code =|crc32c) .*\\n?", "");
@@ -194,25 +194,25 @@ class ServerRecoveryTest {
 
     @Test
     void applicationCollectionsIterateInValueOrder() throws IOException {
-        try (var cluster = till(free, 1)) {
+        try (var cluster = startTillCluster(withoutFee, 1)) {
             assertEquals("[a, b, c, d, e] [1, 16]", cluster.ask("order"));
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "Long.parseLong(saved + '!')"})
-    void journalOutlivesASnapshotThatCannotBeRestored(String restored) throws IOException {
-        var broken = app(TILL.replace("Long.parseLong(saved)", restored));
-        try (var cluster = till(broken, 1)) {
+    void journalIsKeptIfTheNewSnapshotCannotBeRestored(String restored) throws IOException {
+        var unrestorableApp = app(TILL.replace("Long.parseLong(saved)", restored));
+        try (var cluster = startTillCluster(unrestorableApp, 1)) {
             cluster.stop();
             assertContains("cannot be read back", cluster.reports());
-            cluster.start(broken, CUSTOM);
+            cluster.start(unrestorableApp, CUSTOM);
             assertEquals("100", cluster.ask("balance"));
         }
     }
 
     @Test
-    void deepStateIsRestoredAndMayOnlyGrowAtItsEnd() throws IOException {
+    void deeplyNestedStateIsRestoredAndAllowsOnlyAppendedFields() throws IOException {
         var code = model(LEDGER);
         try (var cluster = new SteppedCluster(folder, code, 1)) {
             cluster.start(code, Map.of());
@@ -220,12 +220,12 @@ class ServerRecoveryTest {
             cluster.stop();
             var changed = model(LEDGER.replace("int height", "long height"));
             assertRejected("Block has changed", () -> cluster.start(changed, Map.of()));
-            var grown =
+            var extendedSource =
                     LEDGER.replace("Block top)", "Block top, int stride)")
                             .replace("empty())", "empty()), 5")
                             .replace("number, last)", "number, last, self.stride())")
                             .replace("20000", "self.stride()");
-            cluster.start(model(grown), Map.of());
+            cluster.start(model(extendedSource), Map.of());
             assertEquals("20005", cluster.ask("x"));
         }
     }
@@ -239,11 +239,11 @@ class ServerRecoveryTest {
             cluster.kill();
             Files.createFile(folder.resolve("keeper0/force-recovery"));
             var stride = "@Default(\"1\") @Running(value = \"5\", before = \"3\") int stride";
-            var added =
+            var sourceWithParameter =
                     LEDGER.replace("Bounds()", "Bounds(" + stride + ")")
                             .replace("Append()", "Append(Bounds bounds)")
                             .replace("20000", "bounds.stride()");
-            cluster.start(model(added), Map.of());
+            cluster.start(model(sourceWithParameter), Map.of());
             assertEquals("8", cluster.ask("x"));
         }
     }
@@ -283,7 +283,7 @@ class ServerRecoveryTest {
     }
 
     @Test
-    void onlyTuningParametersMayChange() throws IOException {
+    void restartAcceptsChangesOnlyToTuningParameters() throws IOException {
         var code = GeneratedSamples.code("raft-service");
         try (var cluster = new SteppedCluster(folder, code, 3)) {
             cluster.start(code, Map.of());
@@ -304,7 +304,7 @@ class ServerRecoveryTest {
     /// The archive was written by release ce24411b.
     @ParameterizedTest
     @ValueSource(strings = {"iron-rsl", "iron-kv", "raft-service"})
-    void releasedDirectoriesAreMigrated(String model) throws Exception {
+    void dataDirectoriesOfEarlierReleasesAreMigrated(String model) throws Exception {
         try (var zip =
                 new ZipInputStream(
                         ServerRecoveryTest.class.getResourceAsStream("released-servers.zip"))) {

@@ -149,9 +149,9 @@ class SimulatedServicesTest {
             trial.run(seed, Optional.empty());
         } catch (AssertionError e) {
             var steps = failures.resolve("seed-" + seed);
-            var again =
+            var repeatedFailure =
                     assertThrows(AssertionError.class, () -> trial.run(seed, Optional.of(steps)));
-            assertEquals(e.getMessage(), again.getMessage());
+            assertEquals(e.getMessage(), repeatedFailure.getMessage());
             throw new AssertionError(
                     "%s%nFollow it with ./ironwright conform %s".formatted(e.getMessage(), steps),
                     e);
@@ -238,8 +238,8 @@ class SimulatedServicesTest {
     @Tag("long")
     @Test
     void simulationDetectsAReadWithoutAQuorum() throws IOException {
-        var wrong = Generator.generate(Loader.load("raft-service:reads-at-once"));
-        var code = GeneratedServers.compile(wrong, classes.resolve("wrong")).code();
+        var buggyProject = Generator.generate(Loader.load("raft-service:reads-at-once"));
+        var code = GeneratedServers.compile(buggyProject, classes.resolve("wrong")).code();
         var clients =
                 new Simulation.Clients(
                         CLIENTS,

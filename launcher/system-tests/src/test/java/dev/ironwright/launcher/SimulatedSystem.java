@@ -63,31 +63,31 @@ final class SimulatedSystem implements AutoCloseable {
                                         .mapToObj(index -> new HostName(role.name(), index)))
                         .toList();
         for (var server : servers) {
-            var its =
+            var serverCode =
                     server.equals(servers.getLast()) && !last.equals(model)
                             ? GeneratedSamples.code(last)
                             : code;
-            var host = its.start(server, servers, parameters);
+            var host = serverCode.start(server, servers, parameters);
             var log = StepLog.open(folder, code.protocol(), server);
             logs.add(log);
             host.watch(log);
             hosts.put(server, host);
-            take(server);
+            collectSentPackets(server);
         }
     }
 
     /// Replaces every host with a new instance.
     ///
-    /// @param remembers true to restore the saved state, false to start from the initial state
-    void restart(boolean remembers) throws IOException {
-        for (int place = 0; place < servers.size(); place++) {
-            var server = servers.get(place);
+    /// @param restoreState true to restore the saved state, false to use the initial state
+    void restart(boolean restoreState) throws IOException {
+        for (int serverIndex = 0; serverIndex < servers.size(); serverIndex++) {
+            var server = servers.get(serverIndex);
             var state = hosts.get(server).state().get();
             var host =
-                    remembers
+                    restoreState
                             ? code.restore(server, servers, parameters, state)
                             : code.start(server, servers, parameters);
-            host.watch(logs.get(place));
+            host.watch(logs.get(serverIndex));
             hosts.put(server, host);
         }
     }
@@ -101,7 +101,7 @@ final class SimulatedSystem implements AutoCloseable {
                 self = deliver(letters.remove(random.nextInt(letters.size())));
             }
             hosts.get(self).act(now);
-            take(self);
+            collectSentPackets(self);
         }
     }
 
@@ -113,7 +113,7 @@ final class SimulatedSystem implements AutoCloseable {
         return letter.to;
     }
 
-    private void take(HostName self) {
+    private void collectSentPackets(HostName self) {
         for (var sent : hosts.get(self).drain()) {
             if (hosts.containsKey(sent.to())) {
                 letters.add(new Letter(self, sent.to(), sent.message()));

@@ -97,15 +97,15 @@ final class Beacons implements HostCode {
 
         @Override
         public boolean act(long now) {
-            int own = hosts.indexOf(self);
-            if (now < next || latest[own] == LAST) {
+            int ownIndex = hosts.indexOf(self);
+            if (now < next || latest[ownIndex] == LAST) {
                 return false;
             }
             next = now + INTERVAL_MILLIS;
-            latest[own]++;
+            latest[ownIndex]++;
             for (var host : hosts) {
                 if (!host.equals(self)) {
-                    var message = ByteBuffer.allocate(PADDING).putLong(latest[own]).array();
+                    var message = ByteBuffer.allocate(PADDING).putLong(latest[ownIndex]).array();
                     sent.add(new Sent(host, message));
                 }
             }
@@ -122,10 +122,10 @@ final class Beacons implements HostCode {
         @Override
         public Supplier<byte[]> state() {
             long nextBroadcast = next;
-            var known = latest.clone();
+            var knownCounters = latest.clone();
             return () -> {
                 var out = new ByteWriter(32).putNumber(nextBroadcast);
-                Arrays.stream(known).forEach(out::putNumber);
+                Arrays.stream(knownCounters).forEach(out::putNumber);
                 return out.finish();
             };
         }

@@ -71,11 +71,11 @@ final class ClientTest {
 
     @Test
     void tenMegabyteRequestIsEchoedIntact() throws Exception {
-        var large = new byte[10_000_000];
-        large[large.length - 1] = 7;
+        var largeRequest = new byte[10_000_000];
+        largeRequest[largeRequest.length - 1] = 7;
         try (var cluster = new LocalCluster(ECHO, 3);
                 var client = Client.connect(ECHO, cluster.configuration())) {
-            assertArrayEquals(large, client.ask(large, TIMEOUT));
+            assertArrayEquals(largeRequest, client.ask(largeRequest, TIMEOUT));
         }
     }
 

@@ -113,38 +113,38 @@ final class ClusterConfigurationTest {
 
     @Test
     void duplicateKeyIsReportedWithBothLineNumbers() {
-        var twice =
+        var duplicateKeyError =
                 assertThrows(
                         BadConfigurationException.class,
                         () -> read("\nset.others = 1\nset.others = 2"));
         assertEquals(
                 folder.resolve("cluster.conf")
                         + ":3: set.others is already set on line 2; remove one of the lines",
-                twice.getMessage());
+                duplicateKeyError.getMessage());
     }
 
     @Test
     void nonLoopbackAddressWithoutTlsRequiresOpenSetting() throws Exception {
-        var exposed = "host.replica0 = 0.0.0.0:7400\nset.others = 0\n";
-        var error = assertThrows(BadConfigurationException.class, () -> read(exposed));
+        var publicAddressConfig = "host.replica0 = 0.0.0.0:7400\nset.others = 0\n";
+        var error = assertThrows(BadConfigurationException.class, () -> read(publicAddressConfig));
         assertEquals(
                 folder.resolve("cluster.conf")
                         + ":1: other machines can connect to replica0 without authentication;"
                         + " configure TLS, or allow this with open = true",
                 error.getMessage());
-        assertEquals(List.of(FIRST), read(exposed + "open = true").servers());
+        assertEquals(List.of(FIRST), read(publicAddressConfig + "open = true").servers());
     }
 
     @Test
     void udpRejectsTlsAndRequiresOpenSettingBeyondLoopback() throws Exception {
         var file = folder.resolve("cluster.conf");
         var udp = "transport = udp\nhost.replica0 = 0.0.0.0:7400\nset.others = 0\n";
-        var exposed = assertThrows(BadConfigurationException.class, () -> read(udp));
+        var publicAddressConfig = assertThrows(BadConfigurationException.class, () -> read(udp));
         assertEquals(
                 file
                         + ":2: other machines can connect to replica0 without authentication; use"
                         + " TCP with TLS, or allow this with open = true",
-                exposed.getMessage());
+                publicAddressConfig.getMessage());
         assertTrue(read(udp + "open = true").udp());
         var files = "tls.key = k\ntls.certificate = c\ntls.authorities = a\n";
         var both = assertThrows(BadConfigurationException.class, () -> read(udp + files));

@@ -71,7 +71,8 @@ class ConfigurationPropertiesTest {
         return entries;
     }
 
-    /// Writes the entries in random order, with random spaces, comments and line endings.
+    /// Writes the entries to a configuration file and parses it. The order of lines, the
+    /// spaces, the comments and the line endings are random.
     private ClusterConfiguration read(Map<String, String> entries, Random random)
             throws IOException, BadConfigurationException {
         Supplier<String> space = () -> List.of("", " ", "\t ").get(random.nextInt(3));
@@ -118,7 +119,7 @@ class ConfigurationPropertiesTest {
 
     @Test
     void corruptedFileIsValidOrRejectedWithItsPathInError() throws IOException {
-        int rejected = 0;
+        int rejectedCount = 0;
         for (int seed = 0; seed < 4 * SEEDS; seed++) {
             var random = Seeds.random(seed);
             var entries = entries(random);
@@ -136,13 +137,13 @@ class ConfigurationPropertiesTest {
                 assertEquals(addresses.size(), addresses.stream().distinct().count());
                 assertTrue(configuration.status().orElse(0) + addresses.size() <= 65_535);
             } catch (BadConfigurationException e) {
-                rejected++;
+                rejectedCount++;
                 assertTrue(
                         e.getMessage().startsWith(folder.resolve("cluster.conf") + ":"),
                         e.getMessage());
             }
         }
-        assertTrue(rejected > SEEDS && rejected < 4 * SEEDS, "rejected " + rejected);
+        assertTrue(rejectedCount > SEEDS && rejectedCount < 4 * SEEDS, "rejected " + rejectedCount);
     }
 
     @Test

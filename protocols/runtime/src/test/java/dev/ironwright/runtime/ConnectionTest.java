@@ -48,7 +48,7 @@ final class ConnectionTest {
         }
 
         @Override
-        public int greeted(Connection with, Greeting hello) {
+        public int greeted(Connection peerConnection, Greeting hello) {
             return 100;
         }
 
@@ -58,7 +58,7 @@ final class ConnectionTest {
         }
 
         @Override
-        public void closed(Connection with, CloseReason why, String detail) {}
+        public void closed(Connection peerConnection, CloseReason reason, String detail) {}
     }
 
     @BeforeEach

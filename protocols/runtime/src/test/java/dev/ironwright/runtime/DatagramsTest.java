@@ -54,9 +54,9 @@ final class DatagramsTest {
                 assertArrayEquals(new byte[] {number}, client.ask(new byte[] {number}, TIMEOUT));
             }
             assertTrue(count(cluster, 0, "sent") >= before + 20);
-            var large = new byte[1 << 20];
-            Seeds.random(1).nextBytes(large);
-            assertArrayEquals(large, client.ask(large, TIMEOUT));
+            var largeRequest = new byte[1 << 20];
+            Seeds.random(1).nextBytes(largeRequest);
+            assertArrayEquals(largeRequest, client.ask(largeRequest, TIMEOUT));
             cluster.stop(1);
             cluster.start(1);
             assertArrayEquals(new byte[] {1}, client.ask(new byte[] {1}, TIMEOUT));
@@ -92,19 +92,25 @@ final class DatagramsTest {
         var free = new InetSocketAddress(loopback, 0);
         var unbound = configuration(Map.of(first, free, second, free));
         try (var network = new DatagramSocket(0, loopback)) {
-            var one = TcpTransport.listen(first, unbound);
-            var other = TcpTransport.listen(second, unbound);
-            var cluster = configuration(Map.of(first, one.address(), second, other.address()));
+            var firstTransport = TcpTransport.listen(first, unbound);
+            var secondTransport = TcpTransport.listen(second, unbound);
+            var cluster =
+                    configuration(
+                            Map.of(
+                                    first,
+                                    firstTransport.address(),
+                                    second,
+                                    secondTransport.address()));
             var viaRelay =
                     configuration(
                             Map.of(
                                     first,
-                                    one.address(),
+                                    firstTransport.address(),
                                     second,
                                     (InetSocketAddress) network.getLocalSocketAddress()));
-            Thread.ofVirtual().start(() -> relayWithFaults(network, other.address()));
-            try (var _ = RunningServer.start(code, first, viaRelay, one, REPORTS);
-                    var _ = RunningServer.start(code, second, cluster, other, REPORTS);
+            Thread.ofVirtual().start(() -> relayWithFaults(network, secondTransport.address()));
+            try (var _ = RunningServer.start(code, first, viaRelay, firstTransport, REPORTS);
+                    var _ = RunningServer.start(code, second, cluster, secondTransport, REPORTS);
                     var client = Client.connect(code, cluster)) {
                 for (int number = 0; number < 50; number++) {
                     var request = ByteBuffer.allocate(4).putInt(number).array();
@@ -154,8 +160,8 @@ final class DatagramsTest {
     @Test
     void listenFailsWhenUdpPortIsInUse() throws IOException {
         var server = new HostName("replica", 0);
-        try (var occupied = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            var address = (InetSocketAddress) occupied.getLocalSocketAddress();
+        try (var occupiedSocket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            var address = (InetSocketAddress) occupiedSocket.getLocalSocketAddress();
             var refusal =
                     assertThrows(
                             IOException.class,

@@ -32,11 +32,11 @@ class RecoverySimulationTest {
 
     @Test
     void recoveryWithDamagedFilesOrEditedCodeFailsOrLosesNothing() {
-        int rejected = 0;
+        int rejectedCount = 0;
         for (long seed = 0; seed < 50; seed++) {
-            rejected += simulation(Seeds.of(seed)).runWithRecoveryFaults(Simulation::isQuiet);
+            rejectedCount += simulation(Seeds.of(seed)).runWithRecoveryFaults(Simulation::isQuiet);
         }
-        assertTrue(rejected > 100, "rejected=" + rejected);
+        assertTrue(rejectedCount > 100, "rejected=" + rejectedCount);
     }
 
     @Test

@@ -250,10 +250,10 @@ final class ReplicatedLog implements HostCode {
         @Override
         public Supplier<byte[]> state() {
             var entries = List.copyOf(log);
-            var known = lengths.clone();
+            var knownLengths = lengths.clone();
             return () -> {
                 var out = new ByteWriter(64);
-                for (int length : known) {
+                for (int length : knownLengths) {
                     out.putNumber(length);
                 }
                 out.putNumber(entries.size());

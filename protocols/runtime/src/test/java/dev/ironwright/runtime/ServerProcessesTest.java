@@ -67,9 +67,9 @@ class ServerProcessesTest {
 
     @Test
     void startRejectsUnknownParameter() {
-        var refused =
+        var rejection =
                 assertThrows(BadConfigurationException.class, () -> start(Map.of("nonsense", "1")));
-        assertTrue(refused.getMessage().contains("nonsense"), refused::getMessage);
+        assertTrue(rejection.getMessage().contains("nonsense"), rejection::getMessage);
     }
 
     private ServerProcesses start(Map<String, String> parameters)

@@ -48,8 +48,8 @@ final class ServerTest {
     @Test
     void terminationSignalShutsServerDownWithStatusZero() throws Exception {
         int port;
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
+        try (var freePortSocket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = freePortSocket.getLocalPort();
         }
         var process = start("--host", "replica0", "--config", configuration(port));
         try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
@@ -64,8 +64,8 @@ final class ServerTest {
 
     @Test
     void startFailsWhenAddressIsInUse() throws Exception {
-        try (var occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            int port = occupied.getLocalPort();
+        try (var occupiedSocket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            int port = occupiedSocket.getLocalPort();
             assertFailsWith(
                     "\\S+Z ERROR replica0 cannot start: cannot listen on 127.0.0.1:%d: Address already in use"
                             .formatted(port),

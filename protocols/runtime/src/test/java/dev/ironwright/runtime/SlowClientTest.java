@@ -21,16 +21,16 @@ final class SlowClientTest {
     @Test
     void clientThatNeverReadsIsDisconnectedWithoutAffectingOthers() throws Exception {
         try (var cluster = new LocalCluster(ECHO, 2);
-                var other = Client.connect(ECHO, cluster.configuration())) {
+                var otherClient = Client.connect(ECHO, cluster.configuration())) {
             var address = cluster.running(0).address();
             try (var socket = new Socket(address.getAddress(), address.getPort())) {
                 var out = new DataOutputStream(socket.getOutputStream());
                 send(out, 0, greeting());
-                assertArrayEquals(new byte[] {1}, other.ask(new byte[] {1}, TIMEOUT));
+                assertArrayEquals(new byte[] {1}, otherClient.ask(new byte[] {1}, TIMEOUT));
                 sendUntilClosed(out);
             }
             LocalCluster.await("a reason", () -> cluster.closedCount(0, "tooSlow") == 1);
-            assertArrayEquals(new byte[] {2}, other.ask(new byte[] {2}, TIMEOUT));
+            assertArrayEquals(new byte[] {2}, otherClient.ask(new byte[] {2}, TIMEOUT));
             assertEquals("connected", cluster.networkStatus(0, "replica1"));
         }
     }

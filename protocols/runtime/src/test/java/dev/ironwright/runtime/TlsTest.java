@@ -30,21 +30,21 @@ final class TlsTest {
 
     @TempDir static Path folder;
 
-    private static Map<String, Certificates> signed = Map.of();
+    private static Map<String, Certificates> trustedCertificates = Map.of();
     private static Optional<Certificates> client = Optional.empty();
-    private static Optional<Certificates> stranger = Optional.empty();
+    private static Optional<Certificates> untrustedCertificate = Optional.empty();
 
     @BeforeAll
     static void sign() throws Exception {
         var authority = new TestCertificates(folder);
-        signed =
+        trustedCertificates =
                 Map.of(
                         "replica0",
                         authority.sign("replica0"),
                         "replica1",
                         authority.sign("replica1"));
         client = Optional.of(authority.sign("somebody"));
-        stranger = Optional.of(authority.selfSign("stranger"));
+        untrustedCertificate = Optional.of(authority.selfSign("stranger"));
     }
 
     private static LocalCluster cluster() throws IOException {
@@ -52,21 +52,21 @@ final class TlsTest {
                 ECHO,
                 2,
                 Optional.empty(),
-                server -> Optional.ofNullable(signed.get(server.toString())));
+                server -> Optional.ofNullable(trustedCertificates.get(server.toString())));
     }
 
     @Test
     void clientWithCertificateFromTrustedAuthorityIsServed() throws Exception {
         try (var cluster = cluster();
                 var tlsClient = Client.connect(ECHO, cluster.configuration(client))) {
-            var large = new byte[1_000_000];
-            assertArrayEquals(large, tlsClient.ask(large, TIMEOUT));
+            var largeRequest = new byte[1_000_000];
+            assertArrayEquals(largeRequest, tlsClient.ask(largeRequest, TIMEOUT));
         }
     }
 
     @Test
     void clientsOfAnotherAuthorityAreRefused() throws Exception {
-        assertRefused(stranger, "certificate");
+        assertRefused(untrustedCertificate, "certificate");
     }
 
     @Test
@@ -161,7 +161,8 @@ final class TlsTest {
                     var operator =
                             AdminClient.connect(
                                     cluster.configuration(
-                                            Optional.ofNullable(signed.get("replica1"))),
+                                            Optional.ofNullable(
+                                                    trustedCertificates.get("replica1"))),
                                     TIMEOUT)) {
                 assertEquals(
                         "replica0: a client certificate does not permit this. Use a server's"

@@ -109,7 +109,7 @@ class ModelTest {
     }
 
     @Test
-    void actionParameterRangesOverBoundWithItsPluralName() {
+    void actionParameterTakesItsRangeFromTheBoundNamedAsItsPlural() {
         assertEquals(
                 List.of(new Counters.Add(2), new Counters.Add(7)),
                 instance(Map.of("amounts", "2,7")).actions().stream()

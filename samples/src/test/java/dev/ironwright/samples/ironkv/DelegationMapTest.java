@@ -26,25 +26,25 @@ class DelegationMapTest {
     void rangeMapMatchesPerKeyMapAfterRandomDelegations(long seed) {
         var random = new SplittableRandom(Seeds.of(seed));
         var map = DelegationMap.allTo(host(0));
-        var plain = new HashMap<Integer, HostId>();
-        KEYS.forEach(key -> plain.put(key, host(0)));
+        var perKeyMap = new HashMap<Integer, HostId>();
+        KEYS.forEach(key -> perKeyMap.put(key, host(0)));
         for (int round = 0; round < 60; round++) {
             var range = new KeyRange(randomEndpoint(random), randomEndpoint(random));
             var owner = host(random.nextInt(3));
             map = map.delegating(range, owner);
-            KEYS.stream().filter(range::contains).forEach(key -> plain.put(key, owner));
+            KEYS.stream().filter(range::contains).forEach(key -> perKeyMap.put(key, owner));
             assertSameOwners(
-                    plain, map, new KeyRange(randomEndpoint(random), randomEndpoint(random)));
+                    perKeyMap, map, new KeyRange(randomEndpoint(random), randomEndpoint(random)));
         }
     }
 
     private static void assertSameOwners(
-            Map<Integer, HostId> plain, DelegationMap map, KeyRange range) {
-        KEYS.forEach(key -> assertEquals(plain.get(key), map.owner(key), map::toString));
+            Map<Integer, HostId> perKeyMap, DelegationMap map, KeyRange range) {
+        KEYS.forEach(key -> assertEquals(perKeyMap.get(key), map.owner(key), map::toString));
         if (range.isEmpty() || range.klo() instanceof KeyZero || range.khi() instanceof KeyInf) {
             return;
         }
-        var owned = KEYS.stream().filter(range::contains).map(plain::get).distinct().toList();
+        var owned = KEYS.stream().filter(range::contains).map(perKeyMap::get).distinct().toList();
         assertEquals(
                 owned.equals(List.of(host(0))), map.delegatesAll(range, host(0)), map::toString);
     }

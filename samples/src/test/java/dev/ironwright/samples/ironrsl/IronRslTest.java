@@ -99,8 +99,9 @@ class IronRslTest {
         var bugs = variants().filter(variant -> !variant.isConfiguration()).toList();
         assertTrue(bugs.size() >= 10, bugs::toString);
         for (var bug : bugs) {
-            long changed = bug.hunks().stream().mapToLong(hunk -> hunk.newLines().size()).sum();
-            assertTrue(changed <= 4, bug::name);
+            long changedLines =
+                    bug.hunks().stream().mapToLong(hunk -> hunk.newLines().size()).sum();
+            assertTrue(changedLines <= 4, bug::name);
         }
     }
 
@@ -120,12 +121,12 @@ class IronRslTest {
     @Test
     void replyCacheMayKeepOldReplyNewReplyOrNeither() {
         var client = new HostId("client", 0);
-        var old = new Reply(client, 1, "1");
-        var fresh = new Reply(client, 2, "2");
-        var cache = ReplyCache.EMPTY.with(List.of(old));
+        var oldReply = new Reply(client, 1, "1");
+        var newReply = new Reply(client, 2, "2");
+        var cache = ReplyCache.EMPTY.with(List.of(oldReply));
         assertEquals(
-                Set.of(ReplyCache.EMPTY, cache, ReplyCache.EMPTY.with(List.of(fresh))),
-                Set.copyOf(cache.anyWith(List.of(fresh))));
+                Set.of(ReplyCache.EMPTY, cache, ReplyCache.EMPTY.with(List.of(newReply))),
+                Set.copyOf(cache.anyWith(List.of(newReply))));
     }
 
     /// With checkpoints 3, 1 and 2, a quorum of two replicas has reached slot 2.
@@ -137,12 +138,13 @@ class IronRslTest {
 
     @Test
     void everyGoalIsCheckedBySomeConfiguration() {
-        var checked = variants().flatMap(it -> it.goals().stream()).collect(Collectors.toSet());
+        var checkedGoals =
+                variants().flatMap(it -> it.goals().stream()).collect(Collectors.toSet());
         var goals =
                 Stream.of(Goals.class.getDeclaredClasses())
                         .map(Class::getSimpleName)
                         .collect(Collectors.toSet());
-        assertEquals(goals, checked);
+        assertEquals(goals, checkedGoals);
     }
 
     private static Stream<Variant> variants() {

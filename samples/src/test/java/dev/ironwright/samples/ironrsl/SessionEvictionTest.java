@@ -21,7 +21,7 @@ class SessionEvictionTest {
         var state = Application.COUNTER.initialize(4);
         var requests = new ArrayList<Request>();
         var results = new HashMap<Request, String>();
-        int rejected = 0;
+        int rejectedCount = 0;
         for (int i = 0; i < 5000; i++) {
             int client = random.nextInt(40);
             long number = SessionTable.FIRST_EVICTABLE + i + client % 7;
@@ -34,7 +34,7 @@ class SessionEvictionTest {
                 state = answered.state();
                 var reply = answered.reply();
                 if (reply.reply().startsWith("!expired")) {
-                    rejected++;
+                    rejectedCount++;
                 } else if (reply.seqno() == request.seqno()) {
                     assertEquals(
                             results.computeIfAbsent(request, _ -> reply.reply()), reply.reply());
@@ -44,6 +44,8 @@ class SessionEvictionTest {
             assertEquals(new Application.Counter(results.size()), sessions.app());
             assertTrue(sessions.replies().size() < 8);
         }
-        assertTrue(rejected > 1000 && results.size() > 3000, rejected + " " + results.size());
+        assertTrue(
+                rejectedCount > 1000 && results.size() > 3000,
+                rejectedCount + " " + results.size());
     }
 }

@@ -39,7 +39,7 @@ class StoreTest {
 
     @Test
     void aBatchOfLargeEntriesFitsIntoAMessage() {
-        var large = put(0, FIRST, "x".repeat(3_000_000));
-        assertEquals(2, Entry.fitting(List.of(large, large, large)).size());
+        var largeEntry = put(0, FIRST, "x".repeat(3_000_000));
+        assertEquals(2, Entry.fitting(List.of(largeEntry, largeEntry, largeEntry)).size());
     }
 }

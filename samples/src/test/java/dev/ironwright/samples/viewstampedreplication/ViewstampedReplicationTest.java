@@ -60,8 +60,8 @@ class ViewstampedReplicationTest {
     void stateTransferConfigurationEnablesEveryActionExceptAskNext() {
         var report = check(Model.of(ViewstampedReplication.class), "requests=1 stateTransfer=true");
         assertInstanceOf(Verdict.Holds.class, report.verdict());
-        var never = report.coverage().actions().stream().filter(it -> it.enabled() == 0);
-        assertEquals(List.of("AskNext"), never.map(ActionCoverage::action).toList());
+        var neverEnabled = report.coverage().actions().stream().filter(it -> it.enabled() == 0);
+        assertEquals(List.of("AskNext"), neverEnabled.map(ActionCoverage::action).toList());
     }
 
     @ParameterizedTest

@@ -22,7 +22,7 @@ class CheckpointArgumentsTest {
 
     @TempDir private Path folder;
 
-    private static List<String> kept(String... words) {
+    private static List<String> savedArguments(String... words) {
         var line = new CommandLine(Commands.specOf("check"));
         return CheckpointArguments.words(new ParsedOptions(line.parseArgs(words)));
     }
@@ -31,7 +31,7 @@ class CheckpointArgumentsTest {
     void savedArgumentsOmitTheCheckpointLocation() {
         assertEquals(
                 List.of("lock", "--set", "hosts=3", "--set", "lastEpoch=2", "--exact"),
-                kept(
+                savedArguments(
                         "lock",
                         "--set",
                         "hosts=3",
@@ -45,19 +45,21 @@ class CheckpointArgumentsTest {
     @Test
     void modelFilesAreSavedWithAbsolutePathAndVariant() {
         var pom = Path.of("pom.xml").toAbsolutePath().toString();
-        assertEquals(List.of(pom + ":bug"), kept("pom.xml:bug"));
-        assertEquals(List.of("lock", "--trace", pom), kept("lock", "--trace", "pom.xml"));
+        assertEquals(List.of(pom + ":bug"), savedArguments("pom.xml:bug"));
+        assertEquals(List.of("lock", "--trace", pom), savedArguments("lock", "--trace", "pom.xml"));
     }
 
     /// Earlier releases saved a folder's path if it had the name of the built-in protocol.
     @Test
     void folderWithoutAModelResolvesToTheBuiltInOfThatName() throws IOException {
-        var namesake = Files.createDirectory(folder.resolve("lock")).toString();
-        var later = Map.of("--workers", List.of("2"));
+        var folderNamedLikeBuiltIn = Files.createDirectory(folder.resolve("lock")).toString();
+        var newOptions = Map.of("--workers", List.of("2"));
         assertEquals(
                 List.of("lock", "--exact", "--workers", "2"),
-                CheckpointArguments.words(List.of(namesake, "--exact"), LOCK, later));
+                CheckpointArguments.words(
+                        List.of(folderNamedLikeBuiltIn, "--exact"), LOCK, newOptions));
         assertEquals(
-                List.of(namesake), CheckpointArguments.words(List.of(namesake), "Lock", Map.of()));
+                List.of(folderNamedLikeBuiltIn),
+                CheckpointArguments.words(List.of(folderNamedLikeBuiltIn), "Lock", Map.of()));
     }
 }

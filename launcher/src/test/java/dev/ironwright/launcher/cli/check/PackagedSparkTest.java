@@ -20,18 +20,23 @@ class PackagedSparkTest {
     @TempDir Path folder;
 
     @Test
-    void aPackageUsesItsOwnJarWithTheUsersSpark() throws IOException {
+    void installedDistributionRunsItsOwnJarOnTheUsersSpark() throws IOException {
         var spark = Files.createDirectories(folder.resolve("spark/jars")).getParent();
         assertEquals(spark, find(Map.of("SPARK_HOME", spark.toString())));
         assertEquals(folder.resolve("app/spark/ironwright-cluster.jar"), packaged().jar());
     }
 
     @Test
-    void aMissingSparkIsExplained() {
-        var unset = assertThrows(Failure.class, () -> find(Map.of()));
-        assertTrue(unset.getMessage().endsWith("SPARK_HOME is not set"), unset::getMessage);
-        var wrong = assertThrows(Failure.class, () -> find(Map.of("SPARK_HOME", "" + folder)));
-        assertTrue(wrong.getMessage().endsWith("no jars folder: " + folder), wrong::getMessage);
+    void missingSparkInstallationIsExplained() {
+        var missingHomeError = assertThrows(Failure.class, () -> find(Map.of()));
+        assertTrue(
+                missingHomeError.getMessage().endsWith("SPARK_HOME is not set"),
+                missingHomeError::getMessage);
+        var invalidHomeError =
+                assertThrows(Failure.class, () -> find(Map.of("SPARK_HOME", "" + folder)));
+        assertTrue(
+                invalidHomeError.getMessage().endsWith("no jars folder: " + folder),
+                invalidHomeError::getMessage);
     }
 
     private PackagedSpark packaged() {

@@ -66,10 +66,12 @@ class ExitCodeTest {
                     BAD_BOUNDS,      151,      151
                     NO_DOMAIN,       150,      150
                     """)
-    void everyMistakeHasItsNumber(Mistake.Kind kind, int whenRun, int whenRead) {
-        var mistake = new Mistake(kind, Mistake.Site.of(Never.class), "what", "cause");
-        assertEquals(whenRun, number(new Verdict.Failed(mistake, Optional.empty())));
-        assertEquals(whenRead, ExitCode.ofLoadError(kind).number());
+    void everyKindOfModelErrorMapsToItsExitCode(
+            Mistake.Kind kind, int exitCodeDuringSearch, int exitCodeDuringLoading) {
+        var modelError = new Mistake(kind, Mistake.Site.of(Never.class), "what", "cause");
+        assertEquals(
+                exitCodeDuringSearch, number(new Verdict.Failed(modelError, Optional.empty())));
+        assertEquals(exitCodeDuringLoading, ExitCode.ofLoadError(kind).number());
     }
 
     @Test

@@ -26,27 +26,28 @@ class ParsedOptionsTest {
     void parsesDurations(String text, long millis) {
         assertEquals(
                 Optional.of(Duration.ofMillis(millis)),
-                given("check", "lock", "--max-time", text).time("--max-time"));
+                parseOptions("check", "lock", "--max-time", text).time("--max-time"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"60", "0s", "-1s", "1d", "s", "1.5s", "99999999999s"})
     void rejectsMalformedDurations(String text) {
-        var options = given("check", "lock", "--max-time=" + text);
+        var options = parseOptions("check", "lock", "--max-time=" + text);
         var thrown = assertThrows(OptionException.class, () -> options.time("--max-time"));
         assertTrue(thrown.getMessage().contains("--max-time: " + text), thrown.getMessage());
     }
 
     @Test
     void lastOfRepeatedSettingsWins() {
-        var options = given("check", "x", "--set", "ids=3,1,2", "--set=n=1", "--set", "n=a=b");
+        var options =
+                parseOptions("check", "x", "--set", "ids=3,1,2", "--set=n=1", "--set", "n=a=b");
         assertEquals(Map.of("ids", "3,1,2", "n", "a=b"), options.settings("--set"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "-3", "many", "99999999999"})
     void rejectsMalformedCounts(String text) {
-        var options = given("check", "x", "--workers=" + text);
+        var options = parseOptions("check", "x", "--workers=" + text);
         assertThrows(OptionException.class, () -> options.number("--workers"));
     }
 
@@ -54,12 +55,12 @@ class ParsedOptionsTest {
     void readsLargeNumbersWithUnderscores() {
         assertEquals(
                 Optional.of(10_000_000_000L),
-                given("check", "x", "--max-states", "10_000_000_000").large("--max-states"));
+                parseOptions("check", "x", "--max-states", "10_000_000_000").large("--max-states"));
     }
 
     @Test
     void omittedOptionsAreEmpty() {
-        var options = given("check", "x");
+        var options = parseOptions("check", "x");
         assertEquals(Optional.empty(), options.text("--trace"));
         assertEquals(Optional.empty(), options.network("--network"));
         assertEquals(Format.TEXT, options.format());
@@ -70,10 +71,10 @@ class ParsedOptionsTest {
     void parsesNetworkNames() {
         assertEquals(
                 Optional.of(Network.UNORDERED_LOSSY),
-                given("check", "x", "--network", "unordered-lossy").network("--network"));
+                parseOptions("check", "x", "--network", "unordered-lossy").network("--network"));
     }
 
-    private static ParsedOptions given(String command, String... words) {
-        return new ParsedOptions(new CommandLine(Commands.specOf(command)).parseArgs(words));
+    private static ParsedOptions parseOptions(String command, String... arguments) {
+        return new ParsedOptions(new CommandLine(Commands.specOf(command)).parseArgs(arguments));
     }
 }

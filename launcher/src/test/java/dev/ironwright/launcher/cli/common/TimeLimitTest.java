@@ -16,11 +16,11 @@ class TimeLimitTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 
     private final Control control = new Control();
-    private final CountDownLatch never = new CountDownLatch(1);
+    private final CountDownLatch neverReleased = new CountDownLatch(1);
 
     private int hang() {
         try {
-            never.await();
+            neverReleased.await();
             return 0;
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);

@@ -22,15 +22,15 @@ class ShippedCourseTest {
     private final ShippedCourse course = new ShippedCourse(ROOT);
 
     @Test
-    void onlyShippedLabsResolveToTheInstallation() {
+    void onlyBundledLabNamesResolveToTheInstallationFolder() {
         assertEquals(ROOT.resolve("course/lock"), course.resolve(Path.of("course/lock")));
-        for (var other : List.of("course/none", "docs", ".", "course/../docs")) {
-            assertEquals(Path.of(other), course.resolve(Path.of(other)));
+        for (var unshippedPath : List.of("course/none", "docs", ".", "course/../docs")) {
+            assertEquals(Path.of(unshippedPath), course.resolve(Path.of(unshippedPath)));
         }
     }
 
     @Test
-    void aCopyHasTheLabsAndThePagesThatTheyLinkTo(@TempDir Path folder) throws IOException {
+    void copiedCourseIncludesTheLabsAndTheirLinkedPages(@TempDir Path folder) throws IOException {
         course.copyTo(folder);
         assertEquals(100, Lab.read(folder.resolve("course/lock")).points());
         for (var page : List.of("docs/language.md", "docs/window.png", "samples/README.md")) {
@@ -40,11 +40,11 @@ class ShippedCourseTest {
 
     @Test
     void copyingTheCourseOverwritesNoFile(@TempDir Path folder) throws IOException {
-        var mine = Files.createDirectories(folder.resolve("docs")).resolve("window.md");
-        Files.writeString(mine, "mine");
+        var userFile = Files.createDirectories(folder.resolve("docs")).resolve("window.md");
+        Files.writeString(userFile, "mine");
         assertThrows(Failure.class, () -> course.copyTo(folder));
-        assertThrows(Failure.class, () -> course.copyTo(mine));
-        assertEquals("mine", Files.readString(mine));
+        assertThrows(Failure.class, () -> course.copyTo(userFile));
+        assertEquals("mine", Files.readString(userFile));
         assertArrayEquals(new String[] {"docs"}, folder.toFile().list());
     }
 }

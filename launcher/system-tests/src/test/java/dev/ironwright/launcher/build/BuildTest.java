@@ -35,7 +35,7 @@ class BuildTest {
 
     @TempDir Path root;
 
-    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     @BeforeEach
     void checkOut() throws IOException {
@@ -48,7 +48,7 @@ class BuildTest {
     @Test
     void buildsOnceUntilASourceChanges() throws Exception {
         assertEquals(0, build());
-        assertEquals("Building Ironwright … protocols\n", said());
+        assertEquals("Building Ironwright … protocols\n", output());
         assertEquals(0, build());
         assertEquals(1, runs());
         assertTrue(Files.exists(root.resolve("launcher/target/ironwright/ironwright.jar")));
@@ -58,7 +58,7 @@ class BuildTest {
     }
 
     @Test
-    void aFileDatedInTheFutureIsBuiltOnce() throws Exception {
+    void sourceFileDatedInTheFutureTriggersOnlyOneBuild() throws Exception {
         date("launcher/src/main/Source.java", Duration.ofDays(1000));
         assertEquals(0, build());
         assertEquals(0, build());
@@ -78,24 +78,24 @@ class BuildTest {
     void unwritableBuildFolderIsReported() throws Exception {
         write("launcher/target", "a file where a folder must be");
         assertEquals(153, build());
-        assertTrue(said().contains("cannot build itself in " + root.resolve("launcher/target")));
-        assertTrue(said().contains("Make this folder writable"), said());
+        assertTrue(output().contains("cannot build itself in " + root.resolve("launcher/target")));
+        assertTrue(output().contains("Make this folder writable"), output());
     }
 
     @Test
     void showsWhyMavenFailed() throws Exception {
         maven("#!/bin/sh\necho '[INFO] long'; echo '[ERROR] Source.java:[1,1] wrong'; exit 1\n");
         assertEquals(1, build());
-        assertTrue(said().contains("failed:\n[ERROR] Source.java:[1,1] wrong\n"), said());
+        assertTrue(output().contains("failed:\n[ERROR] Source.java:[1,1] wrong\n"), output());
         assertEquals(1, build());
     }
 
     private int build() throws InterruptedException {
-        return new Build(root, new PrintStream(said, true, StandardCharsets.UTF_8)).run();
+        return new Build(root, new PrintStream(output, true, StandardCharsets.UTF_8)).run();
     }
 
-    private String said() {
-        return said.toString(StandardCharsets.UTF_8);
+    private String output() {
+        return output.toString(StandardCharsets.UTF_8);
     }
 
     private int runs() throws IOException {

@@ -36,14 +36,14 @@ class CachedBuildTest {
     @TempDir Path folder;
 
     @Test
-    void theKeyDependsOnlyOnTheContentsOfSources() throws Exception {
-        var other = download("second");
-        write(other.resolve("launcher/target/pom.xml"), "output");
-        write(other.resolve("launcher/src/test/Test.java"), "test");
+    void cacheKeyDependsOnlyOnTheContentsOfSources() throws Exception {
+        var secondCheckout = download("second");
+        write(secondCheckout.resolve("launcher/target/pom.xml"), "output");
+        write(secondCheckout.resolve("launcher/src/test/Test.java"), "test");
         var key = cachedBuild(download("first"), "key");
-        assertEquals(key, cachedBuild(other, "key"));
-        write(other.resolve("launcher/src/main/Main.java"), "changed");
-        assertNotEquals(key, cachedBuild(other, "key"));
+        assertEquals(key, cachedBuild(secondCheckout, "key"));
+        write(secondCheckout.resolve("launcher/src/main/Main.java"), "changed");
+        assertNotEquals(key, cachedBuild(secondCheckout, "key"));
     }
 
     @Test

@@ -41,7 +41,7 @@ class CheckProtocolsTest {
     }
 
     @Test
-    void theSummaryNamesTheLimit() throws Exception {
+    void summaryNamesTheLimitThatStoppedTheSearch() throws Exception {
         assertEquals(1, check("--max-states 3", "lock"));
         assertTrue(summary().contains("`lock` is inconclusive** (exit code 78)"), summary());
         assertTrue(summary().contains("--max-states"), summary());
@@ -56,7 +56,7 @@ class CheckProtocolsTest {
     }
 
     @Test
-    void anUnexpectedVerdictIsNamed() throws Exception {
+    void summaryNamesAnUnexpectedVerdict() throws Exception {
         assertEquals(1, check("--expect=deadlock", "lock"));
         assertTrue(summary().contains("Expected the verdict deadlock, but found holds"), summary());
     }
@@ -96,7 +96,7 @@ class CheckProtocolsTest {
                                 System.getProperty("java.class.path"),
                                 Main.class.getName()));
         assertTrue(ironwright.toFile().setExecutable(true));
-        var words =
+        var commandLine =
                 Stream.concat(
                         Stream.of(
                                 "../../.ci/check-protocols",
@@ -104,7 +104,7 @@ class CheckProtocolsTest {
                                 "junit",
                                 "--workers 1 " + options),
                         Stream.of(protocols));
-        var process = new ProcessBuilder(words.toList()).redirectErrorStream(true);
+        var process = new ProcessBuilder(commandLine.toList()).redirectErrorStream(true);
         process.redirectOutput(folder.resolve("log").toFile());
         process.environment().put("IRONWRIGHT", ironwright.toString());
         process.environment().put("GITHUB_STEP_SUMMARY", folder.resolve("summary.md").toString());

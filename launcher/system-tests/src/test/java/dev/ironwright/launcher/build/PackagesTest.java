@@ -49,43 +49,50 @@ class PackagesTest {
 
     @Test
     void archiveIncludesAJavaRuntime() throws Exception {
-        run(place(), Map.of(), "tar", "-xzf", file(".tar.gz"));
-        var said = check(place().resolve("ironwright/bin/ironwright"), NO_JDK);
-        assertTrue(said.contains("java.home = " + place() + "/ironwright/runtime"), said);
+        run(installFolder(), Map.of(), "tar", "-xzf", file(".tar.gz"));
+        var commandOutput = check(installFolder().resolve("ironwright/bin/ironwright"), NO_JDK);
+        assertTrue(
+                commandOutput.contains("java.home = " + installFolder() + "/ironwright/runtime"),
+                commandOutput);
     }
 
     @Test
     void theDebianPackageHasACommandOnThePath() throws Exception {
-        run(place(), Map.of(), "dpkg-deb", "-x", file(".deb"), place().toString());
-        var said = check(place().resolve("usr/bin/ironwright"), NO_JDK);
-        assertTrue(said.contains("java.home = " + place() + "/usr/lib/ironwright/runtime"), said);
+        run(installFolder(), Map.of(), "dpkg-deb", "-x", file(".deb"), installFolder().toString());
+        var commandOutput = check(installFolder().resolve("usr/bin/ironwright"), NO_JDK);
+        assertTrue(
+                commandOutput.contains(
+                        "java.home = " + installFolder() + "/usr/lib/ironwright/runtime"),
+                commandOutput);
         for (var text : List.of("man/man1/ironwright.1.gz", "zsh/vendor-completions/_ironwright")) {
-            assertTrue(Files.size(place().resolve("usr/share").resolve(text)) > 1000, text);
+            assertTrue(Files.size(installFolder().resolve("usr/share").resolve(text)) > 1000, text);
         }
         for (var page : List.of("docs/getting-started.md", "course/lock/lab.md")) {
-            assertTrue(Files.exists(place().resolve("usr/share/doc/ironwright/" + page)), page);
+            assertTrue(
+                    Files.exists(installFolder().resolve("usr/share/doc/ironwright/" + page)),
+                    page);
         }
     }
 
     @Test
     void theZipRunsOnAJdk() throws Exception {
         var jdk = System.getProperty("java.home");
-        run(place(), Map.of(), Path.of(jdk, "bin", "jar").toString(), "-xf", file(".zip"));
-        var start = place().resolve("ironwright/bin/ironwright");
+        run(installFolder(), Map.of(), Path.of(jdk, "bin", "jar").toString(), "-xf", file(".zip"));
+        var start = installFolder().resolve("ironwright/bin/ironwright");
         // Unlike `unzip`, `jar` does not restore permissions.
         assertTrue(start.toFile().setExecutable(true));
         check(start, Map.of("IRONWRIGHT_JAVA_HOME", jdk));
     }
 
     @Test
-    void namesAndJarsHaveOneVersionAndNoticeListsTheLibraries() throws Exception {
+    void packagesAndJarsShareOneVersionAndNoticeListsTheLibraries() throws Exception {
         for (var name : fileNames(PACKAGES)) {
             assertTrue(
                     name.matches("ironwright[-_]\\Q" + Version.NUMBER + "\\E(-linux-|_).*"), name);
         }
         install();
         var jars =
-                fileNames(place().resolve("ironwright/app")).stream()
+                fileNames(installFolder().resolve("ironwright/app")).stream()
                         .filter(name -> name.matches(".*-\\d.*\\.jar"))
                         .toList();
         assertEquals(List.of(), Notice.shipped().missing(jars));
@@ -98,31 +105,37 @@ class PackagesTest {
     }
 
     @Test
-    void aNewProjectPassesItsTestsElsewhereWithoutThePackage() throws Exception {
-        run(place(), Map.of(), install(), "new", "my-lock");
-        var moved = Files.move(place().resolve("my-lock"), place().resolve("another machine"));
+    void newProjectPassesItsTestsAfterIronwrightIsUninstalled() throws Exception {
+        run(installFolder(), Map.of(), install(), "new", "my-lock");
+        var movedProject =
+                Files.move(
+                        installFolder().resolve("my-lock"),
+                        installFolder().resolve("another machine"));
         MoreFiles.deleteRecursively(
-                place().resolve("ironwright"), RecursiveDeleteOption.ALLOW_INSECURE);
-        var output = maven(moved, System.getProperty("java.home"), "test");
+                installFolder().resolve("ironwright"), RecursiveDeleteOption.ALLOW_INSECURE);
+        var output = maven(movedProject, System.getProperty("java.home"), "test");
         assertTrue(output.contains("Tests run: 2, Failures: 0, Errors: 0"), output);
         assertFalse(output.contains("[WARNING]"), output);
     }
 
     @Test
     void aGeneratedProjectBuildsWithThePackagesRuntime() throws Exception {
-        run(place(), Map.of(), install(), "generate", "lock", "--out", "servers");
-        maven(place().resolve("servers"), place() + "/ironwright/runtime", "package");
-        assertTrue(Files.exists(place().resolve("servers/target/lock-1.0-SNAPSHOT.jar")));
+        run(installFolder(), Map.of(), install(), "generate", "lock", "--out", "servers");
+        maven(
+                installFolder().resolve("servers"),
+                installFolder() + "/ironwright/runtime",
+                "package");
+        assertTrue(Files.exists(installFolder().resolve("servers/target/lock-1.0-SNAPSHOT.jar")));
     }
 
     @Test
     void theIncludedCourseIsGradedAndCopied() throws Exception {
         var ironwright = install();
         var solution = ROOT + "/launcher/src/test/resources/course/lock/HandOver.java";
-        var output = run(place(), Map.of(), ironwright, "grade", "course/lock", solution);
+        var output = run(installFolder(), Map.of(), ironwright, "grade", "course/lock", solution);
         assertTrue(output.contains("100 of 100 points"), output);
-        run(place(), Map.of(), ironwright, "course", "copy", ".");
-        output = run(place(), Map.of(), ironwright, "check", "course/claims/handout");
+        run(installFolder(), Map.of(), ironwright, "course", "copy", ".");
+        output = run(installFolder(), Map.of(), ironwright, "check", "course/claims/handout");
         assertTrue(output.contains("Holds: all"), output);
     }
 
@@ -131,7 +144,7 @@ class PackagesTest {
         var spark = Map.of("SPARK_HOME", ROOT + "/explorer/cluster/target/spark");
         var output =
                 run(
-                        place(),
+                        installFolder(),
                         spark,
                         install(),
                         "check",
@@ -141,14 +154,16 @@ class PackagesTest {
         assertTrue(output.contains("Holds: all 288 states"), output);
     }
 
-    /// Unpacks the archive with a runtime, and returns its command.
+    /// Unpacks the distribution that includes a Java runtime, and returns the path of its
+    /// `ironwright` executable.
     private String install() throws Exception {
-        run(place(), Map.of(), "tar", "-xzf", file(".tar.gz"));
-        return place().resolve("ironwright/bin/ironwright").toString();
+        run(installFolder(), Map.of(), "tar", "-xzf", file(".tar.gz"));
+        return installFolder().resolve("ironwright/bin/ironwright").toString();
     }
 
-    /// Third-party artifacts come from the user's local repository if they are there. It cannot
-    /// supply ours, because a new project's version has a digest.
+    /// Runs a Maven goal in the project, and returns the output. Third-party artifacts may
+    /// come from the user's local repository. Ironwright's own artifacts cannot, because the
+    /// project requires a version that includes a digest of their contents.
     private static String maven(Path project, String javaHome, String goal) throws Exception {
         return run(
                 project,
@@ -161,7 +176,7 @@ class PackagesTest {
                 goal);
     }
 
-    private Path place() throws IOException {
+    private Path installFolder() throws IOException {
         return Files.createDirectories(folder.toRealPath().resolve("Schöner Ort"));
     }
 
@@ -175,9 +190,10 @@ class PackagesTest {
     }
 
     private String check(Path start, Map<String, String> environment) throws Exception {
-        var said = run(place(), environment, start.toString(), "check", "two-phase-commit");
-        assertTrue(said.contains("Holds: all 288 states"), said);
-        assertFalse(said.contains("./ironwright"), said);
-        return said;
+        var commandOutput =
+                run(installFolder(), environment, start.toString(), "check", "two-phase-commit");
+        assertTrue(commandOutput.contains("Holds: all 288 states"), commandOutput);
+        assertFalse(commandOutput.contains("./ironwright"), commandOutput);
+        return commandOutput;
     }
 }

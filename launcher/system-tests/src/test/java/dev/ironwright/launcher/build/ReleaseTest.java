@@ -111,7 +111,8 @@ class ReleaseTest {
         assertTrue(fileNames(packages).containsAll(downloads), recipes);
     }
 
-    /// Creates a small archive for each file of the release, since one machine cannot build them all.
+    /// Creates a small placeholder archive for each file of the release, because one machine
+    /// cannot build the packages of all platforms.
     private Path placeholderPackages() throws Exception {
         var packages = Files.createDirectories(folder.resolve("packages"));
         Files.writeString(

@@ -51,54 +51,55 @@ class StartScriptTest {
     @ParameterizedTest
     @CsvSource({"LC_ALL, C", "LANG, no_SUCH.UTF-8", "LC_CTYPE, POSIX", "LANG, C.UTF-8"})
     void javaReadsArgumentsInUtf8WhateverTheLocale(String name, String value) throws Exception {
-        var words = start(Map.of(name, value), "check", "lock", "--set", "word=äö \"'$x");
-        assertEquals("UTF-8", words.getFirst());
-        assertEquals("word=äö \"'$x", words.getLast());
-        assertTrue(words.contains(root + "/launcher/target/ironwright/ironwright.jar"));
+        var arguments = start(Map.of(name, value), "check", "lock", "--set", "word=äö \"'$x");
+        assertEquals("UTF-8", arguments.getFirst());
+        assertEquals("word=äö \"'$x", arguments.getLast());
+        assertTrue(arguments.contains(root + "/launcher/target/ironwright/ironwright.jar"));
     }
 
     @Test
-    void searchGetsTheTunedCollectorAndHeap() throws Exception {
-        var words = start(Map.of("IRONWRIGHT_JAVA_OPTS", "-Da=1 -Db=2"), "check", "lock");
-        assertTrue(words.contains("@" + root + "/.mvn/collector.options"));
-        assertTrue(words.containsAll(List.of("-Xms256m", "-Da=1", "-Db=2")));
+    void searchRunsWithTheTunedGarbageCollectorAndHeapSize() throws Exception {
+        var arguments = start(Map.of("IRONWRIGHT_JAVA_OPTS", "-Da=1 -Db=2"), "check", "lock");
+        assertTrue(arguments.contains("@" + root + "/.mvn/collector.options"));
+        assertTrue(arguments.containsAll(List.of("-Xms256m", "-Da=1", "-Db=2")));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"IRONWRIGHT_JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"})
     void userCollectorOrHeapOptionOverridesTheDefault(String name) throws Exception {
-        var words = start(Map.of(name, "-XX:+UseG1GC -Xmx100m"), "check", "lock");
-        assertFalse(words.contains("@" + root + "/.mvn/collector.options"));
-        assertFalse(words.contains("-Xms256m"));
+        var arguments = start(Map.of(name, "-XX:+UseG1GC -Xmx100m"), "check", "lock");
+        assertFalse(arguments.contains("@" + root + "/.mvn/collector.options"));
+        assertFalse(arguments.contains("-Xms256m"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"--memory 4g", "--memory=4g"})
     void memoryOptionSetsTheMaximumHeap(String option) throws Exception {
-        var words = start(Map.of(), ("check lock " + option).split(" "));
-        assertTrue(words.contains("-Xmx4g"));
+        var arguments = start(Map.of(), ("check lock " + option).split(" "));
+        assertTrue(arguments.contains("-Xmx4g"));
     }
 
     @Test
     void hugePagesAreRequestedOnlyIfSupported() throws Exception {
-        var words = start(Map.of(), "check", "lock");
+        var arguments = start(Map.of(), "check", "lock");
         assertEquals(
                 Files.exists(Path.of("/sys/kernel/mm/transparent_hugepage")),
-                words.contains("-XX:+UseTransparentHugePages"));
+                arguments.contains("-XX:+UseTransparentHugePages"));
     }
 
     @Test
     void windowStartsWithJavaFxOnTheModulePath() throws Exception {
-        var words = start(Map.of());
-        assertTrue(words.contains("javafx.controls"));
-        assertEquals(words, start(Map.of(), "window").subList(0, words.size()));
+        var arguments = start(Map.of());
+        assertTrue(arguments.contains("javafx.controls"));
+        assertEquals(arguments, start(Map.of(), "window").subList(0, arguments.size()));
     }
 
-    /// Runs the start script with a fake `java`, and returns its locale's encoding followed by
-    /// its arguments.
-    private List<String> start(Map<String, String> environment, String... words) throws Exception {
+    /// Runs the start script with a fake `java` command. Returns the character encoding of the
+    /// locale that `java` ran in, followed by the arguments that it received.
+    private List<String> start(Map<String, String> environment, String... arguments)
+            throws Exception {
         var command = new ArrayList<>(List.of(root.resolve("ironwright").toString()));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         var path = System.getenv("PATH");
         builder.environment().clear();
@@ -106,8 +107,8 @@ class StartScriptTest {
         builder.environment().put("PATH", path);
         builder.environment().put("IRONWRIGHT_JAVA_HOME", root.resolve("jdk").toString());
         var process = builder.start();
-        try (var said = process.inputReader(StandardCharsets.UTF_8)) {
-            var lines = said.lines().toList();
+        try (var outputReader = process.inputReader(StandardCharsets.UTF_8)) {
+            var lines = outputReader.lines().toList();
             assertEquals(0, process.waitFor(), () -> String.join("\n", lines));
             return lines;
         }

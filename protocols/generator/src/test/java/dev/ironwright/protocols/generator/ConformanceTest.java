@@ -54,30 +54,30 @@ class ConformanceTest {
                     """)
     void bugInjectedIntoGeneratedCodeIsReportedAsMismatch(
             String file, String original, String replacement, String where, String got) {
-        var different =
+        var mismatches =
                 assertInstanceOf(
                         Conformance.Different.class,
                         check(withInjectedBug(file, original, replacement)));
-        assertTrue(different.differing() > 0);
-        assertFalse(different.passed());
+        assertTrue(mismatches.differing() > 0);
+        assertFalse(mismatches.passed());
         var found =
-                different.first().stream()
+                mismatches.first().stream()
                         .filter(each -> each.where().startsWith(where))
                         .filter(each -> each.got().contains(got))
                         .findFirst();
-        assertTrue(found.isPresent(), different::toString);
+        assertTrue(found.isPresent(), mismatches::toString);
     }
 
     @Test
     void mismatchReportsActionStateAndBothOutcomes() {
-        var broken =
+        var buggyProject =
                 withInjectedBug(
                         "Host.java",
                         "new Transfer(Math.addExact(epoch, 1))",
                         "new Transfer(epoch)");
-        var different = assertInstanceOf(Conformance.Different.class, check(broken));
-        assertEquals(1, different.differing());
-        var mismatch = different.first().getFirst();
+        var mismatches = assertInstanceOf(Conformance.Different.class, check(buggyProject));
+        assertEquals(1, mismatches.differing());
+        var mismatch = mismatches.first().getFirst();
         assertEquals(
                 "Grant[bounds=Bounds[hosts=2, lastEpoch=4]] at host0 in Host[held=true, epoch=1]",
                 mismatch.where());
@@ -90,8 +90,8 @@ class ConformanceTest {
 
     @Test
     void projectWithCompileErrorIsReportedAsUncompilable() {
-        var broken = withInjectedBug("Host.java", "held = false;", "held = 7;");
-        var errors = assertInstanceOf(Conformance.Uncompilable.class, check(broken)).errors();
+        var buggyProject = withInjectedBug("Host.java", "held = false;", "held = 7;");
+        var errors = assertInstanceOf(Conformance.Uncompilable.class, check(buggyProject)).errors();
         assertTrue(
                 errors.getFirst().startsWith("src/main/java/lockservice/Host.java:"),
                 errors::toString);
@@ -101,7 +101,8 @@ class ConformanceTest {
         return Conformance.check(loaded, candidate, cells(), instance);
     }
 
-    /// Returns the cells that a search would record in its first steps.
+    /// Returns the first transitions that a search of the lock model would record, each with
+    /// its action, host state, message and outcome.
     private List<Cell> cells() {
         var holder = newRecord("Host", true, 1L);
         var waiting = newRecord("Host", false, 0L);

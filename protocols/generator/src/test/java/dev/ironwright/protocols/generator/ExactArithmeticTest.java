@@ -59,8 +59,8 @@ class ExactArithmeticTest {
             var host = initialHost(type);
             var step = type.getMethod(project.actions().get(action).method());
             step.invoke(host);
-            var failed = assertThrows(InvocationTargetException.class, () -> step.invoke(host));
-            assertInstanceOf(ArithmeticException.class, failed.getCause());
+            var thrown = assertThrows(InvocationTargetException.class, () -> step.invoke(host));
+            assertInstanceOf(ArithmeticException.class, thrown.getCause());
         }
     }
 
@@ -183,8 +183,8 @@ class ExactArithmeticTest {
                 ExactText.of(Map.of("A.java", text), "Exact").get("A.java"));
     }
 
-    /// Rewrites the statement inside a method that declares variables of several numeric
-    /// types.
+    /// Returns the statement after its arithmetic is rewritten to detect overflow. The
+    /// statement may use the parameters of the wrapper method below.
     private static String rewritten(String statement) {
         var head =
                 """

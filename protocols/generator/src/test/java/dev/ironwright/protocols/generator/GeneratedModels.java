@@ -33,7 +33,7 @@ final class GeneratedModels {
     static Compiled compiled() {
         var classes = new HashMap<String, byte[]>();
         var warnings = new ArrayList<Compiled.Fault>();
-        var others = new LinkedHashMap<String, String>();
+        var otherFiles = new LinkedHashMap<String, String>();
         for (var model : ALL) {
             var project = of(model);
             var compiled = InMemory.compile(project.sources());
@@ -41,12 +41,12 @@ final class GeneratedModels {
             warnings.addAll(compiled.warnings());
             project.files().stream()
                     .filter(file -> file.path().startsWith("src/test/java/"))
-                    .forEach(file -> others.put(file.path(), file.text()));
+                    .forEach(file -> otherFiles.put(file.path(), file.text()));
             var name = model.toLowerCase(Locale.ROOT);
-            others.put("src/main/java/" + name + "/Main.java", example(name, project));
+            otherFiles.put("src/main/java/" + name + "/Main.java", example(name, project));
         }
         var options = List.of("-Xlint:all,-processing", "-proc:none");
-        var compiled = InMemory.compile(others, options, classes);
+        var compiled = InMemory.compile(otherFiles, options, classes);
         classes.putAll(compiled.classes());
         warnings.addAll(compiled.warnings());
         return new Compiled(classes, compiled.errors(), warnings);

@@ -109,12 +109,12 @@ class GeneratorTest {
                     }
                 }
                 """;
-        var refused =
+        var rejection =
                 assertThrows(
                         GenerationException.class,
                         () -> Generator.generate(Models.of("Board.java", model)));
-        assertTrue(refused.getMessage().contains("action Write"), refused::getMessage);
-        assertTrue(refused.getMessage().contains("uses shared variables"), refused::getMessage);
+        assertTrue(rejection.getMessage().contains("action Write"), rejection::getMessage);
+        assertTrue(rejection.getMessage().contains("uses shared variables"), rejection::getMessage);
     }
 
     @Test
@@ -138,11 +138,11 @@ class GeneratorTest {
                     }
                 }
                 """;
-        var refused =
+        var rejection =
                 assertThrows(
                         GenerationException.class,
                         () -> Generator.generate(Models.of("Gossip.java", model)));
-        assertTrue(refused.getMessage().contains("action Merge"), refused::getMessage);
+        assertTrue(rejection.getMessage().contains("action Merge"), rejection::getMessage);
     }
 
     @Test
@@ -151,11 +151,11 @@ class GeneratorTest {
                 Models.text("models/LockService.java")
                         .replace(
                                 "if (!self.held)", "enum Odd { ONE }\n            if (!self.held)");
-        var refused =
+        var rejection =
                 assertThrows(
                         GenerationException.class,
                         () -> Generator.generate(Models.of("LockService.java", model)));
-        assertTrue(refused.getMessage().contains("(line 38,col 18)"), refused::getMessage);
+        assertTrue(rejection.getMessage().contains("(line 38,col 18)"), rejection::getMessage);
     }
 
     @Test
@@ -194,9 +194,10 @@ class GeneratorTest {
         var lock = Models.load("LockService");
         var others = Models.load("Shapes").sources();
         var withoutSource = new Loaded("lock", lock.model(), others, lock.variant(), List.of());
-        var refused =
+        var rejection =
                 assertThrows(GenerationException.class, () -> Generator.generate(withoutSource));
-        assertTrue(refused.getMessage().contains("cannot find the source"), refused::getMessage);
+        assertTrue(
+                rejection.getMessage().contains("cannot find the source"), rejection::getMessage);
     }
 
     private static String text(GeneratedProject project, String file) {

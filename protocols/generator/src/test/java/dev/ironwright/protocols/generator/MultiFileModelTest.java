@@ -27,9 +27,9 @@ class MultiFileModelTest {
         var loaded = Models.relay();
         var instance = Models.instance(loaded);
         var cells = ReachableCells.cells(instance, 6_000);
-        var checked = Conformance.check(loaded, relay, cells, instance);
-        assertTrue(checked.passed(), checked::toString);
-        assertEquals(3, ((Conformance.Same) checked).counts().starts());
+        var conformance = Conformance.check(loaded, relay, cells, instance);
+        assertTrue(conformance.passed(), conformance::toString);
+        assertEquals(3, ((Conformance.Same) conformance).counts().starts());
     }
 
     @Test
@@ -74,8 +74,8 @@ class MultiFileModelTest {
                         """),
                 host);
         for (var file : project.files()) {
-            var fits = file.text().lines().allMatch(line -> line.length() <= 100);
-            assertTrue(fits || !file.path().endsWith(".java"), file::text);
+            var fitsLineLimit = file.text().lines().allMatch(line -> line.length() <= 100);
+            assertTrue(fitsLineLimit || !file.path().endsWith(".java"), file::text);
         }
     }
 }

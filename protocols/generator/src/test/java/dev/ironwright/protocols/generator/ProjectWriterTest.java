@@ -79,13 +79,13 @@ class ProjectWriterTest {
         // A folder in the place of a file stops the second write after its first file.
         Files.delete(temporary.resolve("src/A.java"));
         Files.createDirectories(temporary.resolve("src/A.java/full"));
-        var failed =
+        var writeFailure =
                 assertThrows(
                         GenerationException.class,
                         () -> project("three", "four").writeTo(temporary));
         assertTrue(
-                failed.getMessage().contains("cannot write the generated project"),
-                failed::getMessage);
+                writeFailure.getMessage().contains("cannot write the generated project"),
+                writeFailure::getMessage);
         Files.delete(temporary.resolve("src/A.java/full"));
         Files.delete(temporary.resolve("src/A.java"));
         project("three", "four").writeTo(temporary);
@@ -95,18 +95,19 @@ class ProjectWriterTest {
     @Test
     void regularFileAsOutputFolderIsRejected() throws IOException {
         var file = Files.writeString(temporary.resolve("file"), "");
-        var failed =
+        var writeFailure =
                 assertThrows(GenerationException.class, () -> project("one", "two").writeTo(file));
         assertTrue(
-                failed.getMessage().contains(file + "; choose another folder"), failed::getMessage);
+                writeFailure.getMessage().contains(file + "; choose another folder"),
+                writeFailure::getMessage);
     }
 
     private void assertWriteRejected(String reason) {
-        var refused =
+        var rejection =
                 assertThrows(
                         GenerationException.class,
                         () -> project("three", "four").writeTo(temporary));
-        assertTrue(refused.getMessage().contains(reason), refused::getMessage);
+        assertTrue(rejection.getMessage().contains(reason), rejection::getMessage);
     }
 
     private static GeneratedProject project(String readme, String code) {

@@ -117,18 +117,19 @@ final class ReachableCells {
         return instance.hosts().get(hostState.host());
     }
 
-    /// Returns every prefix of the packets that the action may read, each as an inbox.
+    /// Returns the inboxes to try the action with: one for each prefix of the list of packets
+    /// that the action can read.
     @SuppressWarnings({"unchecked", "rawtypes"})
     private List<Inbox> inboxes(HostState hostState, BoundAction action, ReadInbox inboxAction) {
         var read = new ArrayList<Packet<Message>>();
-        var all = new ArrayList<Inbox>(List.of(new Inbox<>(id(hostState), List.of())));
+        var prefixes = new ArrayList<Inbox>(List.of(new Inbox<>(id(hostState), List.of())));
         for (var packet : packetsFor(hostState, action)) {
             if (inboxAction.reads((Message) packet.message())) {
                 read.add((Packet<Message>) packet);
-                all.add(new Inbox<>(id(hostState), read));
+                prefixes.add(new Inbox<>(id(hostState), read));
             }
         }
-        return all;
+        return prefixes;
     }
 
     private void addCell(

@@ -136,10 +136,11 @@ class EditorServicesTest {
     @Test
     void completionShowsJdkDocsIfSourcesAreInstalled() {
         assumeTrue(Files.exists(Path.of(System.getProperty("java.home"), "lib", "src.zip")));
-        var found = proposals("log.entries().subL|");
-        assertEquals(1, found.size());
-        assertEquals("(int fromIndex, int toIndex) List<Integer>", found.getFirst().detail());
-        assertTrue(found.getFirst().doc().startsWith("Returns a view"), found::toString);
+        var completions = proposals("log.entries().subL|");
+        assertEquals(1, completions.size());
+        assertEquals("(int fromIndex, int toIndex) List<Integer>", completions.getFirst().detail());
+        assertTrue(
+                completions.getFirst().doc().startsWith("Returns a view"), completions::toString);
     }
 
     @ParameterizedTest
@@ -174,20 +175,21 @@ class EditorServicesTest {
 
     @Test
     void renamingRecordComponentUpdatesFieldAccessorAndParameter() {
-        var changed = renamed(LOG, "|entries)", "items");
-        assertFalse(changed.get(1).text().contains("entries"), changed.get(1).text());
-        assertTrue(changed.get(1).text().contains("items = List.copyOf(items);"));
-        assertTrue(changed.get(0).text().contains("log.items().stream()"));
+        var renamedSources = renamed(LOG, "|entries)", "items");
+        assertFalse(renamedSources.get(1).text().contains("entries"), renamedSources.get(1).text());
+        assertTrue(renamedSources.get(1).text().contains("items = List.copyOf(items);"));
+        assertTrue(renamedSources.get(0).text().contains("log.items().stream()"));
     }
 
     @Test
     void renamingRecordUpdatesItsConstructors() {
-        var changed = renamed(TOY, "Grow(|Log log)", "Journal");
-        assertTrue(changed.get(0).text().contains("record Grow(Journal log)"));
-        assertTrue(changed.get(1).text().contains("record Journal("));
-        assertTrue(changed.get(1).text().contains("    Journal {"));
+        var renamedSources = renamed(TOY, "Grow(|Log log)", "Journal");
+        assertTrue(renamedSources.get(0).text().contains("record Grow(Journal log)"));
+        assertTrue(renamedSources.get(1).text().contains("record Journal("));
+        assertTrue(renamedSources.get(1).text().contains("    Journal {"));
         assertTrue(
-                changed.get(1)
+                renamedSources
+                        .get(1)
                         .text()
                         .contains("static Journal of(Toy.Host host) { return new Journal("));
     }
@@ -195,8 +197,10 @@ class EditorServicesTest {
     @Test
     void renamingMethodOrVariableUpdatesItsDeclaration() {
         assertTrue(renamed(TOY, "log.|length()", "size").get(1).text().contains("int size()"));
-        var changed = renamed(TOY, "to(new Host(|more", "rest").getFirst().text();
-        assertTrue(changed.contains("var rest = ") && changed.contains("new Host(rest.size())"));
+        var renamedSources = renamed(TOY, "to(new Host(|more", "rest").getFirst().text();
+        assertTrue(
+                renamedSources.contains("var rest = ")
+                        && renamedSources.contains("new Host(rest.size())"));
     }
 
     @ParameterizedTest

@@ -23,7 +23,8 @@ class ExactArithmeticTest {
 
     private static final String OVERFLOW = "overflow";
 
-    /// Compiles each method body into a model, runs it, and maps the body to its result.
+    /// Compiles and runs the given method bodies as part of a model, and returns a map from
+    /// each body to its result.
     private static Map<String, String> results(List<String> bodies) throws Exception {
         var methods = new StringBuilder("public static final class Sums {\n");
         for (int i = 0; i < bodies.size(); i++) {

@@ -25,12 +25,12 @@ class FreshJvmTest {
         }
     }
 
-    private static String load(List<String> options, String spec) throws IOException {
+    private static String load(List<String> options, String modelName) throws IOException {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-        command.addAll(List.of(Load.class.getName(), spec));
+        command.addAll(List.of(Load.class.getName(), modelName));
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (var reader = process.inputReader()) {
             return String.join("\n", reader.lines().toList());

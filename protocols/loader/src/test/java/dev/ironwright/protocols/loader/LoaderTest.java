@@ -37,8 +37,8 @@ class LoaderTest {
         return Files.writeString(file, text).toString();
     }
 
-    private static String errorMessage(String spec) {
-        return assertThrows(LoadException.class, () -> Loader.load(spec)).getMessage();
+    private static String errorMessage(String modelName) {
+        return assertThrows(LoadException.class, () -> Loader.load(modelName)).getMessage();
     }
 
     @ParameterizedTest(name = "{0} with \"{1}\"")
@@ -178,16 +178,18 @@ class LoaderTest {
 
     @Test
     void sourcesWithZeroOrSeveralProtocolsAreRejected() throws IOException {
-        var none = firstDiagnostic(write("None.java", "class None {}"));
-        assertTrue(none.contains("no class implements Protocol"), none);
+        var noProtocolError = firstDiagnostic(write("None.java", "class None {}"));
+        assertTrue(noProtocolError.contains("no class implements Protocol"), noProtocolError);
         var _ = write("two/Toy.java", TOY.text());
         var _ = write("two/Doll.java", TOY.text().replace("Toy", "Doll"));
-        var several = firstDiagnostic(folder.resolve("two").toString());
-        assertTrue(several.contains("protocols: [toys.Doll, toys.Toy]"), several);
+        var severalProtocolsError = firstDiagnostic(folder.resolve("two").toString());
+        assertTrue(
+                severalProtocolsError.contains("protocols: [toys.Doll, toys.Toy]"),
+                severalProtocolsError);
     }
 
-    private static String firstDiagnostic(String spec) {
-        var thrown = assertThrows(LoadException.class, () -> Loader.load(spec));
+    private static String firstDiagnostic(String modelName) {
+        var thrown = assertThrows(LoadException.class, () -> Loader.load(modelName));
         return thrown.diagnostics().getFirst().render();
     }
 

@@ -30,11 +30,11 @@ class MistakeScanTest {
             })
     void scanReportsErrorsOnExactlyTheMarkedLines(String name) {
         var file = SourceReader.read(MODELS.resolve("mistaken/" + name + ".java"));
-        var found =
+        var actualErrors =
                 ModelText.mistakesIn(file).stream()
-                        .map(mistake -> describe(mistake.site().line(), mistake.kind()))
+                        .map(error -> describe(error.site().line(), error.kind()))
                         .toList();
-        assertEquals(String.join("\n", expectedErrors(file)), String.join("\n", found));
+        assertEquals(String.join("\n", expectedErrors(file)), String.join("\n", actualErrors));
     }
 
     private static List<String> expectedErrors(SourceFile file) {
@@ -61,13 +61,13 @@ class MistakeScanTest {
     @Test
     void errorIncludesRuleLocationAndRemedy() {
         var model = ModelText.with("", "record Note(int[] cells) implements Message {}");
-        var mistake = ModelText.mistakesIn(model).getFirst();
+        var error = ModelText.mistakesIn(model).getFirst();
         assertEquals(
                 "states and messages must be immutable, but found int[] in Note.cells",
-                mistake.what());
-        assertEquals("toys.Toy$Note", mistake.site().type());
-        assertEquals("cells", mistake.site().member());
-        assertTrue(mistake.usualCause().contains("List.copyOf"), mistake::usualCause);
+                error.what());
+        assertEquals("toys.Toy$Note", error.site().type());
+        assertEquals("cells", error.site().member());
+        assertTrue(error.usualCause().contains("List.copyOf"), error::usualCause);
     }
 
     @Test
@@ -134,7 +134,7 @@ class MistakeScanTest {
                         Mistake.Kind.MALFORMED,
                         Mistake.Kind.IDENTITY_EQUALS),
                 mistakes.stream().map(Mistake::kind).toList());
-        assertTrue(mistakes.stream().allMatch(mistake -> mistake.site().line() > 0));
+        assertTrue(mistakes.stream().allMatch(error -> error.site().line() > 0));
     }
 
     @Test

@@ -48,8 +48,8 @@ class ProjectLoadingTest {
         return write("src/main/java/toys/Toy.java", TOY);
     }
 
-    private static List<String> claims(String spec) {
-        return Loader.load(spec).model().claims().stream().map(ClaimType::name).toList();
+    private static List<String> claims(String modelName) {
+        return Loader.load(modelName).model().claims().stream().map(ClaimType::name).toList();
     }
 
     private static List<String> files(Loaded loaded) {
@@ -91,9 +91,9 @@ class ProjectLoadingTest {
                     public Outcome<Host> step(Host self, Local at) { return stay(); }
                 }
                 """);
-        for (var spec : List.of(toy(), folder.toString(), folder + "/src/main/java/toys")) {
-            assertEquals(List.of("Far", "Small"), claims(spec), spec);
-            assertTrue(Loader.load(spec).model().action("Wait").isPresent(), spec);
+        for (var modelName : List.of(toy(), folder.toString(), folder + "/src/main/java/toys")) {
+            assertEquals(List.of("Far", "Small"), claims(modelName), modelName);
+            assertTrue(Loader.load(modelName).model().action("Wait").isPresent(), modelName);
         }
     }
 
@@ -170,10 +170,10 @@ class ProjectLoadingTest {
 
     @Test
     void anUnrelatedBrokenFileIsAWarning() throws IOException {
-        var other =
+        var unrelatedFile =
                 source("main", "toys", "Small", "// Not for Toy.\n" + SMALL.replace("Toy", "Gone"));
         assertEquals(
-                List.of(other),
+                List.of(unrelatedFile),
                 Loader.load(toy()).warnings().stream().map(Diagnostic::file).toList());
     }
 
@@ -206,7 +206,7 @@ class ProjectLoadingTest {
     }
 
     @Test
-    void libraryIsScannedOnlyForDiscardedResultsThatCanHideViolations() throws IOException {
+    void libraryCodeIsScannedOnlyForIgnoredReturnValuesThatHideViolations() throws IOException {
         var library =
                 """
                 package core;
@@ -236,7 +236,7 @@ class ProjectLoadingTest {
     void discoveryFindsEveryConcreteProtocol() throws IOException {
         var wrapped =
                 write("a/Toy.java", TOY.replace("implements Protocol", "implements\nProtocol"));
-        var broken = write("b/Toy.java", TOY.replace("return", "retur {"));
+        var brokenFile = write("b/Toy.java", TOY.replace("return", "retur {"));
         write("c/Toy.java", TOY.replace("final class", "abstract class"));
         var two =
                 write(
@@ -245,7 +245,8 @@ class ProjectLoadingTest {
         write("c/Note.java", "// implements Protocol<Bounds>\nclass Note {}");
         write("d/Http.java", "interface Protocol<T> {} class Http implements Protocol<String> {}");
         assertEquals(
-                List.of(wrapped, broken, two, two + ":Three"), Loader.discover(folder, List.of()));
+                List.of(wrapped, brokenFile, two, two + ":Three"),
+                Loader.discover(folder, List.of()));
         var three = Loader.load(two + ":Three");
         assertEquals("three", three.name());
         assertTrue(three.model().action("Count").isPresent());

@@ -118,13 +118,13 @@ class SourcesTest {
 
     @Test
     void missingLineOfErrorIsFilledInFromSources() throws ClassNotFoundException {
-        var mistake =
+        var modelError =
                 new Mistake(
                         Mistake.Kind.NO_DOMAIN,
                         Mistake.Site.of(nested("Note"), "second"),
                         "a",
                         "b");
-        var line = LOADED.sources().place(mistake).site().line();
+        var line = LOADED.sources().place(modelError).site().line();
         assertTrue(TOY.line(line).contains("int second"), TOY.line(line));
     }
 

@@ -64,10 +64,10 @@ class UnnestedRecordsTest {
     void actionsAndClaimsInSiblingFileAreIncluded() throws IOException {
         var file = writeToy("");
         var claims = write("More.java", HEAD + "interface More { " + SMALL + "}\n" + WAIT);
-        for (var spec : List.of(file, folder.toString())) {
-            var loaded = Loader.load(spec);
-            assertTrue(claims(loaded).contains("Small"), spec);
-            assertTrue(actions(loaded).contains("Wait"), spec);
+        for (var modelName : List.of(file, folder.toString())) {
+            var loaded = Loader.load(modelName);
+            assertTrue(claims(loaded).contains("Small"), modelName);
+            assertTrue(actions(loaded).contains("Wait"), modelName);
             assertEquals(file, loaded.sources().files().getFirst().name());
             assertEquals(claims, loaded.sources().files().getLast().name());
         }
@@ -85,10 +85,10 @@ class UnnestedRecordsTest {
     @Test
     void siblingClaimThatDoesNotCompileFailsLoading() throws IOException {
         var file = writeToy("");
-        var other = write("More.java", HEAD + SMALL.replace("n()", "m()"));
+        var siblingFile = write("More.java", HEAD + SMALL.replace("n()", "m()"));
         var error =
                 assertThrows(LoadException.class, () -> Loader.load(file)).diagnostics().getFirst();
-        assertEquals(other, error.file());
+        assertEquals(siblingFile, error.file());
         assertTrue(error.message().contains("cannot find symbol"), error.message());
     }
 

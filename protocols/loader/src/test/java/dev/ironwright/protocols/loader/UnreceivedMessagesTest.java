@@ -23,8 +23,8 @@ class UnreceivedMessagesTest {
             }
             """;
 
-    private static List<Diagnostic> warnings(String more) {
-        return Loader.compile(List.of(ModelText.with("import java.util.*;", CALL + more)))
+    private static List<Diagnostic> warnings(String extraMembers) {
+        return Loader.compile(List.of(ModelText.with("import java.util.*;", CALL + extraMembers)))
                 .warnings();
     }
 
@@ -67,7 +67,7 @@ class UnreceivedMessagesTest {
                 }
                 """
             })
-    void messageReadByActionClaimOrGhostCausesNoWarning(String reader) {
+    void messageReadByActionClaimOrGhostCodeCausesNoWarning(String reader) {
         assertEquals(List.of(), warnings(reader));
     }
 }

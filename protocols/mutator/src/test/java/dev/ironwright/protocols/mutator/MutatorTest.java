@@ -107,7 +107,7 @@ class MutatorTest {
                 "NeverTwice.holds",
                 "Enough.holds"
             })
-    void claimsGhostsAndUnreachableCodeAreNotMutated(String where) {
+    void claimsGhostCodeAndUnreachableCodeAreNotMutated(String where) {
         assertFalse(mutants.stream().anyMatch(mutant -> mutant.where().equals(where)), where);
     }
 
@@ -152,13 +152,13 @@ class MutatorTest {
     @Test
     void diffLinesOccurInOriginalAndMutatedSource() {
         for (var mutant : mutants) {
-            var old = text(poll.sources().files(), mutant.place().file());
+            var originalText = text(poll.sources().files(), mutant.place().file());
             var changed = text(mutant.sources(), mutant.place().file());
             for (var line : mutant.diff()) {
-                var source = line.startsWith("-") ? old : changed;
+                var source = line.startsWith("-") ? originalText : changed;
                 assertTrue(source.contains(line.substring(Math.min(2, line.length()))), line);
             }
-            assertNotEquals(old, changed);
+            assertNotEquals(originalText, changed);
         }
     }
 

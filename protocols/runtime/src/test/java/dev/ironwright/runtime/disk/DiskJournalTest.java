@@ -103,13 +103,13 @@ class DiskJournalTest {
     void recoveryRejectsCorruptRecordInMiddleOfJournal() throws IOException {
         write("one", "two", "three");
         var file = Files.readAllBytes(journal(1));
-        int two = new String(file, ISO_8859_1).indexOf("two");
-        file[two]++;
+        int secondRecordOffset = new String(file, ISO_8859_1).indexOf("two");
+        file[secondRecordOffset]++;
         Files.write(journal(1), file);
         var refusal = assertThrows(IOException.class, this::recover);
         assertTrue(refusal.getMessage().contains("damaged"), refusal.getMessage());
         assertTrue(
-                refusal.getMessage().contains(journal(1) + ", offset " + (two - 20)),
+                refusal.getMessage().contains(journal(1) + ", offset " + (secondRecordOffset - 20)),
                 refusal.getMessage());
     }
 

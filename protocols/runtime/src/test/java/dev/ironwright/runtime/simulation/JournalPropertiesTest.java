@@ -57,10 +57,11 @@ class JournalPropertiesTest {
         return bytes;
     }
 
-    /// Writes records and snapshots over several restarts, and returns the expected replay.
+    /// Writes random records and snapshots, reopening the journal several times. Returns the
+    /// entries that recovery should then replay.
     private static List<String> write(Disk disk, Random random) throws IOException {
         var expected = new ArrayList<String>();
-        for (int starts = random.nextInt(1, 4); starts > 0; starts--) {
+        for (int remainingStarts = random.nextInt(1, 4); remainingStarts > 0; remainingStarts--) {
             try (var journal = open(disk)) {
                 assertEquals(expected, replay(journal));
                 for (int writes = random.nextInt(1, 6); writes > 0; writes--) {
@@ -114,7 +115,7 @@ class JournalPropertiesTest {
 
     @Test
     void oneDamagedFileIsRejectedOrLosesNothing() throws IOException {
-        int rejected = 0;
+        int rejectedCount = 0;
         for (int seed = 0; seed < 4 * SEEDS; seed++) {
             var random = Seeds.random(seed);
             var disk = new SimulatedDisk(true);
@@ -123,10 +124,10 @@ class JournalPropertiesTest {
             try {
                 assertEquals(expected, replay(open(disk)), "seed " + seed);
             } catch (IOException e) {
-                rejected++;
+                rejectedCount++;
                 assertTrue(e.getMessage().contains("Restore"), e.getMessage());
             }
         }
-        assertTrue(rejected > SEEDS && rejected < 4 * SEEDS, "rejected " + rejected);
+        assertTrue(rejectedCount > SEEDS && rejectedCount < 4 * SEEDS, "rejected " + rejectedCount);
     }
 }

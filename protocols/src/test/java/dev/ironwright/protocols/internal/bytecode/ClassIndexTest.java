@@ -135,7 +135,7 @@ class ClassIndexTest {
     }
 
     @Test
-    void classWithLibraryNameIsModelClassIfModelLoaderDefinesIt() {
+    void classDefinedByTheModelLoaderIsModelCodeEvenInALibraryPackage() {
         assertTrue(ClassIndex.isKnownLibrary("com/google/tax/Rates"));
         assertTrue(reachable().contains("com/google/tax/Rates"));
     }
@@ -163,7 +163,7 @@ class ClassIndexTest {
     }
 
     @Test
-    void modelOnIronwrightClassPathIncludesItsPackageSamplesAndUnknownLibraries() {
+    void onASharedClassPathModelCodeIncludesItsPackageTheSamplesAndUnknownLibraries() {
         var shared = new ClassIndex(ClassIndexTest.class);
         assertTrue(shared.isModelClass(ClassFiles.internalName(StackEffect.class)));
         assertTrue(shared.isModelClass("dev/ironwright/samples/raft/Raft"));

@@ -44,8 +44,8 @@ class HelloPropertiesTest {
     }
 
     @Test
-    void aHelloRoundTripsAndADamagedOneIsDecodedOrRejected() throws IOException {
-        int rejected = 0;
+    void helloMessageRoundTripsAndADamagedOneIsDecodedOrRejected() throws IOException {
+        int rejectedCount = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = Seeds.random(seed);
             var hello = hello(random);
@@ -58,9 +58,9 @@ class HelloPropertiesTest {
                 var damaged = read(frame);
                 assertEquals(damaged, read(damaged.write()), "seed " + seed);
             } catch (IOException _) {
-                rejected++;
+                rejectedCount++;
             }
         }
-        assertTrue(rejected > 0 && rejected < SEEDS, "rejected " + rejected);
+        assertTrue(rejectedCount > 0 && rejectedCount < SEEDS, "rejected " + rejectedCount);
     }
 }

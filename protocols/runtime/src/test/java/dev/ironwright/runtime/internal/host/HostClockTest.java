@@ -15,11 +15,17 @@ class HostClockTest {
     @ParameterizedTest
     @ValueSource(ints = {-20_000, -1, 1, 300, 4000})
     void hostTimeKeepsItsRateAcrossClockJumpsAndRestarts(int days) {
-        long jumped = START + Duration.ofDays(days).toMillis();
+        long timeAfterJump = START + Duration.ofDays(days).toMillis();
         for (boolean restarts : List.of(false, true)) {
             var clock = new HostClock();
             long time = 0;
-            for (long now : List.of(START, jumped, START + 1000, jumped + 2000, START + 3000)) {
+            for (long now :
+                    List.of(
+                            START,
+                            timeAfterJump,
+                            START + 1000,
+                            timeAfterJump + 2000,
+                            START + 3000)) {
                 clock = restarts ? new HostClock() : clock;
                 long jump = clock.elapsed(time, now);
                 assertTrue(jump >= 0);

@@ -22,7 +22,7 @@ final class RequestBatchingTest {
     }
 
     @Test
-    void aHostThatStopsReplyingDelaysOnlyOnce() {
+    void hostThatStopsReplyingDelaysOnlyOneBatch() {
         batching.turnEnded(false, true, 0);
         batching.turnEnded(true, false, 0);
         assertEquals(0, batching.delay(1, MAX_DELAY_MILLIS));

@@ -60,7 +60,7 @@ class WirePropertiesTest {
     }
 
     @Test
-    void aLengthOutsideTheLimitIsRejectedBeforeTheBody() throws RefusedException {
+    void invalidFrameLengthIsRejectedBeforeTheBodyIsRead() throws RefusedException {
         var random = Seeds.random(0);
         for (int round = 0; round < SEEDS; round++) {
             int length = random.nextInt() >> random.nextInt(20);
@@ -76,7 +76,7 @@ class WirePropertiesTest {
 
     @Test
     void aGreetingRoundTripsAndADamagedOneIsValidOrRejected() throws RefusedException {
-        int rejected = 0;
+        int rejectedCount = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = Seeds.random(seed);
             var cluster =
@@ -97,10 +97,10 @@ class WirePropertiesTest {
                 assertTrue(read.names() >= 1 && read.names() <= Greeting.MAX_NAMES, "seed " + seed);
                 assertTrue(read.host().index() >= 0 && read.host().index() + read.names() > 0);
             } catch (RefusedException _) {
-                rejected++;
+                rejectedCount++;
             }
         }
-        assertTrue(rejected > 0 && rejected < SEEDS, "rejected " + rejected);
+        assertTrue(rejectedCount > 0 && rejectedCount < SEEDS, "rejected " + rejectedCount);
     }
 
     private static List<Object> values(byte[] bytes) throws IOException {
@@ -139,15 +139,15 @@ class WirePropertiesTest {
 
     @Test
     void randomBytesAreDecodedOrRejected() {
-        int rejected = 0;
+        int rejectedCount = 0;
         for (int seed = 0; seed < 5 * SEEDS; seed++) {
             var bytes = bytes(Seeds.random(seed), 400);
             try {
                 assertTrue(((ByteBuffer) values(bytes).get(1)).remaining() < bytes.length);
             } catch (IOException _) {
-                rejected++;
+                rejectedCount++;
             }
         }
-        assertTrue(rejected > 0 && rejected < 5 * SEEDS, "rejected " + rejected);
+        assertTrue(rejectedCount > 0 && rejectedCount < 5 * SEEDS, "rejected " + rejectedCount);
     }
 }

@@ -55,9 +55,9 @@ class SourceReaderTest {
             throws IOException {
         var model = ModelText.with("", "record Note(Piece piece) implements Message {}");
         var file = write("Toy.java", model.text());
-        var piece = "package toys;\nrecord Piece(int n) {}\n";
-        var _ = write("Piece.java", piece);
-        var _ = write(unusualName, piece);
+        var siblingSource = "package toys;\nrecord Piece(int n) {}\n";
+        var _ = write("Piece.java", siblingSource);
+        var _ = write(unusualName, siblingSource);
         assertEquals(2, Loader.load(file.toString()).sources().files().size());
         assertEquals(2, Loader.sources(file.toString()).files().size());
     }
@@ -69,9 +69,9 @@ class SourceReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", ":small"})
-    void emptyModelNameIsRejected(String spec) {
-        var message = assertThrows(LoadException.class, () -> Loader.load(spec)).getMessage();
-        assertTrue(message.startsWith("the model name \"" + spec + "\" is empty"), message);
+    void emptyModelNameIsRejected(String modelName) {
+        var message = assertThrows(LoadException.class, () -> Loader.load(modelName)).getMessage();
+        assertTrue(message.startsWith("the model name \"" + modelName + "\" is empty"), message);
     }
 
     @ParameterizedTest
@@ -100,8 +100,8 @@ class SourceReaderTest {
         for (var name : new String[] {"Toy.java", "Toy.odd.variant"}) {
             var _ = write("Toy.java", TOY.text());
             Files.writeString(folder.resolve(name), "a\nb\n  é", Charset.forName(charset));
-            var spec = folder.resolve("Toy.java") + (name.equals("Toy.java") ? "" : ":odd");
-            var thrown = assertThrows(LoadException.class, () -> Loader.load(spec));
+            var modelName = folder.resolve("Toy.java") + (name.equals("Toy.java") ? "" : ":odd");
+            var thrown = assertThrows(LoadException.class, () -> Loader.load(modelName));
             var diagnostic = thrown.diagnostics().getFirst();
             assertEquals(folder.resolve(name).toString(), diagnostic.file());
             assertEquals(line, diagnostic.line());

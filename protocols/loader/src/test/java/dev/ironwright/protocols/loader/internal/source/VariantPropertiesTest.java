@@ -46,7 +46,9 @@ class VariantPropertiesTest {
                 var hunk = new StringBuilder("\n");
                 SOURCE.subList(first, first + removed)
                         .forEach(line -> hunk.append("- ").append(line.strip()).append('\n'));
-                for (int added = removed == 0 ? 0 : random.nextInt(3); added > 0; added--) {
+                for (int addedLines = removed == 0 ? 0 : random.nextInt(3);
+                        addedLines > 0;
+                        addedLines--) {
                     var line = "- long + " + random.nextInt(100) + ";";
                     hunk.append("+ ").append(line).append('\n');
                     edited.add("    " + line);
@@ -81,7 +83,7 @@ class VariantPropertiesTest {
 
     @Test
     void corruptedVariantIsAppliedOrRejectedWithValidLineNumber() {
-        int rejected = 0;
+        int rejectedCount = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = Seeds.random(seed);
             var damaged = new StringBuilder(Sample.of(random).text);
@@ -96,12 +98,12 @@ class VariantPropertiesTest {
                                 .sum();
                 assertEquals(SOURCE.size() + growth, apply(patch).size(), text);
             } catch (LoadException e) {
-                rejected++;
+                rejectedCount++;
                 int line = e.diagnostics().getFirst().line();
                 assertTrue(line >= 1 && line <= text.lines().count(), text);
             }
         }
-        assertTrue(rejected > 0 && rejected < SEEDS, "rejected " + rejected);
+        assertTrue(rejectedCount > 0 && rejectedCount < SEEDS, "rejected " + rejectedCount);
     }
 
     @Test
