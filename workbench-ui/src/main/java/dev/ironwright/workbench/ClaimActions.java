@@ -31,7 +31,7 @@ public final class ClaimActions {
     private final FormViewModel form;
     private final Instantiator instantiator;
     private final BooleanBinding canCheck;
-    private final BooleanBinding editable;
+    private final BooleanBinding sourceEditable;
 
     /// Instantiates a model and runs an action on it, reporting any model error to the user.
     @FunctionalInterface
@@ -39,20 +39,20 @@ public final class ClaimActions {
         void instantiate(Loaded model, Consumer<Subject> callback);
     }
 
-    /// @param bugHunt whether a manual bug hunt has disabled searches
+    /// @param bugHuntMode whether a manual bug hunt has disabled searches
     /// @param whyNotReady supplies the reason that the model cannot be checked, or an empty string
     ClaimActions(
             ClaimsPageViewModel claims,
             SourceViewModel source,
             FormViewModel form,
-            ObservableBooleanValue bugHunt,
+            ObservableBooleanValue bugHuntMode,
             Supplier<String> whyNotReady,
             Instantiator instantiator) {
         this.claims = claims;
         this.source = source;
         this.form = form;
         this.instantiator = instantiator;
-        editable =
+        sourceEditable =
                 Bindings.createBooleanBinding(
                         () -> source.saveLocationProperty().get().isPresent(),
                         source.saveLocationProperty());
@@ -60,14 +60,14 @@ public final class ClaimActions {
                 Bindings.createBooleanBinding(
                         () ->
                                 whyNotReady.get().isEmpty()
-                                        && !bugHunt.get()
-                                        && !claims.working().get(),
-                        bugHunt,
+                                        && !bugHuntMode.get()
+                                        && !claims.isBusy().get(),
+                        bugHuntMode,
                         source.stateProperty(),
                         source.dirtyProperty(),
                         source.conflictingFileProperty(),
                         form.problem(),
-                        claims.working());
+                        claims.isBusy());
     }
 
     public BooleanBinding canCheck() {
@@ -95,14 +95,17 @@ public final class ClaimActions {
             instantiator.instantiate(
                     model,
                     _ -> {
-                        var spec = source.specProperty().get();
+                        var modelNameOrPath = source.modelNameOrPathProperty().get();
                         var inference = claims.inference();
                         var command =
                                 form.inductionCommand(
-                                        "infer", spec, "--property", inference.selectedNames());
+                                        "infer",
+                                        modelNameOrPath,
+                                        "--property",
+                                        inference.selectedNames());
                         inference.infer(
                                 new Subject(
-                                        spec,
+                                        modelNameOrPath,
                                         model,
                                         form.instanceWithAllClaims(model),
                                         Plan.DEFAULT,
@@ -112,8 +115,8 @@ public final class ClaimActions {
     }
 
     /// True if the model is the user's own, so that lemmas can be inserted.
-    public BooleanBinding editable() {
-        return editable;
+    public BooleanBinding sourceEditable() {
+        return sourceEditable;
     }
 
     /// Adds the inferred lemmas to the protocol's class, and saves the model.
@@ -123,12 +126,16 @@ public final class ClaimActions {
             return;
         }
         var insertionPoint = LemmaSource.of(subject.model()).orElseThrow();
-        var original = insertionPoint.span().file();
+        var originalSource = insertionPoint.span().file();
         var openFile =
                 source.filesProperty().get().stream()
-                        .filter(file -> file.shortName().equals(original.simpleName()))
+                        .filter(file -> file.shortName().equals(originalSource.simpleName()))
                         .filter(file ->
-                                file.textProperty().get().lines().toList().equals(original.lines()))
+                                file.textProperty()
+                                        .get()
+                                        .lines()
+                                        .toList()
+                                        .equals(originalSource.lines()))
                         .findFirst();
         if (openFile.isEmpty()) {
             claims.inference()
@@ -138,10 +145,11 @@ public final class ClaimActions {
                                 + " again.");
             return;
         }
-        var edited = new SourceFile(original.name(), openFile.get().textProperty().get());
+        var editedSource =
+                new SourceFile(originalSource.name(), openFile.get().textProperty().get());
         var span =
                 new Span(
-                        edited,
+                        editedSource,
                         insertionPoint.span().firstLine(),
                         insertionPoint.span().lastLine());
         openFile.get().textProperty().set(new LemmaSource(span).with(result.lemmas()).text());
@@ -183,14 +191,14 @@ public final class ClaimActions {
 
     /// Creates a task that checks the named claims, without deadlock detection.
     ///
-    /// @param commandLineClaims the claims to list in the equivalent command; empty for all
-    /// claims
+    /// @param commandLineClaims the claims to name in the command line that is shown to the
+    /// user; empty means all claims
     private Task task(
             Loaded model, List<String> names, Instance instance, List<String> commandLineClaims) {
-        var spec = source.specProperty().get();
+        var modelNameOrPath = source.modelNameOrPathProperty().get();
         var plan = form.options().plan().withDeadlock(false);
-        var command = form.command(spec, commandLineClaims);
-        return new Task(names, new Subject(spec, model, instance, plan, command));
+        var command = form.command(modelNameOrPath, commandLineClaims);
+        return new Task(names, new Subject(modelNameOrPath, model, instance, plan, command));
     }
 
     private void checkInduction(Loaded model) {
@@ -198,17 +206,17 @@ public final class ClaimActions {
         instantiator.instantiate(
                 model,
                 _ -> {
-                    var spec = source.specProperty().get();
+                    var modelNameOrPath = source.modelNameOrPathProperty().get();
                     var induction = claims.induction();
                     var command =
                             form.inductionCommand(
                                     "induct",
-                                    spec,
+                                    modelNameOrPath,
                                     "--invariant",
                                     induction.commandLineInvariants());
                     induction.check(
                             new Subject(
-                                    spec,
+                                    modelNameOrPath,
                                     model,
                                     form.instanceWithAllClaims(model),
                                     Plan.DEFAULT,

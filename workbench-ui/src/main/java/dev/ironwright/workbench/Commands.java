@@ -85,14 +85,14 @@ record Commands(
                     Bindings.createBooleanBinding(
                             () -> source.saveLocationProperty().get().isPresent(),
                             source.saveLocationProperty());
-            var exploring = Navigation.isCurrentPage(model, Page.EXPLORE);
+            var explorePageOpen = Navigation.isCurrentPage(model, Page.EXPLORE);
             return new Command(
                     "Save",
                     Feather.SAVE,
                     List.of("Shortcut+S"),
-                    writable.or(exploring),
+                    writable.or(explorePageOpen),
                     () -> {
-                        if (exploring.get() && !source.dirtyProperty().get()) {
+                        if (explorePageOpen.get() && !source.dirtyProperty().get()) {
                             model.explore().scenario().saveAs(choosers);
                         } else {
                             source.save();
@@ -151,13 +151,13 @@ record Commands(
                             "Estimate the size",
                             Feather.BAR_CHART_2,
                             List.of("F8"),
-                            model.analyses().estimation().working().not(),
+                            model.analyses().estimation().isBusy().not(),
                             model.runActions()::estimate),
                     new Command(
                             "Simulate",
                             Feather.SHUFFLE,
                             List.of("F9"),
-                            model.analyses().simulation().working().not(),
+                            model.analyses().simulation().isBusy().not(),
                             model.runActions()::simulate),
                     new Command(
                             "Start the cluster",

@@ -14,13 +14,13 @@ final class DefaultFolders {
     private DefaultFolders() {}
 
     /// Returns a folder in `parent` that does not exist: `name`, or else `name-2`, and so on.
-    static Path unused(Path parent, String name) {
+    static Path unusedFolder(Path parent, String name) {
         return firstAcceptable(parent, name, folder -> !Files.exists(folder));
     }
 
     /// Returns the folder in `parent` for a model's implementation, reusing an earlier one. The
     /// suffix distinguishes it from the model's own project, which has the model's name.
-    static Path generated(Path parent, String model) {
+    static Path generatedCodeFolder(Path parent, String model) {
         var name = model.replace(':', '-') + "-generated";
         return firstAcceptable(parent, name, GeneratedProject::acceptsFolder);
     }
@@ -38,9 +38,9 @@ final class DefaultFolders {
         return folder;
     }
 
-    private static Path firstAcceptable(Path parent, String name, Predicate<Path> acceptable) {
+    private static Path firstAcceptable(Path parent, String name, Predicate<Path> isAcceptable) {
         var folder = parent.resolve(name);
-        for (int number = 2; !acceptable.test(folder); number++) {
+        for (int number = 2; !isAcceptable.test(folder); number++) {
             folder = parent.resolve(name + "-" + number);
         }
         return folder;

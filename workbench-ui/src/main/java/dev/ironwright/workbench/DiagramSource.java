@@ -18,7 +18,7 @@ record DiagramSource(ExecutionDiagrams diagrams) {
                     switch (state) {
                         case RunState.Finished(var subject, var report, _)
                                 when subject.prefix().isEmpty() ->
-                                machine.show(subject.spec(), Optional.of(report));
+                                machine.show(subject.modelNameOrPath(), Optional.of(report));
                         case RunState.Idle _ -> machine.show("", Optional.empty());
                         case RunState.Finished _, RunState.Running _, RunState.Crashed _ -> {}
                     }

@@ -45,14 +45,14 @@ public final class DrawingFiles {
     ///
     /// @param chooseAnotherFile asks for another file name
     void write(String subject, Export export, Path file, Runnable chooseAnotherFile) {
-        var saved = "Saved the %s to %s".formatted(subject, export.destination(file));
-        Runnable done =
+        var savedMessage = "Saved the %s to %s".formatted(subject, export.destination(file));
+        Runnable onSaved =
                 () -> {
-                    notices.inform(saved);
+                    notices.inform(savedMessage);
                     export.warnings().forEach(notices::inform);
                 };
         outputs.writeBytes(
                 export.files(file),
-                new Outputs.Callbacks(done, notices::reportError, chooseAnotherFile));
+                new Outputs.Callbacks(onSaved, notices::reportError, chooseAnotherFile));
     }
 }

@@ -10,8 +10,8 @@ final class DroppedFiles {
 
     private DroppedFiles() {}
 
-    /// Passes the path of the first dropped file to `open`.
-    static void open(Scene scene, Consumer<String> open) {
+    /// Passes the path of the first dropped file to `openFile`.
+    static void open(Scene scene, Consumer<String> openFile) {
         scene.setOnDragOver(event -> {
             if (event.getDragboard().hasFiles()) {
                 event.acceptTransferModes(TransferMode.COPY);
@@ -21,7 +21,7 @@ final class DroppedFiles {
         scene.setOnDragDropped(event -> {
             event.getDragboard().getFiles().stream()
                     .findFirst()
-                    .ifPresent(file -> open.accept(file.toString()));
+                    .ifPresent(file -> openFile.accept(file.toString()));
             event.setDropCompleted(true);
             event.consume();
         });

@@ -18,11 +18,11 @@ public record LastSession(Settings settings) {
 
     /// Reopens the last model and page, if the model still exists.
     public void reopen(WorkbenchViewModel window) {
-        var last = settings.get(MODEL).filter(spec -> !spec.isEmpty());
-        last.flatMap(spec -> ModelPlace.in(Path.of(""), spec))
-                .ifPresent(spec -> {
+        var last = settings.get(MODEL).filter(modelNameOrPath -> !modelNameOrPath.isEmpty());
+        last.flatMap(modelNameOrPath -> ModelPlace.in(Path.of(""), modelNameOrPath))
+                .ifPresent(modelNameOrPath -> {
                     var savedPage = settings.get(PAGE).orElse("");
-                    window.open(spec);
+                    window.open(modelNameOrPath);
                     RESTORED_PAGES.stream()
                             .filter(page -> page.name().equals(savedPage))
                             .findFirst()
@@ -33,7 +33,8 @@ public record LastSession(Settings settings) {
                 });
     }
 
-    /// Switches to the restored page, unless the user has already left the Model page.
+    /// Switches to the page that was open in the last session. Does nothing if the user has
+    /// already navigated away from the Model page, on which the window starts.
     private static void show(Page page, WorkbenchViewModel window) {
         if (window.pageProperty().get() == Page.MODEL) {
             window.pageProperty().set(page);
@@ -43,13 +44,14 @@ public record LastSession(Settings settings) {
     /// Starts persisting the open model and page.
     public void persistChanges(WorkbenchViewModel window) {
         window.source()
-                .specProperty()
-                .addListener((_, _, spec) -> settings.put(MODEL, absolute(spec)));
+                .modelNameOrPathProperty()
+                .addListener((_, _, modelNameOrPath) ->
+                        settings.put(MODEL, toAbsolutePath(modelNameOrPath)));
         window.pageProperty().addListener((_, _, page) -> settings.put(PAGE, page.name()));
     }
 
     /// Makes a model's path independent of the working directory.
-    static String absolute(String spec) {
-        return ModelPlace.in(Path.of(""), spec).orElse(spec);
+    static String toAbsolutePath(String modelNameOrPath) {
+        return ModelPlace.in(Path.of(""), modelNameOrPath).orElse(modelNameOrPath);
     }
 }

@@ -15,38 +15,48 @@ import java.util.List;
 /// The menu bar, which lists every command. On macOS, it appears in the system menu bar.
 final class MainMenu extends MenuBar {
 
-    private final List<Command> listed = new ArrayList<>();
+    private final List<Command> menuCommands = new ArrayList<>();
 
     MainMenu(Commands commands) {
         setUseSystemMenuBar(true);
         setMinWidth(USE_PREF_SIZE);
-        var files = commands.files();
-        var runs = commands.runs();
+        var fileCommands = commands.files();
+        var runCommands = commands.runs();
         var model = commands.modelCommands();
-        var views = commands.views();
+        var viewCommands = commands.views();
         add(
                 "_File",
                 List.of(
-                        List.of(files.newProtocol(), files.open(), files.openFolder()),
-                        List.of(files.save(), files.saveCopy()),
-                        List.of(files.saveTrace(), files.compareStored()),
+                        List.of(
+                                fileCommands.newProtocol(),
+                                fileCommands.open(),
+                                fileCommands.openFolder()),
+                        List.of(fileCommands.save(), fileCommands.saveCopy()),
+                        List.of(fileCommands.saveTrace(), fileCommands.compareStored()),
                         List.of(model.generate()),
-                        List.of(views.close())));
-        add("_Edit", List.of(views.editCommands(), views.findCommands()));
+                        List.of(viewCommands.close())));
+        add("_Edit", List.of(viewCommands.editCommands(), viewCommands.findCommands()));
         add(
                 "_View",
                 List.of(
                         commands.pages().all(),
-                        List.of(views.library(), views.theme()),
-                        views.zoomCommands(),
-                        List.of(views.fullScreen(), views.present())));
+                        List.of(viewCommands.library(), viewCommands.theme()),
+                        viewCommands.zoomCommands(),
+                        List.of(viewCommands.fullScreen(), viewCommands.present())));
         add(
                 "_Run",
                 List.of(
-                        List.of(runs.start(), runs.pause(), runs.stop()),
-                        List.of(runs.checkOne(), runs.checkAll()),
-                        List.of(runs.estimate(), runs.simulate(), model.mutate(), model.reduce()),
-                        List.of(runs.startCluster(), runs.followLogs(), runs.stopCluster())));
+                        List.of(runCommands.start(), runCommands.pause(), runCommands.stop()),
+                        List.of(runCommands.checkOne(), runCommands.checkAll()),
+                        List.of(
+                                runCommands.estimate(),
+                                runCommands.simulate(),
+                                model.mutate(),
+                                model.reduce()),
+                        List.of(
+                                runCommands.startCluster(),
+                                runCommands.followLogs(),
+                                runCommands.stopCluster())));
         add(
                 "E_xplore",
                 List.of(
@@ -58,7 +68,7 @@ final class MainMenu extends MenuBar {
 
     /// Registers all shortcuts, including the alternatives that the menus do not show.
     void install(Scene scene) {
-        listed.forEach(command -> command.install(scene));
+        menuCommands.forEach(command -> command.install(scene));
         // JavaFX would let Alt activate a hidden menu bar, which then captures the arrow keys.
         scene.addEventFilter(
                 KeyEvent.KEY_RELEASED,
@@ -78,7 +88,7 @@ final class MainMenu extends MenuBar {
                 menu.getItems().add(new SeparatorMenuItem());
             }
             section.forEach(command -> menu.getItems().add(command.menuItem()));
-            listed.addAll(section);
+            menuCommands.addAll(section);
         }
         getMenus().add(menu);
     }

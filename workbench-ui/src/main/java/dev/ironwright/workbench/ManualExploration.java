@@ -23,7 +23,7 @@ public final class ManualExploration {
     private final BooleanBinding outdated;
 
     /// The model that was open when the latest exploration began.
-    private String specAtStart = "";
+    private String modelAtStart = "";
 
     /// The explorations started from the editor's model rather than from a scenario.
     private final List<Subject> startedFromEditor = new ArrayList<>();
@@ -49,10 +49,10 @@ public final class ManualExploration {
 
     /// Starts an exploration unless the open model already has one.
     public void beginIfNeeded() {
-        var needsNew =
+        var needsNewExploration =
                 !window.explore().isOpen()
-                        || !specAtStart.equals(window.source().specProperty().get());
-        if (needsNew && window.whyNotReady().isEmpty()) {
+                        || !modelAtStart.equals(window.source().modelNameOrPathProperty().get());
+        if (needsNewExploration && window.whyNotReady().isEmpty()) {
             begin();
         }
     }
@@ -63,7 +63,7 @@ public final class ManualExploration {
     }
 
     private void withCurrentSubject(Consumer<Subject> callback) {
-        specAtStart = window.source().specProperty().get();
+        modelAtStart = window.source().modelNameOrPathProperty().get();
         if (!window.whyNotReady().isEmpty()) {
             window.notices().inform(window.whyNotReady());
             return;
@@ -83,7 +83,7 @@ public final class ManualExploration {
     /// @param fromEditor whether the execution belongs to the editor's model and the form's
     /// bounds
     void begin(Subject subject, Trace execution, boolean fromEditor) {
-        specAtStart = window.source().specProperty().get();
+        modelAtStart = window.source().modelNameOrPathProperty().get();
         if (fromEditor) {
             startedFromEditor.add(subject);
         }
@@ -93,7 +93,7 @@ public final class ManualExploration {
 
     /// Shows a scenario file on the Explore page, instead of the open model.
     void openScenario(Path file) {
-        specAtStart = window.source().specProperty().get();
+        modelAtStart = window.source().modelNameOrPathProperty().get();
         window.explore().openScenario(file);
         window.pageProperty().set(Page.EXPLORE);
     }
@@ -104,12 +104,12 @@ public final class ManualExploration {
         trace.displayedTraceProperty()
                 .get()
                 .filter(_ -> window.pageProperty().get() != Page.EXPLORE)
-                .ifPresent(displayed -> {
-                    specAtStart = window.source().specProperty().get();
+                .ifPresent(displayedTrace -> {
+                    modelAtStart = window.source().modelNameOrPathProperty().get();
                     window.explore()
                             .begin(
-                                    displayed.subject(),
-                                    displayed.trace(),
+                                    displayedTrace.subject(),
+                                    displayedTrace.trace(),
                                     trace.selectedProperty().get());
                 });
         window.pageProperty().set(Page.EXPLORE);
@@ -122,15 +122,18 @@ public final class ManualExploration {
 
     private boolean computeOutdated() {
         var source = window.source();
-        var ready = source.stateProperty().get().ready();
+        var compiledModel = source.stateProperty().get().ready();
         return window.explore()
                 .subject()
                 .filter(startedFromEditor::contains)
-                .filter(subject -> subject.spec().equals(source.specProperty().get()))
+                .filter(subject ->
+                        subject.modelNameOrPath().equals(source.modelNameOrPathProperty().get()))
                 .filter(subject ->
                         source.dirtyProperty().get()
                                 || !subject.command().equals(window.form().command().get())
-                                || ready.filter(it -> !it.equals(subject.model())).isPresent())
+                                || compiledModel
+                                        .filter(it -> !it.equals(subject.model()))
+                                        .isPresent())
                 .isPresent();
     }
 }

@@ -25,13 +25,13 @@ record ModelCommands(
                         "Run mutation testing",
                         Feather.SCISSORS,
                         List.of("Shift+F8"),
-                        window.analyses().mutation().working().not(),
+                        window.analyses().mutation().isBusy().not(),
                         window.runActions()::mutate),
                 new Command(
                         "Generate the implementation…",
                         Feather.PACKAGE,
                         List.of("Shift+F9"),
-                        window.analyses().generation().working().not(),
+                        window.analyses().generation().isBusy().not(),
                         () -> choosers.outputFolder().ifPresent(window.runActions()::generate)),
                 new Command(
                         "Reduce the trace to atomic steps",

@@ -75,25 +75,33 @@ final class PageBanner {
         };
     }
 
-    /// Returns whether the trace came from something other than the last search.
-    private boolean isFromOtherRun(DisplayedTrace displayed) {
+    /// Returns true if the trace was not produced by the most recent search.
+    private boolean isFromOtherRun(DisplayedTrace displayedTrace) {
         return run.stateProperty()
                 .get()
                 .subjectOfRun()
-                .filter(displayed.subject()::equals)
+                .filter(displayedTrace.subject()::equals)
                 .isEmpty();
     }
 
-    private static Banner of(DisplayedTrace displayed) {
-        var headline = displayed.subject().name() + " " + displayed.title();
-        int steps = displayed.trace().length() - 1;
-        return switch (displayed.ending()) {
+    private static Banner of(DisplayedTrace displayedTrace) {
+        var headline = displayedTrace.subject().name() + " " + displayedTrace.title();
+        int steps = displayedTrace.trace().length() - 1;
+        return switch (displayedTrace.ending()) {
             case LIVENESS_VIOLATED ->
-                    new Banner(Severity.BAD, headline, "It " + displayed.detail() + ".", "");
+                    new Banner(Severity.BAD, headline, "It " + displayedTrace.detail() + ".", "");
             case REACHED ->
-                    new Banner(Severity.GOOD, headline + afterSteps(steps), "", displayed.detail());
+                    new Banner(
+                            Severity.GOOD,
+                            headline + afterSteps(steps),
+                            "",
+                            displayedTrace.detail());
             case VIOLATED, NOT_INDUCTIVE, DEADLOCKED, MODEL_ERROR, CLOSEST_TO_GOAL ->
-                    new Banner(Severity.BAD, headline + afterSteps(steps), "", displayed.detail());
+                    new Banner(
+                            Severity.BAD,
+                            headline + afterSteps(steps),
+                            "",
+                            displayedTrace.detail());
         };
     }
 
@@ -130,17 +138,20 @@ final class PageBanner {
     }
 
     private String headline(List<ClaimRow> rows) {
-        var failed = rows.stream().filter(row -> row.finding().outcome().isFailure()).toList();
-        if (!failed.isEmpty()) {
+        var failedClaims =
+                rows.stream().filter(row -> row.finding().outcome().isFailure()).toList();
+        if (!failedClaims.isEmpty()) {
             var suffix =
-                    failed.size() > MAX_NAMED_CLAIMS
-                            ? " and %d more".formatted(failed.size() - MAX_NAMED_CLAIMS)
+                    failedClaims.size() > MAX_NAMED_CLAIMS
+                            ? " and %d more".formatted(failedClaims.size() - MAX_NAMED_CLAIMS)
                             : "";
-            var names = failed.stream().limit(MAX_NAMED_CLAIMS).map(ClaimRow::name);
+            var names = failedClaims.stream().limit(MAX_NAMED_CLAIMS).map(ClaimRow::name);
             return "%s: %s: %s%s"
                     .formatted(
                             modelName.getValue(),
-                            failed.size() == 1 ? "1 claim fails" : failed.size() + " claims fail",
+                            failedClaims.size() == 1
+                                    ? "1 claim fails"
+                                    : failedClaims.size() + " claims fail",
                             names.collect(Collectors.joining(", ")),
                             suffix);
         }

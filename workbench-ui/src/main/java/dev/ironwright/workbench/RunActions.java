@@ -36,10 +36,10 @@ public final class RunActions {
                 if (window.run().running().get()) {
                     return; // Run was requested twice.
                 }
-                var checkpointed = window.form().withCheckpoint(subject);
+                var checkpointedSearch = window.form().withCheckpoint(subject);
                 window.trace().clear();
                 window.pageProperty().set(Page.SEARCH);
-                window.run().start(checkpointed);
+                window.run().start(checkpointedSearch);
             });
         }
     }
@@ -47,30 +47,34 @@ public final class RunActions {
     public void estimate() {
         runIfReady(subject ->
                 analyses.estimate(
-                        subject, flags -> window.form().estimateCommand(subject.spec(), flags)));
+                        subject,
+                        flags -> window.form().estimateCommand(subject.modelNameOrPath(), flags)));
     }
 
     public void simulate() {
         runIfReady(subject ->
                 analyses.simulate(
-                        subject, flags -> window.form().simulationCommand(subject.spec(), flags)));
+                        subject,
+                        flags ->
+                                window.form().simulationCommand(subject.modelNameOrPath(), flags)));
     }
 
     public void mutate() {
         runIfReady(subject ->
                 analyses.mutate(
-                        subject, window.form().modelCommand("mutate", subject.spec(), Map.of())));
+                        subject,
+                        window.form().modelCommand("mutate", subject.modelNameOrPath(), Map.of())));
     }
 
     /// Generates the implementation into a subfolder of `folder`.
     public void generate(Path folder) {
         runIfReady(subject -> {
-            var outputFolder = DefaultFolders.generated(folder, subject.name());
+            var outputFolder = DefaultFolders.generatedCodeFolder(folder, subject.name());
             var flags = Map.of("--out", outputFolder.toString());
             analyses.generate(
                     subject,
                     outputFolder,
-                    window.form().modelCommand("generate", subject.spec(), flags));
+                    window.form().modelCommand("generate", subject.modelNameOrPath(), flags));
         });
     }
 
@@ -122,8 +126,8 @@ public final class RunActions {
         }
     }
 
-    private void searchFromSelectedState(DisplayedTrace displayed) {
-        if (displayed.ending() == DisplayedTrace.Ending.NOT_INDUCTIVE) {
+    private void searchFromSelectedState(DisplayedTrace displayedTrace) {
+        if (displayedTrace.ending() == DisplayedTrace.Ending.NOT_INDUCTIVE) {
             window.notices()
                     .inform(
                             "This trace starts in a state that may be unreachable."
@@ -132,10 +136,10 @@ public final class RunActions {
         }
         search(plan ->
                 Optional.of(
-                        displayed
+                        displayedTrace
                                 .subject()
                                 .continuingFrom(
-                                        window.trace().prefixToSelection(displayed), plan)));
+                                        window.trace().prefixToSelection(displayedTrace), plan)));
     }
 
     private void search(Function<Plan, Optional<Subject>> subject) {

@@ -60,8 +60,8 @@ public final class SaveActions {
     /// Offers to recover edits left by a crash.
     public void offerRecovery() {
         recovery.ifPresent(backups ->
-                backups.findOrphanedBackups(orphans ->
-                        orphans.forEach((path, it) -> offerRecovery(backups, path, it))));
+                backups.findOrphanedBackups(orphanedBackups ->
+                        orphanedBackups.forEach((path, it) -> offerRecovery(backups, path, it))));
     }
 
     private void offerRecovery(Recovery backups, Path backupFile, UnsavedEdits edits) {
@@ -113,8 +113,13 @@ public final class SaveActions {
     }
 
     private String folderName() {
-        var spec = source.specProperty().get();
-        return spec.substring(Math.max(spec.lastIndexOf('/'), spec.lastIndexOf('\\')) + 1)
+        var modelNameOrPath = source.modelNameOrPathProperty().get();
+        return modelNameOrPath
+                .substring(
+                        Math.max(
+                                        modelNameOrPath.lastIndexOf('/'),
+                                        modelNameOrPath.lastIndexOf('\\'))
+                                + 1)
                 .replace(':', '-');
     }
 
@@ -142,10 +147,10 @@ public final class SaveActions {
         }
     }
 
-    private void write(Map<Path, String> texts, Runnable done, Runnable chooseAnotherFile) {
+    private void write(Map<Path, String> texts, Runnable onSaved, Runnable chooseAnotherFile) {
         outputs.write(
                 texts,
-                new Outputs.Callbacks(done, window.notices()::reportError, chooseAnotherFile));
+                new Outputs.Callbacks(onSaved, window.notices()::reportError, chooseAnotherFile));
     }
 
     /// Runs `callback` once the user has confirmed losing any running search, edits or notes.
@@ -194,20 +199,21 @@ public final class SaveActions {
 
     /// Runs `callback` once all edits are saved or discarded.
     public void confirmDiscardingEdits(Runnable callback) {
-        var unsaved = source.unsavedFiles();
-        if (unsaved.isEmpty()) {
+        var unsavedFiles = source.unsavedFiles();
+        if (unsavedFiles.isEmpty()) {
             callback.run();
             return;
         }
-        var singleFile = unsaved.size() == 1;
-        var names = unsaved.stream().map(OpenFile::name).collect(Collectors.joining("\n"));
+        var singleFile = unsavedFiles.size() == 1;
+        var names = unsavedFiles.stream().map(OpenFile::name).collect(Collectors.joining("\n"));
         window.questions()
                 .show(
                         new Question(
                                 singleFile
                                         ? "Save the changes to %s?"
-                                                .formatted(unsaved.getFirst().shortName())
-                                        : "Save the changes to %d files?".formatted(unsaved.size()),
+                                                .formatted(unsavedFiles.getFirst().shortName())
+                                        : "Save the changes to %d files?"
+                                                .formatted(unsavedFiles.size()),
                                 names + "\n\nUnsaved changes will be lost.",
                                 List.of(
                                         Answer.safe("Save", () -> source.write(callback)),

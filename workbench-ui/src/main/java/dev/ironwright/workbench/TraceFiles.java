@@ -45,14 +45,17 @@ public final class TraceFiles {
     public static final String ITF_EXTENSION = ".itf.json";
 
     private final WorkbenchViewModel window;
-    private final Services.Opener opener;
+    private final Services.Opener modelOpener;
     private final Outputs outputs;
     private final Threads threads;
 
     TraceFiles(
-            WorkbenchViewModel window, Services.Opener opener, Outputs outputs, Threads threads) {
+            WorkbenchViewModel window,
+            Services.Opener modelOpener,
+            Outputs outputs,
+            Threads threads) {
         this.window = window;
-        this.opener = opener;
+        this.modelOpener = modelOpener;
         this.outputs = outputs;
         this.threads = threads;
     }
@@ -66,7 +69,8 @@ public final class TraceFiles {
                 window.explore().positionVersionProperty());
     }
 
-    /// Returns the explored path on the Explore page, and the displayed trace on other pages.
+    /// Returns the trace that the user is looking at: the manually explored path if the
+    /// Explore page is open, otherwise the trace of the Trace page.
     private Optional<DisplayedTrace> currentTrace() {
         return window.pageProperty().get() == Page.EXPLORE
                 ? exploredTrace(window.explore())
@@ -108,7 +112,7 @@ public final class TraceFiles {
                                 .ifPresent(file -> save(it, file, choosers)));
     }
 
-    private void save(DisplayedTrace displayed, Path file, Choosers choosers) {
+    private void save(DisplayedTrace displayedTrace, Path file, Choosers choosers) {
         var format = FileFormats.EXECUTION.of(file);
         if (format.isEmpty() && !isItfFile(file.toString())) {
             window.notices()
@@ -131,12 +135,12 @@ public final class TraceFiles {
                 () ->
                         format.map(it ->
                                         it.export(
-                                                execution(displayed)
+                                                execution(displayedTrace)
                                                         .showing(diagram)
                                                         .withNotes(notes)))
                                 .orElseGet(() ->
                                         Export.of(
-                                                toItfJson(displayed, notes)
+                                                toItfJson(displayedTrace, notes)
                                                         .getBytes(StandardCharsets.UTF_8))),
                 export -> files.write("trace", export, file, () -> save(choosers)),
                 window.notices()::reportError);
@@ -156,7 +160,8 @@ public final class TraceFiles {
                 : window.trace();
     }
 
-    /// Returns the notes on the explored path. Other traces have none.
+    /// Returns the user's notes on the manually explored path, or an empty list if the Explore
+    /// page is not open.
     private List<TraceNote> notes() {
         if (window.pageProperty().get() != Page.EXPLORE) {
             return List.of();
@@ -176,30 +181,30 @@ public final class TraceFiles {
         return notes;
     }
 
-    private static Execution execution(DisplayedTrace displayed) {
-        var subject = displayed.subject();
+    private static Execution execution(DisplayedTrace displayedTrace) {
+        var subject = displayedTrace.subject();
         return Execution.of(
-                subject.name() + " – " + displayed.title(),
-                List.of(displayed.detail(), subject.command()).stream()
+                subject.name() + " – " + displayedTrace.title(),
+                List.of(displayedTrace.detail(), subject.command()).stream()
                         .filter(line -> !line.isEmpty())
                         .toList(),
-                displayed.trace(),
+                displayedTrace.trace(),
                 subject.instance(),
-                displayed.loop());
+                displayedTrace.loop());
     }
 
-    private static String toItfJson(DisplayedTrace displayed, List<TraceNote> notes) {
-        var subject = displayed.subject();
-        var claim = displayed.title().substring(displayed.title().lastIndexOf(' ') + 1);
+    private static String toItfJson(DisplayedTrace displayedTrace, List<TraceNote> notes) {
+        var subject = displayedTrace.subject();
+        var claim = displayedTrace.title().substring(displayedTrace.title().lastIndexOf(' ') + 1);
         var origin =
                 Origin.of(
-                        subject.spec(),
+                        subject.modelNameOrPath(),
                         subject.model(),
                         subject.instance(),
-                        displayed.ending().verdict(),
+                        displayedTrace.ending().verdict(),
                         subject.instance().model().claim(claim).map(ClaimType::name));
-        var json = ItfTrace.json(origin, TraceTree.of(displayed.trace(), subject.instance()));
-        displayed.loop().ifPresent(loopStart -> json.addProperty("loop", loopStart));
+        var json = ItfTrace.json(origin, TraceTree.of(displayedTrace.trace(), subject.instance()));
+        displayedTrace.loop().ifPresent(loopStart -> json.addProperty("loop", loopStart));
         return ItfFile.sealed(TraceNote.addTo(json, notes));
     }
 
@@ -211,11 +216,14 @@ public final class TraceFiles {
     void open(Path file) {
         threads.submit(
                 () -> readAndReplay(file),
-                displayed -> {
-                    if (!displayed.subject().spec().equals(window.source().specProperty().get())) {
-                        window.show(displayed.subject().spec());
+                displayedTrace -> {
+                    if (!displayedTrace
+                            .subject()
+                            .modelNameOrPath()
+                            .equals(window.source().modelNameOrPathProperty().get())) {
+                        window.show(displayedTrace.subject().modelNameOrPath());
                     }
-                    window.openTrace(displayed);
+                    window.openTrace(displayedTrace);
                 },
                 window.notices()::reportError);
     }
@@ -229,27 +237,33 @@ public final class TraceFiles {
     }
 
     private DisplayedTrace readAndReplay(Path file) throws IOException {
-        var stored = ItfFile.read(InputFile.TRACE.read(file));
-        var spec =
-                stored.model()
+        var storedTrace = ItfFile.read(InputFile.TRACE.read(file));
+        var modelNameOrPath =
+                storedTrace
+                        .model()
                         .map(name -> ModelPlace.beside(file, name))
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
                                         file
                                                 + " does not name its model. Open a trace"
                                                 + " saved by Ironwright."));
-        var loaded = opener.open(spec, stored.classPath());
-        var instance = loaded.model().within(stored.settings(), stored.foundOver());
-        if (!(new ItfReplay(instance).follow(stored.story())
+        var loadedModel = modelOpener.open(modelNameOrPath, storedTrace.classPath());
+        var instance = loadedModel.model().within(storedTrace.settings(), storedTrace.foundOver());
+        if (!(new ItfReplay(instance).follow(storedTrace.story())
                 instanceof ItfReplay.Answer.Accepted(var trace))) {
             throw new IllegalArgumentException(
                     ("The model %s cannot replay this trace. Run ./ironwright trace %s"
                                     + " to find the mismatch.")
-                            .formatted(spec, file));
+                            .formatted(modelNameOrPath, file));
         }
         var subject =
-                new Subject(spec, loaded, instance, Plan.DEFAULT, "./ironwright trace " + file);
-        var verdict = stored.verdict().orElse("");
+                new Subject(
+                        modelNameOrPath,
+                        loadedModel,
+                        instance,
+                        Plan.DEFAULT,
+                        "./ironwright trace " + file);
+        var verdict = storedTrace.verdict().orElse("");
         return new DisplayedTrace(
                 subject,
                 trace,
@@ -257,6 +271,6 @@ public final class TraceFiles {
                 verdict.isEmpty() ? String.valueOf(file.getFileName()) : verdict,
                 "",
                 Optional.empty(),
-                stored.loop().map(OptionalInt::of).orElseGet(OptionalInt::empty));
+                storedTrace.loop().map(OptionalInt::of).orElseGet(OptionalInt::empty));
     }
 }

@@ -22,9 +22,9 @@ record WindowBounds(Settings settings) {
 
     /// Restores the saved bounds, adjusted to the screens that are now connected.
     void restore(Stage stage) {
-        var primary = Screen.getPrimary().getVisualBounds();
+        var primaryScreenBounds = Screen.getPrimary().getVisualBounds();
         var screens = Screen.getScreens().stream().map(Screen::getVisualBounds).toList();
-        var bounds = fit(saved(), primary, screens);
+        var bounds = fit(savedBounds(), primaryScreenBounds, screens);
         stage.setMinWidth(Math.min(MIN_WIDTH, bounds.getWidth()));
         stage.setMinHeight(Math.min(MIN_HEIGHT, bounds.getHeight()));
         stage.setX(bounds.getMinX());
@@ -51,19 +51,27 @@ record WindowBounds(Settings settings) {
     /// Returns bounds that lie entirely within the screen that shows most of the saved bounds.
     /// If no screen shows any part of them, the result is centred on the primary screen.
     static Rectangle2D fit(
-            Optional<Rectangle2D> saved, Rectangle2D primary, List<Rectangle2D> screens) {
-        var preferred = saved.orElse(new Rectangle2D(0, 0, WIDTH, HEIGHT));
+            Optional<Rectangle2D> savedBounds,
+            Rectangle2D primaryScreenBounds,
+            List<Rectangle2D> screens) {
+        var preferredBounds = savedBounds.orElse(new Rectangle2D(0, 0, WIDTH, HEIGHT));
         var bestScreen =
                 screens.stream()
-                        .filter(screen -> saved.isPresent() && overlap(screen, preferred) > 0)
-                        .max(Comparator.comparingDouble(screen -> overlap(screen, preferred)));
-        var screen = bestScreen.orElse(primary);
-        double width = Math.min(Math.max(preferred.getWidth(), MIN_WIDTH), screen.getWidth());
-        double height = Math.min(Math.max(preferred.getHeight(), MIN_HEIGHT), screen.getHeight());
+                        .filter(screen ->
+                                savedBounds.isPresent() && overlap(screen, preferredBounds) > 0)
+                        .max(
+                                Comparator.comparingDouble(
+                                        screen -> overlap(screen, preferredBounds)));
+        var screen = bestScreen.orElse(primaryScreenBounds);
+        double width = Math.min(Math.max(preferredBounds.getWidth(), MIN_WIDTH), screen.getWidth());
+        double height =
+                Math.min(Math.max(preferredBounds.getHeight(), MIN_HEIGHT), screen.getHeight());
         double spareX = screen.getWidth() - width;
         double spareY = screen.getHeight() - height;
-        double x = bestScreen.isPresent() ? preferred.getMinX() - screen.getMinX() : spareX / 2;
-        double y = bestScreen.isPresent() ? preferred.getMinY() - screen.getMinY() : spareY / 2;
+        double x =
+                bestScreen.isPresent() ? preferredBounds.getMinX() - screen.getMinX() : spareX / 2;
+        double y =
+                bestScreen.isPresent() ? preferredBounds.getMinY() - screen.getMinY() : spareY / 2;
         return new Rectangle2D(
                 screen.getMinX() + Math.clamp(x, 0, spareX),
                 screen.getMinY() + Math.clamp(y, 0, spareY),
@@ -78,7 +86,7 @@ record WindowBounds(Settings settings) {
     }
 
     /// Returns the saved bounds, unless they are missing or malformed.
-    Optional<Rectangle2D> saved() {
+    Optional<Rectangle2D> savedBounds() {
         try {
             return settings.get(KEY)
                     .map(text -> Stream.of(text.split(" ", -1)).map(Double::valueOf).toList())

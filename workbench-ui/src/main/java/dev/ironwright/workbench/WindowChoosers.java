@@ -27,7 +27,7 @@ final class WindowChoosers implements Choosers {
     private Optional<File> lastFolder = Optional.empty();
 
     /// The temporary folder with the HTML manual, once it has been written.
-    private Optional<Path> manual = Optional.empty();
+    private Optional<Path> manualFolder = Optional.empty();
 
     /// @param browser opens an address
     WindowChoosers(Window owner, Consumer<String> browser) {
@@ -38,12 +38,12 @@ final class WindowChoosers implements Choosers {
     @Override
     public void showManual(String section) {
         try {
-            if (manual.isEmpty()) {
+            if (manualFolder.isEmpty()) {
                 var folder = Files.createTempDirectory("ironwright-manual");
                 Manual.bundled().writeTo(folder);
-                manual = Optional.of(folder);
+                manualFolder = Optional.of(folder);
             }
-            browser.accept(manual.get().toUri() + section);
+            browser.accept(manualFolder.get().toUri() + section);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -84,30 +84,30 @@ final class WindowChoosers implements Choosers {
                         .orElse(Path.of(System.getProperty("user.home", "."))));
     }
 
-    private Optional<Path> chooseFolder(String title, Optional<File> initial) {
+    private Optional<Path> chooseFolder(String title, Optional<File> initialFolder) {
         var chooser = new DirectoryChooser();
         chooser.setTitle(title);
-        initial.filter(File::isDirectory).ifPresent(chooser::setInitialDirectory);
+        initialFolder.filter(File::isDirectory).ifPresent(chooser::setInitialDirectory);
         return Optional.ofNullable(chooser.showDialog(owner)).map(File::toPath);
     }
 
     @Override
-    public Optional<Path> saveAs(String suggestion) {
+    public Optional<Path> saveAs(String suggestedName) {
         var chooser = fileChooser("Save a copy");
-        chooser.setInitialFileName(suggestion);
+        chooser.setInitialFileName(suggestedName);
         return rememberFolder(chooser.showSaveDialog(owner));
     }
 
     /// Uses a file dialog, because a folder dialog can only select an existing folder.
     @Override
-    public Optional<Path> saveFolder(String title, String suggestion) {
+    public Optional<Path> saveFolder(String title, String suggestedName) {
         var chooser = fileChooser(title);
         var parent = projectsFolder();
         Optional.of(parent.toFile())
                 .filter(File::isDirectory)
                 .ifPresent(chooser::setInitialDirectory);
         chooser.setInitialFileName(
-                String.valueOf(DefaultFolders.unused(parent, suggestion).getFileName()));
+                String.valueOf(DefaultFolders.unusedFolder(parent, suggestedName).getFileName()));
         return rememberFolder(chooser.showSaveDialog(owner));
     }
 
@@ -117,15 +117,15 @@ final class WindowChoosers implements Choosers {
     }
 
     @Override
-    public Optional<Path> saveScenario(String suggestion) {
+    public Optional<Path> saveScenario(String suggestedName) {
         var chooser = scenarioChooser("Save the path as a scenario");
-        chooser.setInitialFileName(suggestion);
+        chooser.setInitialFileName(suggestedName);
         return rememberFolder(chooser.showSaveDialog(owner));
     }
 
     @Override
-    public Optional<Path> saveTrace(String suggestion) {
-        var chooser = saveChooser("Save the trace", suggestion, FileFormats.EXECUTION);
+    public Optional<Path> saveTrace(String suggestedName) {
+        var chooser = saveChooser("Save the trace", suggestedName, FileFormats.EXECUTION);
         chooser.getExtensionFilters()
                 .add(filter("Replayable ITF trace", TraceFiles.ITF_EXTENSION.substring(1)));
         return showSaveDialog(
@@ -136,15 +136,15 @@ final class WindowChoosers implements Choosers {
     }
 
     @Override
-    public Optional<Path> saveDrawing(String suggestion, FileFormats<?> formats) {
+    public Optional<Path> saveDrawing(String suggestedName, FileFormats<?> formats) {
         return showSaveDialog(
-                saveChooser("Save the drawing", suggestion, formats),
+                saveChooser("Save the drawing", suggestedName, formats),
                 file -> formats.of(file).isPresent());
     }
 
-    private FileChooser saveChooser(String title, String suggestion, FileFormats<?> formats) {
+    private FileChooser saveChooser(String title, String suggestedName, FileFormats<?> formats) {
         var chooser = fileChooser(title);
-        chooser.setInitialFileName(suggestion);
+        chooser.setInitialFileName(suggestedName);
         for (var format : formats.all()) {
             chooser.getExtensionFilters().add(filter(format.title(), format.endings().getFirst()));
         }
@@ -183,11 +183,11 @@ final class WindowChoosers implements Choosers {
         return chooser;
     }
 
-    private Optional<Path> rememberFolder(@Nullable File chosen) {
-        if (chosen == null) {
+    private Optional<Path> rememberFolder(@Nullable File chosenFile) {
+        if (chosenFile == null) {
             return Optional.empty();
         }
-        lastFolder = Optional.ofNullable(chosen.getParentFile());
-        return Optional.of(chosen.toPath());
+        lastFolder = Optional.ofNullable(chosenFile.getParentFile());
+        return Optional.of(chosenFile.toPath());
     }
 }

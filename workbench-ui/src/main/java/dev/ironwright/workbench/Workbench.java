@@ -93,13 +93,13 @@ public final class Workbench implements ViewCommands.Panes {
         library =
                 new LibraryView(
                         model.library(),
-                        model.source().specProperty(),
+                        model.source().modelNameOrPathProperty(),
                         model::open,
                         commands.files().open().iconButton(),
                         commands.files().openFolder().iconButton());
         library.setMinWidth(180);
         trace = Suppliers.memoize(() -> tracePage(appearance, choosers));
-        columns.getItems().setAll(library, centerPane(appearance, choosers));
+        columns.getItems().setAll(library, createCenterPane(appearance, choosers));
         columns.getStyleClass().add("columns");
         Panes.setFirstItemWidth(columns, library, LIBRARY_WIDTH);
         root.getStyleClass().add("workbench");
@@ -224,7 +224,8 @@ public final class Workbench implements ViewCommands.Panes {
         trace.get().find();
     }
 
-    /// Hides the library in narrow windows on pages that need the full width.
+    /// Hides the model library sidebar if the window is narrow and the page needs its full
+    /// width. Shows the sidebar again on the Start and Model pages.
     private void autoHideLibrary(Page page) {
         var visible = columns.getItems().contains(library);
         if ((page == Page.TRACE
@@ -251,8 +252,8 @@ public final class Workbench implements ViewCommands.Panes {
         }
     }
 
-    private Node centerPane(Appearance appearance, Choosers choosers) {
-        var explore = Suppliers.memoize(() -> explorePage(appearance, choosers));
+    private Node createCenterPane(Appearance appearance, Choosers choosers) {
+        var explorePage = Suppliers.memoize(() -> explorePage(appearance, choosers));
         var search = Suppliers.memoize(() -> searchPage(appearance, choosers));
         var claims = Suppliers.memoize(this::claimsPage);
         var cluster = Suppliers.memoize(() -> clusterPage(appearance));
@@ -268,7 +269,7 @@ public final class Workbench implements ViewCommands.Panes {
                                 case MODEL -> editor;
                                 case SEARCH -> search.get();
                                 case TRACE -> trace.get();
-                                case EXPLORE -> explore.get();
+                                case EXPLORE -> explorePage.get();
                                 case CLAIMS -> claims.get();
                                 case CLUSTER -> cluster.get();
                             });
@@ -277,7 +278,7 @@ public final class Workbench implements ViewCommands.Panes {
                         case TRACE -> trace.get().focus();
                         case EXPLORE -> {
                             model.manualExploration().beginIfNeeded();
-                            explore.get().focus();
+                            explorePage.get().focus();
                         }
                         case CLAIMS -> claims.get().focus();
                         case SEARCH -> search.get().focus();
@@ -314,20 +315,22 @@ public final class Workbench implements ViewCommands.Panes {
 
     private StartPage startPage() {
         var files = commands.files();
-        var create = files.newProtocol().button();
-        create.setId("start-new");
-        var open = files.open().button();
-        open.setId("start-open");
-        var manual = commands.modelCommands().manual().button();
+        var newProtocolButton = files.newProtocol().button();
+        newProtocolButton.setId("start-new");
+        var openButton = files.open().button();
+        openButton.setId("start-open");
+        var manualButton = commands.modelCommands().manual().button();
         return new StartPage(
-                List.of(create, open, files.openFolder().button(), manual),
-                spec -> model.saveActions().confirmDiscardingEdits(() -> exploreExample(spec)),
+                List.of(newProtocolButton, openButton, files.openFolder().button(), manualButton),
+                modelNameOrPath ->
+                        model.saveActions()
+                                .confirmDiscardingEdits(() -> exploreExample(modelNameOrPath)),
                 model::open);
     }
 
-    /// Opens a model on the Explore page, which gets the full width of the window.
-    private void exploreExample(String spec) {
-        model.show(spec);
+    /// Opens a model on the Explore page, and hides the model library sidebar to make room.
+    private void exploreExample(String modelNameOrPath) {
+        model.show(modelNameOrPath);
         model.pageProperty().set(Page.EXPLORE);
         if (columns.getItems().contains(library)) {
             libraryAutoHidden = true;
@@ -370,7 +373,7 @@ public final class Workbench implements ViewCommands.Panes {
         var page = new SearchView(model.run(), appearance.palette(), tabs);
         model.analyses()
                 .mutation()
-                .working()
+                .isBusy()
                 .subscribe(working -> {
                     if (working) {
                         page.collapseChart();
@@ -391,7 +394,7 @@ public final class Workbench implements ViewCommands.Panes {
                         model.claims().inference(),
                         claimActions::inferLemmas,
                         claimActions::insertLemmas,
-                        claimActions.editable(),
+                        claimActions.sourceEditable(),
                         model::openTrace);
         var checkOne = commands.runs().checkOne().button();
         checkOne.setId("check-claim");
@@ -405,18 +408,18 @@ public final class Workbench implements ViewCommands.Panes {
         var start = commands.runs().startCluster().button();
         start.setId("start-cluster");
         start.getStyleClass().add(Styles.ACCENT);
-        var follow = commands.runs().followLogs().button();
-        follow.setId("follow-logs");
-        var stop = commands.runs().stopCluster().button();
-        stop.setId("end-cluster");
+        var followLogsButton = commands.runs().followLogs().button();
+        followLogsButton.setId("follow-logs");
+        var stopButton = commands.runs().stopCluster().button();
+        stopButton.setId("end-cluster");
         return new ClusterView(
                 model.cluster(),
                 appearance.palette(),
                 commands.navigation().exploreFromHere(),
                 model::openTrace,
                 start,
-                follow,
-                stop);
+                followLogsButton,
+                stopButton);
     }
 
     private SplitPane modelPage() {

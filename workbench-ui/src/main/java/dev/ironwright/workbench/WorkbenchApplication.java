@@ -107,7 +107,7 @@ public final class WorkbenchApplication extends Application {
         }
     }
 
-    /// Waits for the library to load, prints the startup time and exits.
+    /// Waits until the list of built-in models has loaded, prints the startup time and exits.
     private static void exitWhenLibraryIsLoaded(Node root, WorkbenchViewModel model, Instant now) {
         if (model.library().loadingProperty().get()) {
             Panes.afterLayout(root, () -> exitWhenLibraryIsLoaded(root, model, Instant.now()));
@@ -135,7 +135,7 @@ public final class WorkbenchApplication extends Application {
         if (arguments.isEmpty()) {
             last.reopen(model);
         } else {
-            model.open(LastSession.absolute(arguments.getFirst()));
+            model.open(LastSession.toAbsolutePath(arguments.getFirst()));
         }
         last.persistChanges(model);
     }

@@ -104,9 +104,9 @@ public final class WorkbenchViewModel {
         cluster = new ClusterViewModel(services.cluster(), threads);
         title =
                 Bindings.createStringBinding(
-                        () -> Subject.shortName(source.specProperty().get()),
-                        source.specProperty());
-        form = new FormViewModel(source.specProperty());
+                        () -> Subject.shortName(source.modelNameOrPathProperty().get()),
+                        source.modelNameOrPathProperty());
+        form = new FormViewModel(source.modelNameOrPathProperty());
         readiness = new Readiness(source, form, run, explore);
         disabledReason =
                 Bindings.createStringBinding(
@@ -138,7 +138,7 @@ public final class WorkbenchViewModel {
         run.stateProperty().subscribe(this::onRunStateChanged);
         form.command()
                 .subscribe(command -> {
-                    run.commandChanged(source.specProperty().get(), command);
+                    run.commandChanged(source.modelNameOrPathProperty().get(), command);
                     claims.markOutdated();
                 });
     }
@@ -184,8 +184,8 @@ public final class WorkbenchViewModel {
     }
 
     /// Switches to the Trace page and shows only this trace.
-    public void openTrace(DisplayedTrace displayed) {
-        trace.showTraces(List.of(displayed));
+    public void openTrace(DisplayedTrace displayedTrace) {
+        trace.showTraces(List.of(displayedTrace));
         page.set(Page.TRACE);
     }
 
@@ -235,34 +235,34 @@ public final class WorkbenchViewModel {
 
     /// Opens a built-in protocol, a variant, a file, a folder, a jar, a stored trace or a scenario,
     /// after prompting about unsaved edits.
-    public void open(String spec) {
+    public void open(String modelNameOrPath) {
         saveActions.confirmDiscardingEdits(() -> {
-            if (TraceFiles.isItfFile(spec)) {
-                traceFiles.open(Path.of(spec));
-            } else if (spec.endsWith(".scenario")) {
-                manualExploration.openScenario(Path.of(spec));
+            if (TraceFiles.isItfFile(modelNameOrPath)) {
+                traceFiles.open(Path.of(modelNameOrPath));
+            } else if (modelNameOrPath.endsWith(".scenario")) {
+                manualExploration.openScenario(Path.of(modelNameOrPath));
             } else {
-                show(spec);
+                show(modelNameOrPath);
             }
         });
     }
 
     /// Opens a model without prompting about unsaved edits.
-    void show(String spec) {
-        resetForModel(spec);
-        source.open(spec);
+    void show(String modelNameOrPath) {
+        resetForModel(modelNameOrPath);
+        source.open(modelNameOrPath);
     }
 
     void recover(UnsavedEdits edits, Runnable callback) {
-        resetForModel(edits.spec());
+        resetForModel(edits.modelNameOrPath());
         source.recover(edits, callback);
     }
 
-    private void resetForModel(String spec) {
-        if (library.isFile(spec)) {
-            library.addRecent(spec);
+    private void resetForModel(String modelNameOrPath) {
+        if (library.isFile(modelNameOrPath)) {
+            library.addRecent(modelNameOrPath);
         }
-        if (!source.specProperty().get().isEmpty()) {
+        if (!source.modelNameOrPathProperty().get().isEmpty()) {
             notices.dismissErrors();
         }
         form.prepareForAnotherModel();
@@ -307,7 +307,7 @@ public final class WorkbenchViewModel {
         try {
             callback.accept(
                     new Subject(
-                            source.specProperty().get(),
+                            source.modelNameOrPathProperty().get(),
                             model,
                             form.instance(model),
                             form.options().plan(),

@@ -57,7 +57,7 @@ class ClaimActionsTest {
     }
 
     @Test
-    void checkingOneClaimAddsItToTheCommandLine() {
+    void checkingOneClaimNamesItInTheDisplayedCommandLine() {
         open("lock");
         window.claims().selectedProperty().set(Optional.of("MutualExclusion"));
         window.claimActions().checkSelected();
@@ -69,7 +69,7 @@ class ClaimActionsTest {
     }
 
     @Test
-    void incompleteRunKeepsEarlierVerdictUnlessBoundsChange() {
+    void incompleteSearchKeepsAClaimsEarlierVerdictUnlessTheBoundsChanged() {
         open("lock");
         window.claimActions().checkAll();
         window.form().options().maxStatesProperty().set("2");

@@ -16,27 +16,28 @@ class DefaultFoldersTest {
 
     @Test
     void newProjectGetsNumberedNameWhenFolderExists(@TempDir Path parent) throws IOException {
-        assertEquals(parent.resolve("mine"), DefaultFolders.unused(parent, "mine"));
+        assertEquals(parent.resolve("mine"), DefaultFolders.unusedFolder(parent, "mine"));
         Files.createDirectory(parent.resolve("mine"));
         Files.createFile(parent.resolve("mine-2"));
-        assertEquals(parent.resolve("mine-3"), DefaultFolders.unused(parent, "mine"));
+        assertEquals(parent.resolve("mine-3"), DefaultFolders.unusedFolder(parent, "mine"));
     }
 
     @Test
-    void generationSkipsOtherProjectsAndReusesItsOwn(@TempDir Path parent) throws IOException {
+    void outputFolderAvoidsUnrelatedProjectsButReusesEarlierGeneratedOutput(@TempDir Path parent)
+            throws IOException {
         var taken = Files.createDirectory(parent.resolve("lock-generated"));
         Files.createFile(taken.resolve("pom.xml"));
-        var folder = DefaultFolders.generated(parent, "lock");
+        var folder = DefaultFolders.generatedCodeFolder(parent, "lock");
         assertEquals(parent.resolve("lock-generated-2"), folder);
         Generator.generate(Loader.load("lock")).writeTo(folder);
-        assertEquals(folder, DefaultFolders.generated(parent, "lock"));
+        assertEquals(folder, DefaultFolders.generatedCodeFolder(parent, "lock"));
     }
 
     @Test
     void variantFolderNameContainsNoColon(@TempDir Path parent) {
         assertEquals(
                 parent.resolve("lock-never-stops-generated"),
-                DefaultFolders.generated(parent, "lock:never-stops"));
+                DefaultFolders.generatedCodeFolder(parent, "lock:never-stops"));
     }
 
     @Test

@@ -32,8 +32,9 @@ class WindowBoundsTest {
         "a negative size, 0 0 -5 700, 0 0 1097 577"
     })
     void restoredWindowFitsWithinOneScreen(String name, String saved, String expected) {
-        var fitted = WindowBounds.fit(bounds(saved).saved(), LAPTOP, List.of(LAPTOP, MONITOR));
-        assertEquals(bounds(expected).saved().orElseThrow(), fitted, name);
+        var fitted =
+                WindowBounds.fit(bounds(saved).savedBounds(), LAPTOP, List.of(LAPTOP, MONITOR));
+        assertEquals(bounds(expected).savedBounds().orElseThrow(), fitted, name);
     }
 
     private static WindowBounds bounds(String text) {

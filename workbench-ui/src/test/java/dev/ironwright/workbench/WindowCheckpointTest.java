@@ -43,7 +43,7 @@ class WindowCheckpointTest {
     }
 
     @Test
-    void checkpointOfADifferentSearchIsRejectedAndUnchanged(@TempDir Path folder) {
+    void checkpointOfADifferentSearchIsRejectedAndLeftIntact(@TempDir Path folder) {
         useCheckpointFolder(folder.resolve("kept"));
         window.start();
         assertEquals(288, report().census().distinct());
@@ -73,7 +73,7 @@ class WindowCheckpointTest {
     }
 
     @Test
-    void movedProjectResumesUnlessAnEditInvalidatesItsStates(@TempDir Path folder)
+    void checkpointResumesAfterTheProjectMovesButNotAfterAnInvalidatingEdit(@TempDir Path folder)
             throws IOException {
         var source =
                 """

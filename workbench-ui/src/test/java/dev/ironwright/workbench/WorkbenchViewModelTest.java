@@ -81,7 +81,7 @@ class WorkbenchViewModelTest {
     }
 
     @Test
-    void passingSearchStaysOnTheSearchPage() {
+    void windowStaysOnTheSearchPageWhenNoViolationIsFound() {
         report = Relays.report(new Verdict.Holds());
         open("lock");
         window.start();
@@ -90,7 +90,7 @@ class WorkbenchViewModelTest {
     }
 
     @Test
-    void resultIsOutdatedWhileFormBoundsDifferFromSearchedBounds() {
+    void searchResultIsMarkedOutdatedWhileTheEnteredBoundsDiffer() {
         open("lock");
         window.start();
         settle();
@@ -128,7 +128,7 @@ class WorkbenchViewModelTest {
     }
 
     @Test
-    void invalidBoundDisablesRun() {
+    void invalidBoundDisablesTheRunCommand() {
         open("lock");
         bound("hosts").textProperty().set("none");
         assertFalse(window.runnable().get());
@@ -154,7 +154,7 @@ class WorkbenchViewModelTest {
     }
 
     @Test
-    void manualExplorationFollowsTheOpenModelAndDetectsChangedBounds() {
+    void manualExplorationRestartsForANewModelAndIsOutdatedByNewBounds() {
         open("lock");
         window.manualExploration().beginIfNeeded();
         settle();
@@ -199,7 +199,7 @@ class WorkbenchViewModelTest {
         var first = window.library().items().get().getFirst();
         assertEquals(
                 List.of(file.toString()),
-                first.children().stream().map(item -> item.spec()).toList());
+                first.children().stream().map(item -> item.modelNameOrPath()).toList());
     }
 
     private void open(String spec) {

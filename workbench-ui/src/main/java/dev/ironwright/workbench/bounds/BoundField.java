@@ -23,19 +23,19 @@ public final class BoundField {
     }
 
     private final Bound bound;
-    private final String initial;
+    private final String initialText;
     private final String doc;
     private final StringProperty text;
     private final ObservableValue<String> problem;
 
-    /// @param initial the value after a reset: the variant's setting, or else the bound's
+    /// @param initialText the value after a reset: the variant's setting, or else the bound's
     /// default
     /// @param doc the bound's doc comment, or empty
-    BoundField(Bound bound, String initial, String doc) {
+    BoundField(Bound bound, String initialText, String doc) {
         this.bound = bound;
-        this.initial = initial;
+        this.initialText = initialText;
         this.doc = doc;
-        this.text = new SimpleStringProperty(initial);
+        this.text = new SimpleStringProperty(initialText);
         this.problem = text.map(this::validate);
     }
 
@@ -69,8 +69,8 @@ public final class BoundField {
     /// Describes the allowed values, or returns an empty string if unrestricted.
     public String hint() {
         var number = bound.element() != String.class && kind() != Kind.CHECK;
-        var limited = bound.min() > Integer.MIN_VALUE || bound.max() < Integer.MAX_VALUE;
-        var range = number && limited && !bound.element().isEnum() ? bound.range() : "";
+        var hasRange = bound.min() > Integer.MIN_VALUE || bound.max() < Integer.MAX_VALUE;
+        var range = number && hasRange && !bound.element().isEnum() ? bound.range() : "";
         if (bound.list() && bound.element() == String.class) {
             return "a list such as a,b; escape commas as \\,";
         }
@@ -98,7 +98,7 @@ public final class BoundField {
 
     /// Returns true if the value is the one that a reset restores.
     boolean isInitial() {
-        return text.get().strip().equals(initial);
+        return text.get().strip().equals(initialText);
     }
 
     public String doc() {
@@ -106,7 +106,7 @@ public final class BoundField {
     }
 
     void reset() {
-        text.set(initial);
+        text.set(initialText);
     }
 
     Optional<Long> number() {

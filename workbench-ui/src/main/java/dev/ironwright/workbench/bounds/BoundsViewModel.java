@@ -45,29 +45,29 @@ public final class BoundsViewModel {
 
     /// Shows the bounds of a model.
     ///
-    /// @param initial the settings of the open variant
+    /// @param initialValues the settings of the open variant
     /// @param previousValues the values entered before the model was edited, which are kept
     /// @param docs the doc comment of each bound
     public void show(
             BoundsType bounds,
-            Map<String, String> initial,
+            Map<String, String> initialValues,
             Map<String, String> previousValues,
             Map<String, String> docs) {
         type = Optional.of(bounds);
-        var created =
+        var newFields =
                 bounds.bounds().stream()
                         .map(b ->
                                 new BoundField(
                                         b,
-                                        initial.getOrDefault(b.name(), b.initial()),
+                                        initialValues.getOrDefault(b.name(), b.initial()),
                                         docs.getOrDefault(b.name(), "")))
                         .toList();
-        for (var field : created) {
+        for (var field : newFields) {
             Optional.ofNullable(previousValues.get(field.name()))
                     .ifPresent(field.textProperty()::set);
         }
-        fields.set(created);
-        created.forEach(field -> field.textProperty().subscribe(this::validate));
+        fields.set(newFields);
+        newFields.forEach(field -> field.textProperty().subscribe(this::validate));
         validate();
     }
 
@@ -92,11 +92,12 @@ public final class BoundsViewModel {
     }
 
     private Map<String, String> valuesExcept(Predicate<BoundField> isDefault) {
-        var changed = new LinkedHashMap<String, String>();
+        var changedValues = new LinkedHashMap<String, String>();
         fields.get().stream()
                 .filter(isDefault.negate())
-                .forEach(field -> changed.put(field.name(), field.textProperty().get().strip()));
-        return changed;
+                .forEach(field ->
+                        changedValues.put(field.name(), field.textProperty().get().strip()));
+        return changedValues;
     }
 
     /// Returns the text of every field, by the name of its bound.
@@ -114,14 +115,16 @@ public final class BoundsViewModel {
             problem.set("");
             return;
         }
-        var invalid =
+        var invalidField =
                 fields.get().stream().filter(f -> !f.problem().getValue().isEmpty()).findFirst();
         problem.set(
-                invalid.map(f -> f.name() + ": " + f.problem().getValue())
+                invalidField
+                        .map(f -> f.name() + ": " + f.problem().getValue())
                         .orElseGet(() -> constructorError(type.get())));
     }
 
-    /// Returns the error thrown by the bounds record's constructor, if any.
+    /// Tries to construct the model's bounds from the entered values. Returns the message of
+    /// the exception that this throws, or an empty string if the values are accepted.
     private String constructorError(BoundsType bounds) {
         try {
             bounds.read(settings.get());

@@ -37,16 +37,16 @@ final class CheckpointSettings {
 
     private static Origin origin(Path folder, List<String> arguments) {
         if (!Files.exists(folder.resolve("manifest"))) {
-            var unrelated =
+            var unrelatedFile =
                     CHECKPOINT_FILES.stream()
                             .map(folder::resolve)
                             .filter(Files::exists)
                             .findFirst();
-            if (unrelated.isPresent()) {
+            if (unrelatedFile.isPresent()) {
                 throw new IllegalArgumentException(
                         ("A checkpoint would overwrite the unrelated file %s. Choose"
                                         + " another folder.")
-                                .formatted(unrelated.get()));
+                                .formatted(unrelatedFile.get()));
             }
             return Origin.ANEW;
         }

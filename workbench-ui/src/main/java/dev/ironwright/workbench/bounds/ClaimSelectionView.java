@@ -49,8 +49,8 @@ final class ClaimSelectionView extends VBox {
 
     private void updateCount() {
         int total = model.choicesProperty().get().size();
-        int chosen = total - model.deselected().size();
-        count.setText(chosen == total ? "all " + total : chosen + " of " + total);
+        int selectedCount = total - model.deselected().size();
+        count.setText(selectedCount == total ? "all " + total : selectedCount + " of " + total);
     }
 
     private static CheckBox box(Choice choice) {

@@ -43,18 +43,18 @@ public final class ClaimSelectionViewModel {
 
     /// Shows the claims of a model.
     ///
-    /// @param deselected the claims that the user deselected before the model was edited
-    public void show(Loaded loaded, Set<String> deselected) {
+    /// @param deselectedNames the claims that the user deselected before the model was edited
+    public void show(Loaded loadedModel, Set<String> deselectedNames) {
         choices.set(
-                loaded.model().claims().stream()
-                        .filter(claim -> kind(loaded, claim).mayBeLeftOut())
+                loadedModel.model().claims().stream()
+                        .filter(claim -> kind(loadedModel, claim).mayBeLeftOut())
                         .map(claim ->
                                 new Choice(
                                         claim.name(),
-                                        kind(loaded, claim).word(),
-                                        loaded.sources().doc(claim.record()).orElse(""),
+                                        kind(loadedModel, claim).word(),
+                                        loadedModel.sources().doc(claim.record()).orElse(""),
                                         new SimpleBooleanProperty(
-                                                !deselected.contains(claim.name()))))
+                                                !deselectedNames.contains(claim.name()))))
                         .toList());
         choices.get().forEach(choice -> choice.chosen().subscribe(_ -> validate()));
         validate();
@@ -74,8 +74,8 @@ public final class ClaimSelectionViewModel {
         return Set.copyOf(names(false));
     }
 
-    private static ClaimKind kind(Loaded loaded, ClaimType claim) {
-        return ClaimKind.of(loaded.model(), claim.name());
+    private static ClaimKind kind(Loaded loadedModel, ClaimType claim) {
+        return ClaimKind.of(loadedModel.model(), claim.name());
     }
 
     private List<String> names(boolean chosen) {

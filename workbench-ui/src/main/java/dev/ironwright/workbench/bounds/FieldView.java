@@ -63,9 +63,9 @@ final class FieldView extends VBox {
 
     /// Converts a camel-case name such as `resourceManagers` to `Resource managers`.
     private static String toLabel(String name) {
-        var spaced = name.replaceAll("(?<=\\p{Ll})(?=\\p{Lu})", " ");
-        return Character.toUpperCase(spaced.charAt(0))
-                + spaced.substring(1).toLowerCase(Locale.ROOT);
+        var spacedName = name.replaceAll("(?<=\\p{Ll})(?=\\p{Lu})", " ");
+        return Character.toUpperCase(spacedName.charAt(0))
+                + spacedName.substring(1).toLowerCase(Locale.ROOT);
     }
 
     private static Node input(BoundField field) {

@@ -36,21 +36,21 @@ public final class FormViewModel {
     private final OptionsViewModel options = new OptionsViewModel();
     private final StringBinding command;
     private final StringBinding problem;
-    private final ObservableValue<String> spec;
+    private final ObservableValue<String> modelNameOrPath;
     private final Map<String, Input> inputs = new HashMap<>();
     private final ObjectProperty<List<Path>> classPath = new SimpleObjectProperty<>(List.of());
-    private boolean filled;
+    private boolean formFilled;
 
     /// The bounds and deselected claims that are restored when a model is reopened.
     private record Input(Map<String, String> bounds, Set<String> deselected) {}
 
-    /// @param spec the open model's command-line name, or an empty string
-    public FormViewModel(ObservableValue<String> spec) {
-        this.spec = spec;
+    /// @param modelNameOrPath the open model's command-line name, or an empty string
+    public FormViewModel(ObservableValue<String> modelNameOrPath) {
+        this.modelNameOrPath = modelNameOrPath;
         command =
                 Bindings.createStringBinding(
-                        () -> commandLine(spec.getValue()),
-                        spec,
+                        () -> commandLine(modelNameOrPath.getValue()),
+                        modelNameOrPath,
                         bounds.commandLineSettingsProperty(),
                         classPath,
                         claims.selectedClaimsProperty(),
@@ -87,35 +87,37 @@ public final class FormViewModel {
 
     /// Saves the current model's input, so that it is restored when that model is reopened.
     public void prepareForAnotherModel() {
-        if (filled) {
-            inputs.put(spec.getValue(), new Input(bounds.values(), claims.deselected()));
+        if (formFilled) {
+            inputs.put(modelNameOrPath.getValue(), new Input(bounds.values(), claims.deselected()));
         }
-        filled = false;
+        formFilled = false;
     }
 
     /// Fills the form, keeping what the user put in for the same model.
     public void showModel(Loaded model) {
         var input =
-                filled
+                formFilled
                         ? new Input(bounds.values(), claims.deselected())
-                        : inputs.getOrDefault(spec.getValue(), new Input(Map.of(), Set.of()));
+                        : inputs.getOrDefault(
+                                modelNameOrPath.getValue(), new Input(Map.of(), Set.of()));
         var previousValues = input.bounds();
         var deselected = input.deselected();
-        filled = true;
+        formFilled = true;
         classPath.set(Loader.classPath(model.model()));
-        var initial = model.variant().map(Variant::settings).orElse(Map.of());
+        var variantSettings = model.variant().map(Variant::settings).orElse(Map.of());
         var type = model.model().bounds();
         var docs =
                 model.sources().doc(type.record()).map(ParameterDocs::parameters).orElse(Map.of());
-        bounds.show(type, initial, previousValues, docs);
+        bounds.show(type, variantSettings, previousValues, docs);
         claims.show(model, deselected);
-        boolean symbolic = model.variant().filter(Variant::symbolic).isPresent();
-        options.strategy().setDefaultOrder(symbolic ? Order.SYMBOLIC : Plan.DEFAULT.order());
+        boolean prefersSymbolicSearch = model.variant().filter(Variant::symbolic).isPresent();
+        options.strategy()
+                .setDefaultOrder(prefersSymbolicSearch ? Order.SYMBOLIC : Plan.DEFAULT.order());
     }
 
     /// Empties the form, unless an earlier version of the same model has filled it.
     public void emptyUnlessFilled() {
-        if (!filled) {
+        if (!formFilled) {
             bounds.clear();
             claims.clear();
         }
@@ -153,10 +155,12 @@ public final class FormViewModel {
         if (folder.isEmpty()) {
             return subject;
         }
-        var absoluteSpec = ModelPlace.in(Path.of(""), subject.spec()).orElse(subject.spec());
+        var absoluteModelPath =
+                ModelPlace.in(Path.of(""), subject.modelNameOrPath())
+                        .orElse(subject.modelNameOrPath());
         var flags = options.searchOptions().withoutCheckpoint().flags();
         var arguments =
-                command("check", absoluteSpec, claims.selectedClaimsProperty().get(), flags)
+                command("check", absoluteModelPath, claims.selectedClaimsProperty().get(), flags)
                         .words();
         return subject.withPlan(
                 CheckpointSettings.applyTo(Path.of(folder), arguments, subject.plan()));
@@ -166,9 +170,9 @@ public final class FormViewModel {
     ///
     /// @param option the option that names each of the claims
     public String inductionCommand(
-            String command, String spec, String option, List<String> claims) {
+            String command, String modelNameOrPath, String option, List<String> claims) {
         return new CommandLineBuilder(command)
-                .parameter(spec)
+                .parameter(modelNameOrPath)
                 .classPath(classPath.get())
                 .settings(bounds.commandLineSettingsProperty().get())
                 .all(option, claims)
@@ -177,27 +181,29 @@ public final class FormViewModel {
     }
 
     /// Returns an `estimate` command line with these additional options.
-    public String estimateCommand(String spec, Map<String, String> flags) {
-        return command("estimate", spec, List.of(), withNetworkFlag(flags)).toString();
+    public String estimateCommand(String modelNameOrPath, Map<String, String> flags) {
+        return command("estimate", modelNameOrPath, List.of(), withNetworkFlag(flags)).toString();
     }
 
     /// Returns the command line of any command that takes the model and its bounds.
-    public String modelCommand(String command, String spec, Map<String, String> flags) {
-        return command(command, spec, List.of(), withNetworkFlag(flags)).toString();
+    public String modelCommand(String command, String modelNameOrPath, Map<String, String> flags) {
+        return command(command, modelNameOrPath, List.of(), withNetworkFlag(flags)).toString();
     }
 
     /// Returns a `simulate` command line with these additional options.
-    public String simulationCommand(String spec, Map<String, String> flags) {
+    public String simulationCommand(String modelNameOrPath, Map<String, String> flags) {
         var selectedClaims = claims.selectedClaimsProperty().get();
-        return command("simulate", spec, selectedClaims, withNetworkFlag(flags)).toString();
+        return command("simulate", modelNameOrPath, selectedClaims, withNetworkFlag(flags))
+                .toString();
     }
 
-    /// Returns the flags, preceded by `--network` if the form overrides the model's network.
+    /// Returns a copy of the command-line flags, with `--network` added first if the user has
+    /// chosen a network type.
     private Map<String, String> withNetworkFlag(Map<String, String> flags) {
-        var combined = new LinkedHashMap<String, String>();
-        options.networkProperty().get().ifPresent(kind -> combined.put("--network", kind.label()));
-        combined.putAll(flags);
-        return combined;
+        var allFlags = new LinkedHashMap<String, String>();
+        options.networkProperty().get().ifPresent(kind -> allFlags.put("--network", kind.label()));
+        allFlags.putAll(flags);
+        return allFlags;
     }
 
     /// Instantiates a model with the form's bounds. Like the command line, it rejects symmetry
@@ -226,27 +232,30 @@ public final class FormViewModel {
     /// Returns a `check` command line without deadlock detection.
     ///
     /// @param claims the claims to check; empty for all
-    public String command(String spec, List<String> claims) {
+    public String command(String modelNameOrPath, List<String> claims) {
         var flags = new LinkedHashMap<>(options.flags().get());
         flags.put("--deadlock", "off");
         var search = SearchOptions.of(flags).withoutCheckpoint();
-        return command("check", spec, claims, search.flags()).toString();
+        return command("check", modelNameOrPath, claims, search.flags()).toString();
     }
 
-    /// Builds a command line with the form's class path and bounds, and these claims and
-    /// flags.
+    /// Builds a command line from the given claims and flags, and from the class path and
+    /// bounds that are entered in the form.
     private CommandLineBuilder command(
-            String name, String spec, List<String> selectedClaims, Map<String, String> flags) {
+            String name,
+            String modelNameOrPath,
+            List<String> selectedClaims,
+            Map<String, String> flags) {
         return new CommandLineBuilder(name)
-                .parameter(spec)
+                .parameter(modelNameOrPath)
                 .classPath(classPath.get())
                 .settings(bounds.commandLineSettingsProperty().get())
                 .all("--property", selectedClaims)
                 .options(flags);
     }
 
-    private String commandLine(String spec) {
-        return Optional.of(spec)
+    private String commandLine(String modelNameOrPath) {
+        return Optional.of(modelNameOrPath)
                 .filter(name -> !name.isEmpty())
                 .map(name -> {
                     var selectedClaims = claims.selectedClaimsProperty().get();

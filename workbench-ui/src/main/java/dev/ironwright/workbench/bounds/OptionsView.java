@@ -121,14 +121,14 @@ final class OptionsView extends VBox {
     }
 
     private static CheckBox exactBox(SearchStrategyViewModel model) {
-        var exact = new CheckBox("Compare states exactly");
-        exact.setId("exact");
+        var exactCheckBox = new CheckBox("Compare states exactly");
+        exactCheckBox.setId("exact");
         Buttons.setHelp(
-                exact,
+                exactCheckBox,
                 "Compares whole states instead of 64-bit fingerprints: takes more time and"
                         + " memory.");
-        exact.selectedProperty().bindBidirectional(model.exactProperty());
-        return exact;
+        exactCheckBox.selectedProperty().bindBidirectional(model.exactProperty());
+        return exactCheckBox;
     }
 
     private static <T> Node comboBox(

@@ -27,8 +27,8 @@ public final class SearchStrategyViewModel {
             new SimpleObjectProperty<>(Plan.DEFAULT.symmetry());
     private final ObjectProperty<Plan.PartialOrder> partialOrder =
             new SimpleObjectProperty<>(Plan.DEFAULT.partialOrder());
-    private final BooleanProperty exact = new SimpleBooleanProperty();
-    private final BooleanProperty unoptimized = new SimpleBooleanProperty();
+    private final BooleanProperty exactComparison = new SimpleBooleanProperty();
+    private final BooleanProperty optimizationsDisabled = new SimpleBooleanProperty();
     private final StringProperty memory = new SimpleStringProperty("");
     private final StringProperty checkpointFolder = new SimpleStringProperty("");
     private final ObjectBinding<Map<String, String>> flags =
@@ -38,8 +38,8 @@ public final class SearchStrategyViewModel {
                     defaultOrder,
                     symmetry,
                     partialOrder,
-                    exact,
-                    unoptimized,
+                    exactComparison,
+                    optimizationsDisabled,
                     memory,
                     checkpointFolder);
 
@@ -60,12 +60,12 @@ public final class SearchStrategyViewModel {
 
     /// True if whole states are compared instead of fingerprints.
     public BooleanProperty exactProperty() {
-        return exact;
+        return exactComparison;
     }
 
     /// True if every cache, shortcut and reduction is disabled.
     public BooleanProperty unoptimizedProperty() {
-        return unoptimized;
+        return optimizationsDisabled;
     }
 
     /// The memory limit, such as `4g`, or empty for the default.
@@ -84,19 +84,19 @@ public final class SearchStrategyViewModel {
     }
 
     /// Sets the search order that the open model prefers, unless the user has chosen another.
-    void setDefaultOrder(Order preferred) {
+    void setDefaultOrder(Order preferredOrder) {
         if (order.get() == defaultOrder.get()) {
-            order.set(preferred);
+            order.set(preferredOrder);
         }
-        defaultOrder.set(preferred);
+        defaultOrder.set(preferredOrder);
     }
 
     void reset() {
         order.set(defaultOrder.get());
         symmetry.set(Plan.DEFAULT.symmetry());
         partialOrder.set(Plan.DEFAULT.partialOrder());
-        exact.set(false);
-        unoptimized.set(false);
+        exactComparison.set(false);
+        optimizationsDisabled.set(false);
         memory.set("");
         checkpointFolder.set("");
     }
@@ -115,10 +115,10 @@ public final class SearchStrategyViewModel {
         if (!memory.get().isBlank()) {
             result.put("--memory", memory.get().replaceAll("\\s", "").toLowerCase(Locale.ROOT));
         }
-        if (exact.get()) {
+        if (exactComparison.get()) {
             result.put("--exact", "");
         }
-        if (unoptimized.get()) {
+        if (optimizationsDisabled.get()) {
             result.put(SearchOptions.NO_OPTIMIZATIONS, "");
         }
         if (!checkpointFolder.get().isBlank()) {

@@ -19,10 +19,10 @@ import java.util.Optional;
 /// The result of checking one claim.
 ///
 /// @param detail a sentence that explains the outcome, or empty
-/// @param tuples the number of argument tuples evaluated
+/// @param evaluationCount the number of times that the claim was evaluated
 /// @param evidence the search that produced the result, if any
 public record ClaimFinding(
-        ClaimVerdict outcome, String detail, long tuples, Optional<Evidence> evidence) {
+        ClaimVerdict outcome, String detail, long evaluationCount, Optional<Evidence> evidence) {
 
     /// The result for a claim that has not been checked.
     public static final ClaimFinding NONE =
@@ -62,13 +62,15 @@ public record ClaimFinding(
     /// bounds.
     ///
     /// @param subject the subject of the search that produced this result
-    ClaimFinding orEarlierResult(ClaimFinding earlier, Subject subject) {
-        boolean undecided = outcome == ClaimVerdict.UNKNOWN || outcome == ClaimVerdict.NOT_CHECKED;
-        return undecided
-                        && earlier.evidence
+    ClaimFinding orEarlierResult(ClaimFinding earlierFinding, Subject subject) {
+        boolean isUndecided =
+                outcome == ClaimVerdict.UNKNOWN || outcome == ClaimVerdict.NOT_CHECKED;
+        return isUndecided
+                        && earlierFinding
+                                .evidence
                                 .filter(it -> it.subject().hasSameInstance(subject))
                                 .isPresent()
-                ? earlier
+                ? earlierFinding
                 : this;
     }
 
@@ -85,8 +87,8 @@ public record ClaimFinding(
                 outcome == ClaimVerdict.VACUOUS
                         ? result.claim() + " " + String.join("; ", result.notes())
                         : LivenessDetails.outcome(result);
-        var assumed = new ModelBounds(evidence.subject().instance()).assumptions();
-        return of(outcome, text + "." + assumed, result, evidence);
+        var assumptions = new ModelBounds(evidence.subject().instance()).assumptions();
+        return of(outcome, text + "." + assumptions, result, evidence);
     }
 
     /// Returns the status followed by its evidence. Evaluates claims, so call it in the background.
@@ -174,8 +176,9 @@ public record ClaimFinding(
         };
     }
 
-    /// Returns the result for a claim that no reachable state violates: it holds, or it is
-    /// vacuous if it was never evaluated or none of its premises was ever true.
+    /// Returns the result for a claim after a complete search found no violation. The result
+    /// is "vacuous" if the claim was never evaluated, or has premises that were all always
+    /// false. Otherwise it is "holds".
     private static ClaimFinding ofCompleteSearch(ClaimCoverage coverage, Evidence evidence) {
         var vacuousPremises = vacuousPremises(coverage);
         if (coverage.tuples() == 0) {
@@ -209,8 +212,8 @@ public record ClaimFinding(
     /// Returns the names of the claim's premises that were never true.
     static List<String> vacuousPremises(ClaimCoverage coverage) {
         return coverage.premises().entrySet().stream()
-                .filter(part -> part.getValue() == 0)
-                .map(part -> part.getKey())
+                .filter(premise -> premise.getValue() == 0)
+                .map(premise -> premise.getKey())
                 .toList();
     }
 

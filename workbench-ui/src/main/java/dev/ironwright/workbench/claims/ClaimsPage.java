@@ -47,9 +47,9 @@ public final class ClaimsPage extends StackPane {
                         "No claims to check",
                         "Open a model to list its invariants, refinements, goals and"
                                 + " liveness properties.");
-        var left = new VBox(header(buttons), progressBar(), warningLabel(), table);
+        var tablePane = new VBox(header(buttons), progressBar(), warningLabel(), table);
         VBox.setVgrow(table, Priority.ALWAYS);
-        left.setMinWidth(420);
+        tablePane.setMinWidth(420);
         var tabs =
                 new TabPane(
                         new Tab("Why", new ExplanationView(model, openTrace)),
@@ -58,7 +58,7 @@ public final class ClaimsPage extends StackPane {
         tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
         tabs.getStyleClass().addAll("state-tabs", "claim-tabs");
         tabs.setMinWidth(320);
-        var split = new SplitPane(left, tabs);
+        var split = new SplitPane(tablePane, tabs);
         Panes.setInitialDividers(split, 0.52);
         getChildren().addAll(split, placeholder);
         model.rowsProperty()

@@ -45,7 +45,7 @@ public final class ClaimsPageViewModel {
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyStringWrapper warning = new ReadOnlyStringWrapper("");
     private final StringBinding status;
-    private final BooleanBinding working =
+    private final BooleanBinding busy =
             Bindings.createBooleanBinding(() -> task.get().isPresent(), task);
     private final Queue<Task> pendingTasks = new ArrayDeque<>();
     private Optional<Loaded> currentModel = Optional.empty();
@@ -99,8 +99,8 @@ public final class ClaimsPageViewModel {
     }
 
     /// True while claims are checked.
-    public BooleanBinding working() {
-        return working;
+    public BooleanBinding isBusy() {
+        return busy;
     }
 
     public InductionViewModel induction() {
@@ -129,7 +129,7 @@ public final class ClaimsPageViewModel {
         warning.set("");
         rows.set(
                 model.model().claims().stream()
-                        .map(claim -> unchecked(model, claim))
+                        .map(claim -> uncheckedRow(model, claim))
                         .filter(row -> row.kind().mayBeLeftOut())
                         .sorted(Comparator.comparing(ClaimRow::kind))
                         .toList());
@@ -139,7 +139,7 @@ public final class ClaimsPageViewModel {
         updateExplanation();
     }
 
-    private static ClaimRow unchecked(Loaded model, ClaimType claim) {
+    private static ClaimRow uncheckedRow(Loaded model, ClaimType claim) {
         return new ClaimRow(
                 claim.name(),
                 ClaimKind.of(model.model(), claim.name()),
@@ -187,13 +187,13 @@ public final class ClaimsPageViewModel {
     /// Checks claims in one search, then individually if a failure left them undecided. Claims
     /// left undecided by a limit are not retried, because the same limit would apply.
     ///
-    /// @param individual one search for each claim
-    public void check(Task combined, List<Task> individual) {
-        if (!working.get()) {
+    /// @param individualTasks one search for each claim
+    public void check(Task combinedTask, List<Task> individualTasks) {
+        if (!busy.get()) {
             warning.set("");
             pendingTasks.clear();
-            pendingTasks.add(combined);
-            pendingTasks.addAll(individual);
+            pendingTasks.add(combinedTask);
+            pendingTasks.addAll(individualTasks);
             startNextTask();
         }
     }
@@ -222,9 +222,9 @@ public final class ClaimsPageViewModel {
                                 thrown -> onTaskFailed(running, thrown)));
     }
 
-    private void onTaskDone(Task finished, Evidence evidence) {
-        if (currentModel.filter(finished.subject().model()::equals).isPresent()) {
-            storeFindings(finished, claim -> ClaimFinding.of(claim, evidence));
+    private void onTaskDone(Task finishedTask, Evidence evidence) {
+        if (currentModel.filter(finishedTask.subject().model()::equals).isPresent()) {
+            storeFindings(finishedTask, claim -> ClaimFinding.of(claim, evidence));
         }
         pendingTasks.removeIf(queued -> queued.claims().stream().noneMatch(this::needsOwnSearch));
         startNextTask();
@@ -234,21 +234,22 @@ public final class ClaimsPageViewModel {
         return row(claim).filter(row -> row.finding().needsOwnSearch()).isPresent();
     }
 
-    private void onTaskFailed(Task finished, Throwable thrown) {
+    private void onTaskFailed(Task finishedTask, Throwable thrown) {
         var detail = "An internal error ended the check. See the notice above for details.";
         storeFindings(
-                finished, _ -> new ClaimFinding(ClaimVerdict.UNKNOWN, detail, 0, Optional.empty()));
+                finishedTask,
+                _ -> new ClaimFinding(ClaimVerdict.UNKNOWN, detail, 0, Optional.empty()));
         pendingTasks.clear();
         threads.failed().accept(thrown);
         startNextTask();
     }
 
-    private void storeFindings(Task finished, Function<String, ClaimFinding> finding) {
+    private void storeFindings(Task finishedTask, Function<String, ClaimFinding> finding) {
         updateRows(row ->
-                finished.claims().contains(row.name())
+                finishedTask.claims().contains(row.name())
                         ? row.withFinding(finding.apply(row.name()))
                         : row);
-        if (selected.get().filter(finished.claims()::contains).isPresent()) {
+        if (selected.get().filter(finishedTask.claims()::contains).isPresent()) {
             updateExplanation();
         }
     }

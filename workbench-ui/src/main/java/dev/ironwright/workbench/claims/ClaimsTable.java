@@ -23,7 +23,7 @@ import java.util.function.Function;
 /// A table of the model's claims and their verdicts.
 final class ClaimsTable extends TableView<ClaimRow> {
 
-    private boolean updating;
+    private boolean updatingSelection;
 
     ClaimsTable(ClaimsPageViewModel model) {
         getStyleClass().addAll(Styles.DENSE, "claims-table");
@@ -41,14 +41,14 @@ final class ClaimsTable extends TableView<ClaimRow> {
                                         "Tuples",
                                         "Number of argument tuples for which the claim"
                                                 + " was evaluated",
-                                        ClaimRow::tuples),
+                                        ClaimRow::evaluationCountText),
                                 numberColumn("Time", "Duration of the search", ClaimRow::time)));
         model.rowsProperty().subscribe(rows -> showRows(rows, model));
         model.selectedProperty().subscribe(this::selectRow);
         getSelectionModel()
                 .selectedItemProperty()
                 .subscribe(row -> {
-                    if (!updating) {
+                    if (!updatingSelection) {
                         Optional.ofNullable(row)
                                 .ifPresent(
                                         it -> model.selectedProperty().set(Optional.of(it.name())));
@@ -57,7 +57,7 @@ final class ClaimsTable extends TableView<ClaimRow> {
     }
 
     private void showRows(List<ClaimRow> rows, ClaimsPageViewModel model) {
-        updating = true;
+        updatingSelection = true;
         if (rows.size() == getItems().size()) {
             // Update in place, to keep the selection and scroll position.
             for (int i = 0; i < rows.size(); i++) {
@@ -68,7 +68,7 @@ final class ClaimsTable extends TableView<ClaimRow> {
         } else {
             getItems().setAll(rows);
         }
-        updating = false;
+        updatingSelection = false;
         selectRow(model.selectedProperty().get());
     }
 
@@ -130,8 +130,8 @@ final class ClaimsTable extends TableView<ClaimRow> {
                 setGraphic(null);
                 return;
             }
-            setText(row.working() ? "checking" : row.finding().outcome().label());
-            setGraphic(row.working() ? spinner() : icon(row.finding().outcome()));
+            setText(row.beingChecked() ? "checking" : row.finding().outcome().label());
+            setGraphic(row.beingChecked() ? spinner() : icon(row.finding().outcome()));
         }
 
         private static Node spinner() {

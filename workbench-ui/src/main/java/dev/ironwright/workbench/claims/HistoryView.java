@@ -53,9 +53,9 @@ final class HistoryView extends ScrollPane {
                 if (end == events.size()) {
                     addBar(ValueText.call(invocation.call()), i, end, "history-open");
                 } else {
-                    var returned = (Event.Returned) events.get(end);
+                    var returnEvent = (Event.Returned) events.get(end);
                     addBar(
-                            text(returned),
+                            text(returnEvent),
                             i,
                             end,
                             end == history.explained() ? "history-stuck" : "");
@@ -87,10 +87,10 @@ final class HistoryView extends ScrollPane {
         grid.add(bar, begin + 1, lane, end - begin + 1, 1);
     }
 
-    private static String text(Event.Returned returned) {
-        var call = ValueText.call(returned.call());
-        return returned.result() == Sequential.Done.DONE
+    private static String text(Event.Returned returnEvent) {
+        var call = ValueText.call(returnEvent.call());
+        return returnEvent.result() == Sequential.Done.DONE
                 ? call
-                : call + " → " + ValueText.of(returned.result());
+                : call + " → " + ValueText.of(returnEvent.result());
     }
 }

@@ -54,12 +54,12 @@ public final class InductionView extends ScrollPane {
                         "Check whether the selected invariants are inductive",
                         runCheck);
         run.setId("decide-induction");
-        run.disableProperty().bind(model.working());
+        run.disableProperty().bind(model.isBusy());
         var cancel =
                 Buttons.labelled(
                         Feather.SQUARE, "Cancel", "Stop the induction check", model::cancel);
         cancel.setId("cancel-induction");
-        cancel.disableProperty().bind(model.working().not());
+        cancel.disableProperty().bind(model.isBusy().not());
         var content =
                 new VBox(
                         8,
@@ -140,34 +140,40 @@ public final class InductionView extends ScrollPane {
             var name = new Label(rows.get(i));
             name.setMinWidth(USE_PREF_SIZE);
             grid.add(name, 0, i + 1);
-            var initially = new InductionDocument(report).initially(rows.get(i));
-            grid.add(text(initially.text(), ReportLineView.cellStyle(initially.mood())), 1, i + 1);
-        }
-        for (var cell : report.matrix()) {
+            var initialStateResult = new InductionDocument(report).initially(rows.get(i));
             grid.add(
-                    button(subject, report, cell),
-                    actions.indexOf(cell.action()) + 2,
-                    rows.indexOf(cell.invariant()) + 1);
+                    text(
+                            initialStateResult.text(),
+                            ReportLineView.cellStyle(initialStateResult.mood())),
+                    1,
+                    i + 1);
+        }
+        for (var inductionCheck : report.matrix()) {
+            grid.add(
+                    button(subject, report, inductionCheck),
+                    actions.indexOf(inductionCheck.action()) + 2,
+                    rows.indexOf(inductionCheck.invariant()) + 1);
         }
         return grid;
     }
 
-    private Button button(Subject subject, InductionReport report, Consecution cell) {
-        var status = InductionDocument.status(cell.answer());
-        var button = new Button(status.text() + "  " + Words.duration(cell.time()));
+    private Button button(Subject subject, InductionReport report, Consecution inductionCheck) {
+        var status = InductionDocument.status(inductionCheck.answer());
+        var button = new Button(status.text() + "  " + Words.duration(inductionCheck.time()));
         button.getStyleClass().addAll("matrix-cell", ReportLineView.cellStyle(status.mood()));
         button.setMaxWidth(Double.MAX_VALUE);
-        button.setOnAction(_ -> show(subject, report, cell));
-        buttons.put(cell, button);
+        button.setOnAction(_ -> show(subject, report, inductionCheck));
+        buttons.put(inductionCheck, button);
         return button;
     }
 
-    /// Selects a cell of the induction matrix, and shows the details of its result.
-    private void show(Subject subject, InductionReport report, Consecution cell) {
+    /// Highlights one entry of the invariant-by-action table, and shows the details of that
+    /// induction check.
+    private void show(Subject subject, InductionReport report, Consecution inductionCheck) {
         buttons.forEach((each, button) -> button.getStyleClass().remove(SELECTED_CELL));
-        Optional.ofNullable(buttons.get(cell))
+        Optional.ofNullable(buttons.get(inductionCheck))
                 .ifPresent(it -> it.getStyleClass().add(SELECTED_CELL));
-        show(ReportLine.of(subject, new InductionDocument(report).cell(cell)));
+        show(ReportLine.of(subject, new InductionDocument(report).cell(inductionCheck)));
     }
 
     private void show(List<ReportLine> lines) {

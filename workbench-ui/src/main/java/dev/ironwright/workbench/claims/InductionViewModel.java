@@ -30,7 +30,7 @@ public final class InductionViewModel {
             new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<State> state =
             new ReadOnlyObjectWrapper<>(new State.Idle());
-    private final BooleanBinding working =
+    private final BooleanBinding busy =
             Bindings.createBooleanBinding(() -> state.get() instanceof State.Working, state);
 
     /// An invariant that the user can include in the induction check.
@@ -67,8 +67,8 @@ public final class InductionViewModel {
     }
 
     /// True while the check is running.
-    public BooleanBinding working() {
-        return working;
+    public BooleanBinding isBusy() {
+        return busy;
     }
 
     /// Offers the invariants of a model; all of them are chosen.
@@ -105,7 +105,7 @@ public final class InductionViewModel {
 
     /// Checks whether the selected invariants are inductive within the subject's bounds.
     public void check(Subject subject) {
-        if (working.get()) {
+        if (busy.get()) {
             return;
         }
         if (selectedNames().isEmpty()) {
@@ -127,12 +127,15 @@ public final class InductionViewModel {
     }
 
     private InductionCheck createCheck(Subject subject) {
-        var applicable =
+        var applicableInvariants =
                 selectedNames().stream()
                         .filter(name -> subject.instance().model().claim(name).isPresent())
                         .toList();
         return new InductionCheck(
-                subject.instance(), applicable, List.of(), withDefaultLimits(subject.plan()));
+                subject.instance(),
+                applicableInvariants,
+                List.of(),
+                withDefaultLimits(subject.plan()));
     }
 
     /// Applies the default limits of `induct` and `infer`.

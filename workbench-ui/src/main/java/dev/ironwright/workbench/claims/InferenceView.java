@@ -28,21 +28,21 @@ public final class InferenceView extends ScrollPane {
     private final FlowPane choices = new FlowPane(12, 6);
     private final VBox resultBox = new VBox(6);
     private final Consumer<DisplayedTrace> openTrace;
-    private final Button insert;
-    private final ObservableBooleanValue editable;
+    private final Button insertButton;
+    private final ObservableBooleanValue sourceEditable;
 
     /// @param infer starts an inference for the open model
     /// @param insertLemmas adds the inferred lemmas to the model's source
-    /// @param editable whether the model's source can be changed
+    /// @param sourceEditable whether the model's source can be changed
     /// @param openTrace shows a trace
     public InferenceView(
             InferenceViewModel model,
             Runnable infer,
             Runnable insertLemmas,
-            ObservableBooleanValue editable,
+            ObservableBooleanValue sourceEditable,
             Consumer<DisplayedTrace> openTrace) {
         this.openTrace = openTrace;
-        this.editable = editable;
+        this.sourceEditable = sourceEditable;
         var run =
                 Buttons.labelled(
                         Feather.PLAY,
@@ -50,30 +50,31 @@ public final class InferenceView extends ScrollPane {
                         "Find lemmas that make the selected invariants inductive",
                         infer);
         run.setId("infer-lemmas");
-        run.disableProperty().bind(model.working());
+        run.disableProperty().bind(model.isBusy());
         var cancel =
                 Buttons.labelled(Feather.SQUARE, "Cancel", "Stop the inference", model::cancel);
         cancel.setId("cancel-inference");
-        cancel.disableProperty().bind(model.working().not());
-        insert =
+        cancel.disableProperty().bind(model.isBusy().not());
+        insertButton =
                 Buttons.labelled(
                         Feather.PLUS,
                         "Insert into the model",
                         "Add the lemmas to the protocol's class, and save",
                         insertLemmas);
-        insert.setId("insert-lemmas");
-        insert.disableProperty()
+        insertButton.setId("insert-lemmas");
+        insertButton
+                .disableProperty()
                 .bind(
                         Bindings.createBooleanBinding(
-                                () -> model.lemmas().isEmpty() || !editable.get(),
+                                () -> model.lemmas().isEmpty() || !sourceEditable.get(),
                                 model.stateProperty(),
-                                editable));
+                                sourceEditable));
         var content =
                 new VBox(
                         8,
                         Panes.heading("Which lemmas make these invariants inductive?"),
                         choices,
-                        new FlowPane(8, 6, run, cancel, insert),
+                        new FlowPane(8, 6, run, cancel, insertButton),
                         resultBox);
         content.getStyleClass().add("why");
         setContent(content);
@@ -104,7 +105,7 @@ public final class InferenceView extends ScrollPane {
         var document = new InferenceDocument(result);
         var summary = lines(subject, document.summary());
         resultBox.getChildren().add(summary.getFirst());
-        if (!result.lemmas().isEmpty() && !editable.get()) {
+        if (!result.lemmas().isEmpty() && !sourceEditable.get()) {
             addText(
                     "To insert the lemmas into a built-in protocol, first save a copy on the Model"
                             + " page.",

@@ -23,7 +23,7 @@ public final class InferenceViewModel {
             new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<State> state =
             new ReadOnlyObjectWrapper<>(new State.Idle());
-    private final BooleanBinding working =
+    private final BooleanBinding busy =
             Bindings.createBooleanBinding(() -> state.get() instanceof State.Working, state);
 
     /// The status of the inference.
@@ -55,8 +55,8 @@ public final class InferenceViewModel {
         return state.getReadOnlyProperty();
     }
 
-    public BooleanBinding working() {
-        return working;
+    public BooleanBinding isBusy() {
+        return busy;
     }
 
     void show(Loaded model) {
@@ -81,7 +81,7 @@ public final class InferenceViewModel {
     }
 
     public void infer(Subject subject) {
-        if (working.get()) {
+        if (busy.get()) {
             return;
         }
         var names =

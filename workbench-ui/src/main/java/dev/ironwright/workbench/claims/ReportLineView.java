@@ -114,10 +114,10 @@ public final class ReportLineView extends HBox {
     }
 
     private static Node iconHolder(Node icon) {
-        var holder = new HBox(icon);
-        holder.setMinWidth(USE_PREF_SIZE);
-        holder.setMaxHeight(USE_PREF_SIZE);
-        holder.getStyleClass().add("why-sign");
-        return holder;
+        var iconBox = new HBox(icon);
+        iconBox.setMinWidth(USE_PREF_SIZE);
+        iconBox.setMaxHeight(USE_PREF_SIZE);
+        iconBox.getStyleClass().add("why-sign");
+        return iconBox;
     }
 }

@@ -34,13 +34,13 @@ public final class ClusterView extends StackPane {
 
     private final ClusterViewModel model;
 
-    /// @param explore starts a manual exploration at the selected step
+    /// @param exploreCommand starts a manual exploration at the selected step
     /// @param openTrace opens a trace
     /// @param buttons the buttons in the page's header
     public ClusterView(
             ClusterViewModel model,
             ObservableValue<Palette> palette,
-            Command explore,
+            Command exploreCommand,
             Consumer<DisplayedTrace> openTrace,
             Button... buttons) {
         this.model = model;
@@ -56,7 +56,7 @@ public final class ClusterView extends StackPane {
         servers.setOrientation(Orientation.VERTICAL);
         servers.setDividerPositions(0.65);
         servers.setMinWidth(300);
-        var steps = new StepsPane(model.steps(), palette, explore, openTrace);
+        var steps = new StepsPane(model.steps(), palette, exploreCommand, openTrace);
         steps.setMinWidth(360);
         var split = new SplitPane(servers, steps);
         var body = new StackPane(split, placeholder);

@@ -42,7 +42,7 @@ public final class ClusterViewModel {
     private final StringProperty request = new SimpleStringProperty("increment");
     private final IntegerProperty clients = new SimpleIntegerProperty();
     private Optional<ServerCluster> cluster = Optional.empty();
-    private boolean polling;
+    private boolean pollInProgress;
 
     /// The lifecycle phase of the cluster.
     public enum Phase {
@@ -130,7 +130,7 @@ public final class ClusterViewModel {
         }
         problem.set("");
         responses.set(List.of());
-        title.set(subject.spec());
+        title.set(subject.modelNameOrPath());
         steps.reset(subject);
         phase.set(Phase.STARTING);
         threads.submit(
@@ -183,29 +183,29 @@ public final class ClusterViewModel {
 
     /// Polls the servers, unless a poll is already in progress.
     public void poll() {
-        if (polling || phase.get() != Phase.RUNNING || cluster.isEmpty()) {
+        if (pollInProgress || phase.get() != Phase.RUNNING || cluster.isEmpty()) {
             return;
         }
-        polling = true;
-        var polled = cluster.orElseThrow();
+        pollInProgress = true;
+        var polledCluster = cluster.orElseThrow();
         threads.submit(
-                polled::conformance,
+                polledCluster::conformance,
                 conformance ->
                         conformance
-                                .filter(_ -> cluster.filter(polled::equals).isPresent())
+                                .filter(_ -> cluster.filter(polledCluster::equals).isPresent())
                                 .ifPresent(steps::show),
                 steps::fail);
         threads.submit(
-                () -> new ClusterStatus(polled.servers(), polled.traffic()),
+                () -> new ClusterStatus(polledCluster.servers(), polledCluster.traffic()),
                 status -> {
-                    polling = false;
+                    pollInProgress = false;
                     if (phase.get() == Phase.RUNNING) {
                         servers.set(status.servers());
                         traffic.set(status.traffic());
                     }
                 },
                 thrown -> {
-                    polling = false;
+                    pollInProgress = false;
                     threads.failed().accept(thrown);
                 });
     }

@@ -52,25 +52,26 @@ final class ServerRow extends HBox {
     }
 
     /// Brings the row up to date.
-    void show(Server updated) {
-        if (updated.running() != server.running()) {
+    void show(Server newStatus) {
+        if (newStatus.running() != server.running()) {
             toggle.setDisable(false);
         }
-        server = updated;
+        server = newStatus;
         statusIcon
                 .getStyleClass()
-                .setAll("ikonli-font-icon", updated.running() ? "icon-good" : "icon-bad");
-        boolean starting = updated.running() && !updated.responsive();
+                .setAll("ikonli-font-icon", newStatus.running() ? "icon-good" : "icon-bad");
+        boolean isStarting = newStatus.running() && !newStatus.responsive();
         memory.setText(
-                !updated.running()
+                !newStatus.running()
                         ? "stopped"
-                        : starting
+                        : isStarting
                                 ? "starting"
-                                : updated.megabytes() == 0 ? "" : updated.megabytes() + " MB");
-        name.setAccessibleText(updated.name() + ", " + (updated.running() ? "running" : "stopped"));
-        toggle.setText(updated.running() ? "Stop" : "Start");
-        toggle.setAccessibleText(toggle.getText() + " " + updated.name());
+                                : newStatus.megabytes() == 0 ? "" : newStatus.megabytes() + " MB");
+        name.setAccessibleText(
+                newStatus.name() + ", " + (newStatus.running() ? "running" : "stopped"));
+        toggle.setText(newStatus.running() ? "Stop" : "Start");
+        toggle.setAccessibleText(toggle.getText() + " " + newStatus.name());
         ((FontIcon) toggle.getGraphic())
-                .setIconCode(updated.running() ? Feather.SQUARE : Feather.PLAY);
+                .setIconCode(newStatus.running() ? Feather.SQUARE : Feather.PLAY);
     }
 }

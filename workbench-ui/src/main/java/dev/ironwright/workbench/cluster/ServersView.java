@@ -47,7 +47,8 @@ final class ServersView extends VBox {
                 });
     }
 
-    /// Selects the server that took the selected step, unless the diagram is updating live.
+    /// Selects the server that executed the given step. Does nothing while the sequence
+    /// diagram is following the running cluster.
     private void selectActingServer(Number step) {
         var steps = model.steps().path().stepsProperty().get();
         if (!model.steps().liveProperty().get() && step.intValue() < steps.size()) {

@@ -37,12 +37,12 @@ final class StepsPane extends VBox {
     private final StepsViewModel model;
     private final PathViewModel path;
 
-    /// @param explore starts a manual exploration at the selected step
+    /// @param exploreCommand starts a manual exploration at the selected step
     /// @param openTrace opens a trace
     StepsPane(
             StepsViewModel model,
             ObservableValue<Palette> palette,
-            Command explore,
+            Command exploreCommand,
             Consumer<DisplayedTrace> openTrace) {
         this.model = model;
         path = model.path();
@@ -54,25 +54,25 @@ final class StepsPane extends VBox {
         VBox.setVgrow(diagram, Priority.ALWAYS);
         getChildren()
                 .addAll(
-                        header(diagram, explore),
+                        header(diagram, exploreCommand),
                         verdictBar(openTrace),
                         diagram,
                         selectedStepPane(diagram));
     }
 
-    private HBox header(SequenceView diagram, Command explore) {
-        var live = new ToggleButton("Live", Icons.of(Feather.RADIO));
-        live.setId("live");
-        live.setTooltip(Buttons.tooltip("Follow new steps or freeze the diagram (Space)"));
-        live.selectedProperty().bindBidirectional(model.liveProperty());
-        var exploreButton = explore.button();
+    private HBox header(SequenceView diagram, Command exploreCommand) {
+        var liveToggle = new ToggleButton("Live", Icons.of(Feather.RADIO));
+        liveToggle.setId("live");
+        liveToggle.setTooltip(Buttons.tooltip("Follow new steps or freeze the diagram (Space)"));
+        liveToggle.selectedProperty().bindBidirectional(model.liveProperty());
+        var exploreButton = exploreCommand.button();
         exploreButton.setId("explore-moment");
         var header =
                 new HBox(
                         Panes.heading("Steps"),
                         Panes.spacer(),
                         actionsMenu(),
-                        live,
+                        liveToggle,
                         diagram.buttons(),
                         exploreButton);
         header.setAlignment(Pos.CENTER_LEFT);
@@ -118,12 +118,12 @@ final class StepsPane extends VBox {
         verdictLabel.setWrapText(true);
         verdictLabel.setMinHeight(USE_PREF_SIZE);
         HBox.setHgrow(verdictLabel, Priority.ALWAYS);
-        var open =
+        var openTraceLink =
                 Buttons.link(
                         "Open the trace",
                         () -> model.counterexampleProperty().get().ifPresent(openTrace));
-        open.setId("open-difference");
-        var line = new HBox(8, verdictLabel, open);
+        openTraceLink.setId("open-difference");
+        var line = new HBox(8, verdictLabel, openTraceLink);
         line.setAlignment(Pos.CENTER_LEFT);
         Runnable update =
                 () -> {
@@ -133,10 +133,10 @@ final class StepsPane extends VBox {
                             problem.isEmpty()
                                     ? StepSummary.of(model.conformanceProperty().get())
                                     : problem);
-                    boolean failed = counterexample.isPresent() || !problem.isEmpty();
+                    boolean hasFailed = counterexample.isPresent() || !problem.isEmpty();
                     line.getStyleClass()
-                            .setAll("cluster-verdict", failed ? "cluster-bad" : "cluster-good");
-                    Panes.show(open, counterexample.isPresent());
+                            .setAll("cluster-verdict", hasFailed ? "cluster-bad" : "cluster-good");
+                    Panes.show(openTraceLink, counterexample.isPresent());
                 };
         model.conformanceProperty().subscribe(update);
         model.counterexampleProperty().subscribe(update);
@@ -153,15 +153,15 @@ final class StepsPane extends VBox {
         title.getStyleClass().add("moment-title");
         var detail = new Label();
         detail.getStyleClass().add("step-detail");
-        var hide = Buttons.link("Hide this action", model::hideSelected);
-        hide.setId("hide-action");
-        var line = new HBox(8, title, Panes.spacer(), hide);
+        var hideActionLink = Buttons.link("Hide this action", model::hideSelected);
+        hideActionLink.setId("hide-action");
+        var line = new HBox(8, title, Panes.spacer(), hideActionLink);
         line.setAlignment(Pos.CENTER_LEFT);
         Runnable update =
                 () -> {
                     var steps = path.stepsProperty().get();
                     int selected = path.selectedProperty().get();
-                    hide.setDisable(selected == 0);
+                    hideActionLink.setDisable(selected == 0);
                     if (selected < steps.size()) {
                         var step = steps.get(selected);
                         title.setText(

@@ -42,7 +42,7 @@ public final class StepsViewModel {
 
     private final Threads threads;
     private final PathViewModel path = new PathViewModel(this::select);
-    private final BooleanProperty live = new SimpleBooleanProperty(true);
+    private final BooleanProperty liveUpdates = new SimpleBooleanProperty(true);
     private final ObservableSet<String> hidden = FXCollections.observableSet(new TreeSet<>());
     private final ReadOnlyObjectWrapper<Set<String>> actions =
             new ReadOnlyObjectWrapper<>(Set.of());
@@ -56,10 +56,10 @@ public final class StepsViewModel {
     private Optional<Frame> currentFrame = Optional.empty();
 
     /// The snapshot that was drawn last, or is being drawn.
-    private Optional<ConformanceProgress> latest = Optional.empty();
+    private Optional<ConformanceProgress> latestProgress = Optional.empty();
 
     private final BackgroundJob<Void> job;
-    private boolean drawing;
+    private boolean redrawInProgress;
 
     /// The display data for the recent steps, after filtering by action.
     ///
@@ -104,7 +104,7 @@ public final class StepsViewModel {
     StepsViewModel(Threads threads) {
         this.threads = threads;
         job = new BackgroundJob<>(threads);
-        live.subscribe(update -> {
+        liveUpdates.subscribe(update -> {
             if (update) {
                 conformance.get().ifPresent(this::drawLatest);
             }
@@ -127,7 +127,7 @@ public final class StepsViewModel {
 
     /// True while new steps are appended, and false while the diagram is frozen.
     public BooleanProperty liveProperty() {
-        return live;
+        return liveUpdates;
     }
 
     /// The actions whose steps are not shown.
@@ -172,19 +172,20 @@ public final class StepsViewModel {
     void reset(Subject newSubject) {
         job.discard();
         currentFrame = Optional.empty();
-        if (subject.filter(it -> it.spec().equals(newSubject.spec())).isEmpty()) {
+        if (subject.filter(it -> it.modelNameOrPath().equals(newSubject.modelNameOrPath()))
+                .isEmpty()) {
             hidden.clear();
         }
         subject = Optional.of(newSubject);
-        latest = Optional.empty();
-        drawing = false;
+        latestProgress = Optional.empty();
+        redrawInProgress = false;
         conformance.set(Optional.empty());
         counterexample.set(Optional.empty());
         problem.set("");
         actions.set(Set.of());
         hasSteps.set(false);
         path.clear();
-        live.set(true);
+        liveUpdates.set(true);
     }
 
     void fail(Throwable thrown) {
@@ -199,10 +200,11 @@ public final class StepsViewModel {
             update.failure().ifPresent(this::showCounterexample);
         }
         boolean hasChanged =
-                latest.filter(it -> it.steps() == update.steps())
+                latestProgress
+                        .filter(it -> it.steps() == update.steps())
                         .filter(it -> it.failure().equals(update.failure()))
                         .isEmpty();
-        if (live.get() && !drawing && hasChanged) {
+        if (liveUpdates.get() && !redrawInProgress && hasChanged) {
             drawLatest(update);
         }
     }
@@ -211,7 +213,7 @@ public final class StepsViewModel {
     private void drawLatest(ConformanceProgress update) {
         var recent =
                 update.failure().flatMap(StepsViewModel::stepsToFailure).orElse(update.recent());
-        latest = Optional.of(update);
+        latestProgress = Optional.of(update);
         path.setFailing(update.failure().isPresent());
         draw(recent, recent.size());
     }
@@ -224,22 +226,22 @@ public final class StepsViewModel {
         };
     }
 
-    /// Redraws the diagram in the background, selecting the step with this number. If that
-    /// step is hidden, selects the last visible step before it.
+    /// Redraws the sequence diagram in the background, and selects step `number`. If the user
+    /// has hidden that step's action, the closest earlier visible step is selected.
     private void draw(RecentSteps recent, int number) {
         var hiddenActions = Set.copyOf(hidden);
-        drawing = true;
+        redrawInProgress = true;
         job.start(
                 () -> Frame.of(recent, hiddenActions, number),
                 frame -> {
-                    drawing = false;
+                    redrawInProgress = false;
                     currentFrame = Optional.of(frame);
                     hasSteps.set(true);
                     addActions(frame.actions);
                     path.show(frame.content, frame.selectedRow);
                 },
                 thrown -> {
-                    drawing = false;
+                    redrawInProgress = false;
                     fail(thrown);
                 });
     }
@@ -254,9 +256,9 @@ public final class StepsViewModel {
         }
     }
 
-    /// Freezes the diagram, and selects the step in this row.
+    /// Stops live updates of the sequence diagram, and selects the step in the given row.
     private void select(int row) {
-        live.set(false);
+        liveUpdates.set(false);
         currentFrame.ifPresent(it -> draw(it.recent, it.stepNumber(row)));
     }
 
@@ -272,7 +274,7 @@ public final class StepsViewModel {
     public void explore(ExplorationStarter callback) {
         currentFrame.ifPresent(it -> {
             int number = it.stepNumber(selected());
-            live.set(false);
+            liveUpdates.set(false);
             threads.submit(
                     () -> it.recent.to(number, TRACE_LENGTH),
                     steps -> callback.reset(subjectFor(it.recent.instance()), steps));
@@ -287,7 +289,8 @@ public final class StepsViewModel {
 
     private Subject subjectFor(Instance instance) {
         var original = subject.orElseThrow();
-        return new Subject(original.spec(), original.model(), instance, original.plan(), "");
+        return new Subject(
+                original.modelNameOrPath(), original.model(), instance, original.plan(), "");
     }
 
     private void showCounterexample(ConformanceResult result) {

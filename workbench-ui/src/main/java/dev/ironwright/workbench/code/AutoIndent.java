@@ -62,13 +62,13 @@ final class AutoIndent {
         var before = text.substring(text.lastIndexOf('\n', offset - 1) + 1, offset);
         var after = text.substring(area.getSelection().getEnd()).lines().findFirst().orElse("");
         var indent = leadingWhitespace(before);
-        var opens = before.stripTrailing().matches(".*[{(\\[]|.*->");
-        var closes = after.strip().matches("[})\\]].*");
-        if (opens && closes) {
+        var afterOpeningBracket = before.stripTrailing().matches(".*[{(\\[]|.*->");
+        var beforeClosingBracket = after.strip().matches("[})\\]].*");
+        if (afterOpeningBracket && beforeClosingBracket) {
             area.replaceSelection("\n" + indent + INDENT_UNIT + "\n" + indent);
             area.moveTo(offset + 1 + indent.length() + INDENT_UNIT.length());
         } else {
-            area.replaceSelection("\n" + indent + (opens ? INDENT_UNIT : ""));
+            area.replaceSelection("\n" + indent + (afterOpeningBracket ? INDENT_UNIT : ""));
         }
         area.requestFollowCaret();
     }
@@ -86,21 +86,23 @@ final class AutoIndent {
         var lineText = area.getText(line);
         if (lineText.strip().equals("}")) {
             int end = area.getAbsolutePosition(line, lineText.indexOf('}'));
-            int opening = findOpeningBrace(area.getText(), end);
-            if (opening >= 0) {
+            int openingOffset = findOpeningBrace(area.getText(), end);
+            if (openingOffset >= 0) {
                 var text = area.getText();
                 var indent =
                         leadingWhitespace(
-                                text.substring(text.lastIndexOf('\n', opening) + 1, opening + 1));
+                                text.substring(
+                                        text.lastIndexOf('\n', openingOffset) + 1,
+                                        openingOffset + 1));
                 area.replaceText(area.getAbsolutePosition(line, 0), end, indent);
             }
         }
     }
 
-    /// Returns the offset of the brace that matches the one at `closing`, or -1 if there is
-    /// none. Ignores braces in comments and strings.
-    private static int findOpeningBrace(String text, int closing) {
-        var code = new StringBuilder(text.substring(0, closing));
+    /// Returns the offset of the opening brace that matches the brace at `closingOffset`, or
+    /// -1 if there is none. Ignores braces in comments and strings.
+    private static int findOpeningBrace(String text, int closingOffset) {
+        var code = new StringBuilder(text.substring(0, closingOffset));
         for (var token : JavaTokens.of(code.toString())) {
             switch (token.kind()) {
                 case COMMENT, DOC, STRING ->
@@ -120,7 +122,7 @@ final class AutoIndent {
     }
 
     /// Indents or unindents the selected lines by one level.
-    private void shiftLines(boolean right) {
+    private void shiftLines(boolean shiftRight) {
         var selection = area.getSelection();
         int first = area.offsetToPosition(selection.getStart(), Bias.Forward).getMajor();
         int last =
@@ -128,17 +130,17 @@ final class AutoIndent {
                         first, area.offsetToPosition(selection.getEnd(), Bias.Backward).getMajor());
         int start = area.getAbsolutePosition(first, 0);
         int end = area.getAbsolutePosition(last, area.getParagraphLength(last));
-        var shifted =
+        var shiftedText =
                 area.getText(start, end)
                         .lines()
                         .map(line ->
-                                right
+                                shiftRight
                                         ? line.isBlank() ? line : INDENT_UNIT + line
                                         : line.replaceFirst("^ {1,4}|^\t", ""))
                         .collect(Collectors.joining("\n"));
-        if (!shifted.equals(area.getText(start, end))) {
-            area.replaceText(start, end, shifted);
-            area.selectRange(start, start + shifted.length());
+        if (!shiftedText.equals(area.getText(start, end))) {
+            area.replaceText(start, end, shiftedText);
+            area.selectRange(start, start + shiftedText.length());
         }
     }
 }

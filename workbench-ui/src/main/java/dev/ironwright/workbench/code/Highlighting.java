@@ -20,16 +20,16 @@ final class Highlighting {
                     shiftOffset(start, change, true), shiftOffset(end, change, false), styleClass);
         }
 
-        /// Returns the offset of a mark's start or end after an edit. Text inserted at either
-        /// boundary stays outside the mark.
+        /// Returns the new offset of the start or end of a highlighted range after a text
+        /// edit. Text inserted exactly at the start or end does not become part of the range.
         private static int shiftOffset(int offset, PlainTextChange change, boolean isStart) {
             int from = change.getPosition();
-            int removed = change.getRemoved().length();
-            int added = change.getInserted().length();
-            if (offset < from || offset == from && !(isStart && removed == 0)) {
+            int removedLength = change.getRemoved().length();
+            int insertedLength = change.getInserted().length();
+            if (offset < from || offset == from && !(isStart && removedLength == 0)) {
                 return offset;
             }
-            return offset >= from + removed ? offset - removed + added : from;
+            return offset >= from + removedLength ? offset - removedLength + insertedLength : from;
         }
     }
 
@@ -67,12 +67,12 @@ final class Highlighting {
     }
 
     private static Collection<String> mergeStyles(
-            Collection<String> below, Collection<String> above) {
-        if (above.isEmpty()) {
-            return below;
+            Collection<String> baseStyles, Collection<String> overlayStyles) {
+        if (overlayStyles.isEmpty()) {
+            return baseStyles;
         }
-        var merged = new ArrayList<>(below);
-        merged.addAll(above);
-        return merged;
+        var mergedStyles = new ArrayList<>(baseStyles);
+        mergedStyles.addAll(overlayStyles);
+        return mergedStyles;
     }
 }

@@ -40,13 +40,13 @@ public final class DiagramChoice extends HBox {
     }
 
     /// @param initialDiagram the diagram that is shown at first
-    public DiagramChoice(String name, Node initialDiagram, List<Diagram> others) {
+    public DiagramChoice(String name, Node initialDiagram, List<Diagram> otherDiagrams) {
         setAlignment(Pos.CENTER_LEFT);
         diagrams.setMinSize(0, 0);
         VBox.setVgrow(diagrams, Priority.ALWAYS);
         first = add(new Diagram(name, _ -> initialDiagram));
         group.selectToggle(first);
-        for (var other : others) {
+        for (var other : otherDiagrams) {
             var button = add(other);
             other.available()
                     .subscribe(available -> {

@@ -50,14 +50,14 @@ public final class Panes {
     /// Adds each node to the pane when it first becomes visible, preserving their order. Until
     /// then, a node costs no styling or layout.
     public static void addWhenShown(Pane pane, Node... nodes) {
-        var added = new BitSet();
+        var addedIndexes = new BitSet();
         for (int i = 0; i < nodes.length; i++) {
             int index = i;
             nodes[i].visibleProperty()
                     .subscribe(visible -> {
-                        if (visible && !added.get(index)) {
-                            int previous = added.previousSetBit(index - 1);
-                            added.set(index);
+                        if (visible && !addedIndexes.get(index)) {
+                            int previous = addedIndexes.previousSetBit(index - 1);
+                            addedIndexes.set(index);
                             var children = pane.getChildren();
                             children.add(
                                     previous < 0 ? 0 : children.indexOf(nodes[previous]) + 1,
@@ -114,8 +114,8 @@ public final class Panes {
         afterLayout(split, () -> afterLayout(split, () -> callback.accept(split.getWidth())));
     }
 
-    /// Passes the split pane's width to the callback once the pane is shown and laid out.
-    /// Divider positions that are set earlier would be overwritten by its first layout.
+    /// Calls the callback with the split pane's width once the pane is shown and laid out.
+    /// Callers set divider positions then, because the first layout overwrites earlier ones.
     private static void whenSized(SplitPane split, DoubleConsumer callback) {
         if (split.getWidth() > MAX_UNSHOWN_WIDTH) {
             afterInitialLayout(split, callback);

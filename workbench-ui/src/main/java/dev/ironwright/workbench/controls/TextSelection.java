@@ -44,8 +44,8 @@ public final class TextSelection extends Pane {
             return from == 0 && to == text.getText().length();
         }
 
-        /// Returns the selected characters, or a truncated label's full text if all are
-        /// selected.
+        /// Returns the text to copy. If a whole label is selected, this is its full text, even
+        /// when the label is shown truncated.
         private String clipboardText() {
             return text.getParent() instanceof Labeled label && isWhole()
                     ? label.getText()
@@ -55,7 +55,7 @@ public final class TextSelection extends Pane {
 
     private @Nullable Text anchorText;
     private int anchorOffset;
-    private List<Part> parts = List.of();
+    private List<Part> selectedRanges = List.of();
 
     /// Creates the transparent layer that highlights the selection above all panes.
     public TextSelection() {
@@ -100,26 +100,28 @@ public final class TextSelection extends Pane {
         int end = offsetAt(to, event);
         int fromIndex = texts.indexOf(from);
         int toIndex = texts.indexOf(to);
-        boolean forward = fromIndex < toIndex || fromIndex == toIndex && anchorOffset <= end;
-        int low = Math.min(fromIndex, toIndex);
-        int high = Math.max(fromIndex, toIndex);
-        var selectedParts = new ArrayList<Part>();
-        for (int i = Math.max(0, low); i <= high; i++) {
+        boolean isForwardDrag = fromIndex < toIndex || fromIndex == toIndex && anchorOffset <= end;
+        int firstIndex = Math.min(fromIndex, toIndex);
+        int lastIndex = Math.max(fromIndex, toIndex);
+        var draggedRanges = new ArrayList<Part>();
+        for (int i = Math.max(0, firstIndex); i <= lastIndex; i++) {
             var text = texts.get(i);
-            selectedParts.add(
+            draggedRanges.add(
                     new Part(
                             text,
-                            i == low ? forward ? anchorOffset : end : 0,
-                            i == high ? forward ? end : anchorOffset : text.getText().length()));
+                            i == firstIndex ? isForwardDrag ? anchorOffset : end : 0,
+                            i == lastIndex
+                                    ? isForwardDrag ? end : anchorOffset
+                                    : text.getText().length()));
         }
-        select(selectedParts.stream().filter(part -> part.from() < part.to()).toList());
+        select(draggedRanges.stream().filter(range -> range.from() < range.to()).toList());
     }
 
     private void onKeyPressed(KeyEvent event) {
         if (event.getCode().isModifierKey()) {
             return;
         }
-        if (event.isShortcutDown() && event.getCode() == KeyCode.C && !parts.isEmpty()) {
+        if (event.isShortcutDown() && event.getCode() == KeyCode.C && !selectedRanges.isEmpty()) {
             CopyField.copy(selectedText());
             event.consume();
         } else {
@@ -127,38 +129,39 @@ public final class TextSelection extends Pane {
         }
     }
 
-    /// Returns the selected text, with a line break wherever it has one on screen.
+    /// Returns the selected text. Pieces on the same screen line are joined by a space, and
+    /// others by a line break.
     private String selectedText() {
         var text = new StringBuilder();
         Bounds last = null;
-        for (var part : parts) {
-            var bounds = sceneBounds(part.text());
+        for (var range : selectedRanges) {
+            var bounds = sceneBounds(range.text());
             if (last != null) {
                 text.append(bounds.getMinY() - last.getMinY() > LINE_TOLERANCE ? "\n" : " ");
             }
-            text.append(part.clipboardText().strip());
+            text.append(range.clipboardText().strip());
             last = bounds;
         }
         return text.toString();
     }
 
-    private void select(List<Part> newParts) {
-        if (newParts.isEmpty() && parts.isEmpty()) {
+    private void select(List<Part> newRanges) {
+        if (newRanges.isEmpty() && selectedRanges.isEmpty()) {
             return;
         }
-        parts = newParts;
-        getChildren().setAll(parts.stream().map(this::highlight).toList());
+        selectedRanges = newRanges;
+        getChildren().setAll(selectedRanges.stream().map(this::highlight).toList());
     }
 
-    private Path highlight(Part part) {
-        var path = new Path(part.text().rangeShape(part.from(), part.to()));
+    private Path highlight(Part range) {
+        var path = new Path(range.text().rangeShape(range.from(), range.to()));
         path.getStyleClass().add("text-selected");
         try {
             path.getTransforms()
                     .add(
                             getLocalToSceneTransform()
                                     .createInverse()
-                                    .createConcatenation(part.text().getLocalToSceneTransform()));
+                                    .createConcatenation(range.text().getLocalToSceneTransform()));
         } catch (NonInvertibleTransformException e) {
             throw new IllegalStateException("Cannot highlight text at zero scale", e);
         }
@@ -205,8 +208,8 @@ public final class TextSelection extends Pane {
                 .filter(text -> !isIcon(text));
     }
 
-    /// Returns the ancestor that limits a selection: the enclosing list, scroll pane, split
-    /// pane item or banner.
+    /// Returns the nearest list, scroll pane, split pane item or banner that contains the
+    /// text. A mouse selection cannot extend beyond this container.
     private static Parent selectionRoot(Text text) {
         var pane = text.getParent();
         while (pane.getParent() != null

@@ -16,7 +16,7 @@ public final class ZoomPane extends ScrollPane {
     /// Text that is smaller is hard to read.
     private static final double MIN_READABLE_SCALE = 0.95;
 
-    private final StackPane holder = new StackPane();
+    private final StackPane drawingContainer = new StackPane();
     private Region drawing = new Region();
     private final double minAutoScale;
     private final double maxAutoScale;
@@ -33,7 +33,7 @@ public final class ZoomPane extends ScrollPane {
         this.minAutoScale = minAutoScale;
         this.maxAutoScale = maxAutoScale;
         getStyleClass().add("zoom-pane");
-        setContent(holder);
+        setContent(drawingContainer);
         setPannable(true);
         setFitToWidth(true);
         setFitToHeight(true);
@@ -56,7 +56,7 @@ public final class ZoomPane extends ScrollPane {
     /// Shows a drawing at an automatically chosen scale.
     public void show(Region next) {
         drawing = next;
-        holder.getChildren().setAll(new Group(next));
+        drawingContainer.getChildren().setAll(new Group(next));
         applyAutoFit();
     }
 
@@ -65,18 +65,18 @@ public final class ZoomPane extends ScrollPane {
         next.setScaleX(drawing.getScaleX());
         next.setScaleY(drawing.getScaleY());
         drawing = next;
-        holder.getChildren().setAll(new Group(next));
+        drawingContainer.getChildren().setAll(new Group(next));
         if (autoFit) {
             applyAutoFit();
         }
     }
 
     /// Scrolls to this part of the drawing, unless it is in sight.
-    public void reveal(Bounds part) {
+    public void reveal(Bounds targetBounds) {
         Panes.afterLayout(
                 this,
                 () -> {
-                    var target = holder.sceneToLocal(drawing.localToScene(part));
+                    var target = drawingContainer.sceneToLocal(drawing.localToScene(targetBounds));
                     var viewport = getViewportBounds();
                     setHvalue(
                             scrollValueShowing(
@@ -84,26 +84,28 @@ public final class ZoomPane extends ScrollPane {
                                     target.getMinX(),
                                     target.getMaxX(),
                                     viewport.getWidth(),
-                                    holder.getWidth()));
+                                    drawingContainer.getWidth()));
                     setVvalue(
                             scrollValueShowing(
                                     getVvalue(),
                                     target.getMinY(),
                                     target.getMaxY(),
                                     viewport.getHeight(),
-                                    holder.getHeight()));
+                                    drawingContainer.getHeight()));
                 });
     }
 
     private static double scrollValueShowing(
             double value, double from, double to, double viewport, double contentSize) {
-        double hidden = contentSize - viewport;
-        if (hidden <= 0) {
+        double scrollableSize = contentSize - viewport;
+        if (scrollableSize <= 0) {
             return value;
         }
-        double start = value * hidden;
+        double start = value * scrollableSize;
         boolean visible = from >= start && to <= start + viewport;
-        return visible ? value : Math.clamp(((from + to) / 2 - viewport / 2) / hidden, 0, 1);
+        return visible
+                ? value
+                : Math.clamp(((from + to) / 2 - viewport / 2) / scrollableSize, 0, 1);
     }
 
     public void zoomIn() {

@@ -60,7 +60,8 @@ final class ExplorationNodeCell extends TreeCell<ExplorationNode> {
                 CURRENT, model.tree().filter(tree -> tree.current() == item).isPresent());
     }
 
-    /// Adds a line below the row for each branch of this node that can no longer be replayed.
+    /// Returns the node's row, with a message below it for each branch that was dropped
+    /// because it could not be replayed after the model changed.
     private static Node withDroppedBranches(HBox line, ExplorationNode node) {
         if (node.droppedBranches().isEmpty()) {
             return line;

@@ -139,14 +139,20 @@ final class ExplorationTreeView extends VBox {
             rebuild(exploration);
         }
         tree.refresh();
-        exploration.map(ExplorationTree::current).map(items::get).ifPresent(this::reveal);
+        exploration
+                .map(ExplorationTree::current)
+                .map(items::get)
+                .ifPresent(this::expandAndScrollTo);
     }
 
     /// Redraws the cells after claim results or notes change, keeping the current state
     /// visible.
     private void refreshCells() {
         tree.refresh();
-        model.tree().map(ExplorationTree::current).map(items::get).ifPresent(this::reveal);
+        model.tree()
+                .map(ExplorationTree::current)
+                .map(items::get)
+                .ifPresent(this::expandAndScrollTo);
     }
 
     private boolean lacksCurrentNode(Optional<ExplorationTree> exploration) {
@@ -154,17 +160,17 @@ final class ExplorationTreeView extends VBox {
     }
 
     private void rebuild(Optional<ExplorationTree> exploration) {
-        var collapsed = new HashMap<ExplorationNode, Boolean>();
-        items.forEach((node, item) -> collapsed.put(node, !item.isExpanded()));
+        var collapsedByNode = new HashMap<ExplorationNode, Boolean>();
+        items.forEach((node, item) -> collapsedByNode.put(node, !item.isExpanded()));
         items.clear();
         var roots = exploration.map(ExplorationTree::roots).orElse(List.of());
-        tree.getRoot().getChildren().setAll(roots.stream().map(this::chainItem).toList());
-        items.forEach((node, item) -> item.setExpanded(!collapsed.getOrDefault(node, false)));
+        tree.getRoot().getChildren().setAll(roots.stream().map(this::subtreeItem).toList());
+        items.forEach((node, item) -> item.setExpanded(!collapsedByNode.getOrDefault(node, false)));
     }
 
-    /// Creates the tree item for a node. Its descendants up to the next branch become its
-    /// direct children, so that only branches are indented.
-    private TreeItem<ExplorationNode> chainItem(ExplorationNode node) {
+    /// Creates the tree item for a node and its descendants. A run of states without branching
+    /// is shown as a flat list, so the indentation grows only where the exploration branches.
+    private TreeItem<ExplorationNode> subtreeItem(ExplorationNode node) {
         var item = item(node);
         var last = node;
         var lastItem = item;
@@ -174,7 +180,7 @@ final class ExplorationTreeView extends VBox {
             item.getChildren().add(lastItem);
         }
         for (var branch : last.children()) {
-            lastItem.getChildren().add(chainItem(branch));
+            lastItem.getChildren().add(subtreeItem(branch));
         }
         return item;
     }
@@ -185,7 +191,7 @@ final class ExplorationTreeView extends VBox {
         return item;
     }
 
-    private void reveal(TreeItem<ExplorationNode> item) {
+    private void expandAndScrollTo(TreeItem<ExplorationNode> item) {
         for (var ancestor = item.getParent(); ancestor != null; ancestor = ancestor.getParent()) {
             ancestor.setExpanded(true);
         }

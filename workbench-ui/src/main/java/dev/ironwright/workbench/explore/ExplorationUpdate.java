@@ -22,10 +22,10 @@ public record ExplorationUpdate(
         var model = new ExploredModel(opener, subject.instance(), subject.plan());
         threads.submit(
                 () -> {
-                    var initial = model.exploration(false).initial();
+                    var initialStates = model.exploration(false).initial();
                     var treeReplay = new TreeReplay(oldSession.subject().instance(), model);
-                    var tree = treeReplay.replay(oldSession.tree(), initial);
-                    return new ExplorationSession(subject, model, initial, tree);
+                    var tree = treeReplay.replay(oldSession.tree(), initialStates);
+                    return new ExplorationSession(subject, model, initialStates, tree);
                 },
                 newSession -> {
                     // Discard the result if the user has switched to another exploration.

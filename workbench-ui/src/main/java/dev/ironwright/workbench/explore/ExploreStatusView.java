@@ -215,7 +215,8 @@ final class ExploreStatusView extends VBox {
         }
     }
 
-    /// Appends status lines for the node's violations and goals, and returns the last line.
+    /// Appends status lines that report the claims violated and the goals reached in the
+    /// current state. Returns the last line appended.
     private HBox addClaimResults(List<Node> lines, ExplorationNode current) {
         if (current.claimResults().isEmpty()
                 || model.playback().runningProperty().get()
@@ -259,19 +260,19 @@ final class ExploreStatusView extends VBox {
         results.violations().stream()
                 .limit(MAX_VIOLATIONS_SHOWN)
                 .forEach(it -> {
-                    var tuple =
+                    var claimArguments =
                             calls.map(c -> String.join("   ", c.arguments(it.tuple()))).orElse("");
                     var text = it.property() + " is violated here";
                     var line = line(Feather.X_OCTAGON, text, "standing-bad");
-                    var evidence = new Label(tuple);
-                    evidence.getStyleClass().add("standing-evidence");
-                    evidence.setMinWidth(0);
-                    evidence.setTooltip(Buttons.tooltip(tuple));
-                    line.getChildren().add(evidence);
+                    var argumentsLabel = new Label(claimArguments);
+                    argumentsLabel.getStyleClass().add("standing-evidence");
+                    argumentsLabel.setMinWidth(0);
+                    argumentsLabel.setTooltip(Buttons.tooltip(claimArguments));
+                    line.getChildren().add(argumentsLabel);
                     lines.add(line);
                 });
         if (results.violations().size() > MAX_VIOLATIONS_SHOWN) {
-            var remaining =
+            var otherViolatedClaims =
                     results.violations().stream()
                             .skip(MAX_VIOLATIONS_SHOWN)
                             .map(it -> it.property())
@@ -279,7 +280,7 @@ final class ExploreStatusView extends VBox {
             lines.add(
                     line(
                             Feather.X_OCTAGON,
-                            "Also violated: " + String.join(", ", remaining),
+                            "Also violated: " + String.join(", ", otherViolatedClaims),
                             "standing-bad"));
         }
     }

@@ -180,13 +180,14 @@ final class ExploreToolbar extends HBox {
         var lines = InitialStateLabels.lines(states.stream().limit(MAX_INITIAL_STATES).toList());
         initialStateMenu.getItems().clear();
         for (int i = 0; i < lines.size(); i++) {
-            int chosen = i;
-            initialStateMenu.getItems().add(item(lines.get(i), () -> model.restart(chosen)));
+            int stateIndex = i;
+            initialStateMenu.getItems().add(item(lines.get(i), () -> model.restart(stateIndex)));
         }
         if (states.size() > MAX_INITIAL_STATES) {
-            var more = new MenuItem("and %,d more".formatted(states.size() - MAX_INITIAL_STATES));
-            more.setDisable(true);
-            initialStateMenu.getItems().add(more);
+            var overflowItem =
+                    new MenuItem("and %,d more".formatted(states.size() - MAX_INITIAL_STATES));
+            overflowItem.setDisable(true);
+            initialStateMenu.getItems().add(overflowItem);
         }
     }
 
@@ -248,15 +249,18 @@ final class ExploreToolbar extends HBox {
     /// protocol.
     private void addLibraryScenarios(MenuButton menu, List<LibraryEntry> library) {
         var currentProtocol =
-                model.subject().map(subject -> subject.spec().replaceFirst(":.*$", "")).orElse("");
-        var withScenarios = library.stream().filter(each -> !each.scenarios().isEmpty()).toList();
-        if (!withScenarios.isEmpty()) {
+                model.subject()
+                        .map(subject -> subject.modelNameOrPath().replaceFirst(":.*$", ""))
+                        .orElse("");
+        var protocolsWithScenarios =
+                library.stream().filter(each -> !each.scenarios().isEmpty()).toList();
+        if (!protocolsWithScenarios.isEmpty()) {
             menu.getItems().add(new SeparatorMenuItem());
         }
-        withScenarios.stream()
+        protocolsWithScenarios.stream()
                 .filter(each -> each.name().equals(currentProtocol))
                 .forEach(each -> menu.getItems().addAll(scenarioItems(each)));
-        withScenarios.stream()
+        protocolsWithScenarios.stream()
                 .filter(each -> !each.name().equals(currentProtocol))
                 .forEach(each -> {
                     var submenu = new Menu(each.name());

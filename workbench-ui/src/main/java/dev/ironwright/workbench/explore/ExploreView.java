@@ -50,7 +50,7 @@ public final class ExploreView extends StackPane {
 
     private final TabPane tabs;
     private final StackPane actions = new StackPane();
-    private final SplitPane side = verticalSplit();
+    private final SplitPane sidebar = verticalSplit();
     private final SplitPane details = new SplitPane();
     private final SplitPane centre = verticalSplit();
     private final SplitPane columns = new SplitPane();
@@ -75,15 +75,15 @@ public final class ExploreView extends StackPane {
                         new ExploreStatusView(
                                 model, context.outdated(), context.restart(), context.replay()));
         VBox.setVgrow(hosts, Priority.ALWAYS);
-        side.getItems().setAll(actions, new ExplorationTreeView(model));
-        side.setMinWidth(230);
+        sidebar.getItems().setAll(actions, new ExplorationTreeView(model));
+        sidebar.setMinWidth(230);
         details.getItems()
                 .setAll(
                         diagrams(new SequenceView(model.path(), palette), context.diagrams()),
                         tabs);
         details.setMinHeight(90);
         centre.getItems().setAll(top, details);
-        columns.getItems().setAll(side, centre);
+        columns.getItems().setAll(sidebar, centre);
         var placeholder =
                 new EmptyPane(
                         Feather.COMPASS,
@@ -123,8 +123,8 @@ public final class ExploreView extends StackPane {
         updateLayout();
     }
 
-    /// Adds or removes panes for the current mode. Presentation mode shows only the hosts, the
-    /// diagram and any quiz question about the next steps.
+    /// Adds or removes panes when presentation mode or the quiz question changes. Presentation
+    /// mode shows only the hosts, the diagram and the current quiz question.
     private void updateLayout() {
         boolean presenting = model.presentingProperty().get();
         boolean showsQuestion =
@@ -134,9 +134,9 @@ public final class ExploreView extends StackPane {
                                         .filter(it -> it.current().recentChild().isPresent())
                                         .isEmpty());
         pseudoClassStateChanged(PseudoClass.getPseudoClass("presenting"), presenting);
-        boolean changed = setIncluded(details, question, 0, presenting && showsQuestion);
-        changed |= setIncluded(details, tabs, details.getItems().size(), !presenting);
-        changed |= setIncluded(columns, side, 0, !presenting);
+        boolean layoutChanged = setIncluded(details, question, 0, presenting && showsQuestion);
+        layoutChanged |= setIncluded(details, tabs, details.getItems().size(), !presenting);
+        layoutChanged |= setIncluded(columns, sidebar, 0, !presenting);
         var sidePanes = List.<Node>of(showsQuestion && !presenting ? question : choices);
         if (!actions.getChildren().equals(sidePanes)) {
             actions.getChildren().setAll(sidePanes);
@@ -144,7 +144,7 @@ public final class ExploreView extends StackPane {
         if (presenting && !hosts.isFocusWithin() && !(showsQuestion && question.isFocusWithin())) {
             hosts.requestFocus();
         }
-        if ((changed || !dividersPositioned) && getScene() != null && columns.isVisible()) {
+        if ((layoutChanged || !dividersPositioned) && getScene() != null && columns.isVisible()) {
             dividersPositioned = true;
             // A split pane sets its own positions in the first layout of a new item.
             Panes.afterLayout(this, () -> Panes.afterLayout(this, this::positionDividers));
@@ -153,12 +153,12 @@ public final class ExploreView extends StackPane {
 
     private void positionDividers() {
         boolean presenting = model.presentingProperty().get();
-        boolean comparing = model.inspection().comparedProperty().get().isPresent();
+        boolean isComparing = model.inspection().comparedProperty().get().isPresent();
         columns.setDividerPositions(SIDEBAR_FRACTION);
-        side.setDividerPositions(0.6);
+        sidebar.setDividerPositions(0.6);
         centre.setDividerPositions(
                 Math.clamp(HOSTS_HEIGHT / Math.max(1, centre.getHeight()), 0.35, 0.55));
-        details.setDividerPositions(presenting || comparing ? 0.42 : 0.6);
+        details.setDividerPositions(presenting || isComparing ? 0.42 : 0.6);
     }
 
     private static boolean setIncluded(SplitPane split, Node item, int index, boolean included) {
@@ -173,7 +173,8 @@ public final class ExploreView extends StackPane {
         return true;
     }
 
-    /// Navigates in presentation mode with the keys that presentation remotes send.
+    /// In presentation mode, steps forward or back on the arrow and page keys, which slide
+    /// clickers send.
     private void handlePresentationKey(KeyEvent event) {
         if (!model.presentingProperty().get()
                 || event.getTarget() instanceof TextInputControl
@@ -198,8 +199,8 @@ public final class ExploreView extends StackPane {
         return split;
     }
 
-    private VBox diagrams(SequenceView diagram, List<Diagram> others) {
-        var code =
+    private VBox diagrams(SequenceView diagram, List<Diagram> otherDiagrams) {
+        var codeDiagram =
                 new Diagram(
                         "Code",
                         visible -> {
@@ -214,18 +215,18 @@ public final class ExploreView extends StackPane {
                                             model.inspection().code().generatedProperty(),
                                             100));
                         });
-        var choice =
+        var diagramSelector =
                 new DiagramChoice(
                         "Sequence",
                         diagram,
-                        Stream.concat(others.stream(), Stream.of(code)).toList());
+                        Stream.concat(otherDiagrams.stream(), Stream.of(codeDiagram)).toList());
         var buttons = diagram.buttons();
-        choice.isFirst().subscribe(enabled -> Panes.show(buttons, enabled));
-        var header = new HBox(choice, Panes.spacer(), buttons);
+        diagramSelector.isFirst().subscribe(enabled -> Panes.show(buttons, enabled));
+        var header = new HBox(diagramSelector, Panes.spacer(), buttons);
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().add("pane-head");
         model.presentingProperty().subscribe(enabled -> Panes.show(header, !enabled));
-        return new VBox(header, choice.diagrams());
+        return new VBox(header, diagramSelector.diagrams());
     }
 
     private TabPane tabs() {

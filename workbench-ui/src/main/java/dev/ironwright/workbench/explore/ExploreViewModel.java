@@ -40,7 +40,7 @@ import java.util.function.Function;
 /// and diagrams are then computed in the background.
 public final class ExploreViewModel {
 
-    private final Services.Explore opener;
+    private final Services.Explore explorationFactory;
     private final Threads threads;
     private final ReadOnlyObjectWrapper<Optional<ExplorationSession>> session =
             new ReadOnlyObjectWrapper<>(Optional.empty());
@@ -58,7 +58,7 @@ public final class ExploreViewModel {
     private final ExplorationHistory explorations = new ExplorationHistory();
     private final PlaybackViewModel playback;
     private final InspectionViewModel inspection;
-    private final BooleanProperty bugHunt = new SimpleBooleanProperty();
+    private final BooleanProperty bugHuntMode = new SimpleBooleanProperty();
     private final BooleanProperty presenting = new SimpleBooleanProperty();
     private String modelName = "";
 
@@ -66,7 +66,7 @@ public final class ExploreViewModel {
     private final BackgroundJob<Void> job;
 
     public ExploreViewModel(Services services, Threads threads, Outputs outputs) {
-        opener = services.explore();
+        explorationFactory = services.explore();
         this.threads = threads;
         job = new BackgroundJob<>(threads);
         chains = new ChainsViewModel(threads);
@@ -75,7 +75,7 @@ public final class ExploreViewModel {
         scenario = new ScenarioViewModel(this, services, threads, outputs);
         playback = new PlaybackViewModel(this, threads);
         inspection = new InspectionViewModel(services.codeGenerator(), threads);
-        bugHunt.subscribe((_, _) -> session.get().ifPresent(_ -> positionChanged()));
+        bugHuntMode.subscribe((_, _) -> session.get().ifPresent(_ -> positionChanged()));
         presenting.subscribe((_, _) -> session.get().ifPresent(_ -> positionChanged()));
     }
 
@@ -155,7 +155,7 @@ public final class ExploreViewModel {
 
     /// Starts a new exploration at the first initial state.
     public void begin(Subject subject) {
-        var model = new ExploredModel(opener, subject.instance(), subject.plan());
+        var model = new ExploredModel(explorationFactory, subject.instance(), subject.plan());
         clear();
         job.start(
                 model.exploration(false)::initial,
@@ -183,13 +183,13 @@ public final class ExploreViewModel {
     /// Explores from one state of a trace. Reuses the tree if the model is the same, or if the
     /// trace continues one of its paths.
     public void begin(Subject subject, Trace trace, int state) {
-        var matching = session.get().filter(current -> current.includes(subject));
-        if (matching.isPresent()) {
+        var matchingSession = session.get().filter(current -> current.includes(subject));
+        if (matchingSession.isPresent()) {
             scenario.withoutUnsavedChanges(
-                    matching.get().tree(), () -> addTrace(trace, nodes -> nodes.get(state)));
+                    matchingSession.get().tree(), () -> addTrace(trace, nodes -> nodes.get(state)));
             return;
         }
-        var model = new ExploredModel(opener, subject.instance(), subject.plan());
+        var model = new ExploredModel(explorationFactory, subject.instance(), subject.plan());
         clear();
         job.start(
                 model.exploration(false)::initial,
@@ -278,12 +278,12 @@ public final class ExploreViewModel {
 
     /// Returns true during a manual bug hunt, and while a quiz question is open.
     public boolean isSearchDisabled() {
-        return bugHunt.get() || scenario.questions().question().isPresent();
+        return bugHuntMode.get() || scenario.questions().question().isPresent();
     }
 
     /// True during a manual bug hunt, which disables searches.
     public BooleanProperty bugHuntProperty() {
-        return bugHunt;
+        return bugHuntMode;
     }
 
     private void clear() {
@@ -407,7 +407,7 @@ public final class ExploreViewModel {
         explorations.recordMove(new ExplorationHistory.Location(current, node));
         shortestPath.positionChanged();
         playback.positionChanged();
-        choices.load(job, current, bugHunt.get(), this::showError);
+        choices.load(job, current, bugHuntMode.get(), this::showError);
         positionVersion.set(positionVersion.get() + 1);
         updateDiagrams(current);
         inspection.show(current, visiblePath(current.tree()));
@@ -433,7 +433,8 @@ public final class ExploreViewModel {
                 this::showError);
     }
 
-    /// Evaluates the claims on each node that has no result yet.
+    /// Evaluates the claims, in the background, in each of these states that is not yet
+    /// checked.
     private void evaluateClaims(ExplorationSession current, List<ExplorationNode> nodes) {
         for (var node : nodes) {
             if (node.claimResults().isEmpty()) {

@@ -26,8 +26,8 @@ final class FilteredItems {
         filter.setPromptText("Filter");
         filter.textProperty()
                 .subscribe(text -> {
-                    var words = text.toLowerCase(Locale.ROOT).strip().split("\\s+");
-                    items.forEach(item -> item.setVisible(matchesAll(item, words)));
+                    var searchTerms = text.toLowerCase(Locale.ROOT).strip().split("\\s+");
+                    items.forEach(item -> item.setVisible(matchesAll(item, searchTerms)));
                 });
         filter.setOnAction(_ ->
                 items.stream()
@@ -45,8 +45,8 @@ final class FilteredItems {
         return menuItems;
     }
 
-    private static boolean matchesAll(MenuItem item, String... words) {
+    private static boolean matchesAll(MenuItem item, String... searchTerms) {
         var text = item.getText().toLowerCase(Locale.ROOT);
-        return Stream.of(words).allMatch(text::contains);
+        return Stream.of(searchTerms).allMatch(text::contains);
     }
 }

@@ -25,7 +25,7 @@ public final class InspectionViewModel {
     private final CodeViewModel code;
     private final BackgroundJob<Void> job;
     private final PathViewModel difference = new PathViewModel(_ -> {});
-    private final ReadOnlyObjectWrapper<Optional<ExplorationNode>> compared =
+    private final ReadOnlyObjectWrapper<Optional<ExplorationNode>> comparedNode =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private Optional<ExplorationSession> session = Optional.empty();
     private List<ExplorationNode> watchedPath = List.of();
@@ -53,11 +53,11 @@ public final class InspectionViewModel {
 
     /// The state, usually on another branch, with which the current one is compared.
     ReadOnlyObjectProperty<Optional<ExplorationNode>> comparedProperty() {
-        return compared.getReadOnlyProperty();
+        return comparedNode.getReadOnlyProperty();
     }
 
     void compareWith(Optional<ExplorationNode> other) {
-        compared.set(other);
+        comparedNode.set(other);
         updateDifference();
     }
 
@@ -75,7 +75,7 @@ public final class InspectionViewModel {
             watches.evaluateAll(
                     current.subject().model(), path.stream().map(ExplorationNode::state).toList());
         }
-        compareWith(compared.get().filter(current.tree().nodes()::contains));
+        compareWith(comparedNode.get().filter(current.tree().nodes()::contains));
         locateCode();
     }
 
@@ -89,8 +89,8 @@ public final class InspectionViewModel {
 
     private void updateDifference() {
         job.discard();
-        if (session.isPresent() && compared.get().isPresent()) {
-            var other = compared.get().map(ExplorationNode::state);
+        if (session.isPresent() && comparedNode.get().isPresent()) {
+            var other = comparedNode.get().map(ExplorationNode::state);
             var state = session.get().tree().current().state();
             job.start(
                     () ->

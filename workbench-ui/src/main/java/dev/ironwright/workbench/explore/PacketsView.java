@@ -46,7 +46,7 @@ final class PacketsView extends ListView<PacketRow> {
         model.choices().visiblePackets().subscribe(rows -> getItems().setAll(rows));
     }
 
-    private Optional<Instance> instance() {
+    private Optional<Instance> modelInstance() {
         return model.subject().map(subject -> subject.instance());
     }
 
@@ -63,7 +63,7 @@ final class PacketsView extends ListView<PacketRow> {
             setGraphic(
                     empty || packet == null
                             ? null
-                            : instance().map(instance -> line(packet, instance)).orElse(null));
+                            : modelInstance().map(instance -> line(packet, instance)).orElse(null));
         }
 
         private Node line(PacketRow packet, Instance instance) {
@@ -144,12 +144,12 @@ final class PacketsView extends ListView<PacketRow> {
 
     /// Wraps a button in a pane that shows its tooltip, because a disabled button shows none.
     private static Node withTooltipWhenDisabled(Button button) {
-        var holder = new StackPane(button);
+        var tooltipPane = new StackPane(button);
         var help = button.getAccessibleHelp();
         if (help != null && button.isDisabled()) {
-            Tooltip.install(holder, Buttons.tooltip(help));
+            Tooltip.install(tooltipPane, Buttons.tooltip(help));
         }
-        return holder;
+        return tooltipPane;
     }
 
     private static Node changeMarker(Field.Kind kind) {

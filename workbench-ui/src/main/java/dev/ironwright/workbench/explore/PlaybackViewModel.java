@@ -23,21 +23,22 @@ import java.util.function.Function;
 
 /// Takes steps for the user: one at a time while playing, or a whole run at once.
 public final class PlaybackViewModel {
-    private final ExploreViewModel explore;
+    private final ExploreViewModel exploreViewModel;
     private final BackgroundJob<Void> job;
     private final BooleanProperty playing = new SimpleBooleanProperty();
-    private final ReadOnlyBooleanWrapper running = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyBooleanWrapper schedulerRunning = new ReadOnlyBooleanWrapper();
     private final ReadOnlyStringWrapper result = new ReadOnlyStringWrapper("");
     private final SplittableRandom random = new SplittableRandom();
 
     /// A command that waits for the steps of the current state.
     private Optional<Consumer<AvailableSteps>> pendingCommand = Optional.empty();
 
-    PlaybackViewModel(ExploreViewModel explore, Threads threads) {
-        explore.choices()
+    PlaybackViewModel(ExploreViewModel exploreViewModel, Threads threads) {
+        exploreViewModel
+                .choices()
                 .statusProperty()
                 .subscribe((_, _) -> pendingCommand.ifPresent(this::whenReady));
-        this.explore = explore;
+        this.exploreViewModel = exploreViewModel;
         job = new BackgroundJob<>(threads);
     }
 
@@ -48,7 +49,7 @@ public final class PlaybackViewModel {
 
     /// True while a run is being computed.
     public ReadOnlyBooleanProperty runningProperty() {
-        return running.getReadOnlyProperty();
+        return schedulerRunning.getReadOnlyProperty();
     }
 
     /// How the last run ended, if that is not evident; otherwise an empty string.
@@ -58,9 +59,11 @@ public final class PlaybackViewModel {
 
     /// Takes one step: along the path ahead if there is one, and otherwise an automatic one.
     public void tick() {
-        var availableSteps = explore.availableSteps();
-        var current = explore.tree().map(ExplorationTree::current);
-        if (running.get() || current.isEmpty() || !explore.choices().isLoadedFor(current.get())) {
+        var availableSteps = exploreViewModel.availableSteps();
+        var current = exploreViewModel.tree().map(ExplorationTree::current);
+        if (schedulerRunning.get()
+                || current.isEmpty()
+                || !exploreViewModel.choices().isLoadedFor(current.get())) {
             return;
         }
         var nextOnPath =
@@ -76,7 +79,7 @@ public final class PlaybackViewModel {
                                                                         .orElseThrow()
                                                                         .step())));
         if (nextOnPath.isPresent()) {
-            explore.forward();
+            exploreViewModel.forward();
         } else if (availableSteps.isPresent()) {
             var scheduler = Scheduler.forPlayback(random.split());
             start(
@@ -105,19 +108,20 @@ public final class PlaybackViewModel {
                 "A timeout of %s has no effect now.".formatted(host));
     }
 
-    /// Runs a scheduler in the background, once the current state's steps are loaded.
+    /// Lets a scheduler choose and take steps in the background. First waits until the enabled
+    /// steps of the current state have been computed.
     ///
     /// @param noStepsMessage the message to show if the scheduler takes no step
     private void start(Function<AvailableSteps, Scheduler> scheduler, String noStepsMessage) {
         whenReady(state -> {
             job.discard();
-            running.set(true);
+            schedulerRunning.set(true);
             job.start(
                     (control, _) -> scheduler.apply(state).run(state, control),
                     _ -> {},
                     steps -> finish(steps, noStepsMessage),
                     thrown -> {
-                        running.set(false);
+                        schedulerRunning.set(false);
                         playing.set(false);
                         result.set(String.valueOf(thrown.getMessage()));
                     });
@@ -128,9 +132,9 @@ public final class PlaybackViewModel {
         pendingCommand =
                 Optional.of(command)
                         .filter(_ ->
-                                explore.choices().statusProperty().get()
+                                exploreViewModel.choices().statusProperty().get()
                                         == ChoicesViewModel.LoadStatus.WAITING);
-        explore.availableSteps().ifPresent(command);
+        exploreViewModel.availableSteps().ifPresent(command);
     }
 
     void pause() {
@@ -138,19 +142,20 @@ public final class PlaybackViewModel {
         playing.set(false);
     }
 
-    /// Adds the scheduler's steps to the tree, as a single entry of the undo history.
+    /// Adds the steps that the scheduler took to the exploration tree. One undo reverts them
+    /// all.
     private void finish(List<Scheduler.CheckedStep> steps, String noStepsMessage) {
-        running.set(false);
+        schedulerRunning.set(false);
         if (steps.isEmpty()) {
             result.set(noStepsMessage);
             return;
         }
-        var tree = explore.tree().orElseThrow();
+        var tree = exploreViewModel.tree().orElseThrow();
         for (var step : steps) {
             tree.step(step.offer());
             tree.current().setClaimResults(step.claimResults());
         }
-        explore.positionChanged();
+        exploreViewModel.positionChanged();
         if (!steps.getLast().claimResults().violations().isEmpty()) {
             playing.set(false);
         } else if (steps.size() == Scheduler.MAX_STEPS) {
@@ -161,7 +166,7 @@ public final class PlaybackViewModel {
     /// Discards a run that started at another position.
     void positionChanged() {
         job.discard();
-        running.set(false);
+        schedulerRunning.set(false);
         result.set("");
     }
 }

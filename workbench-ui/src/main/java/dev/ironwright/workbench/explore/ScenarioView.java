@@ -15,7 +15,7 @@ final class ScenarioView extends VBox {
 
     private final ExploreViewModel model;
     private final TextArea note = area("Add a note", 4);
-    private boolean updating;
+    private boolean updatingFields;
 
     ScenarioView(ExploreViewModel model) {
         this.model = model;
@@ -55,7 +55,7 @@ final class ScenarioView extends VBox {
     }
 
     private void saveNote(String text) {
-        if (!updating) {
+        if (!updatingFields) {
             model.scenario().setNote(text);
         }
     }
@@ -63,9 +63,9 @@ final class ScenarioView extends VBox {
     private void show() {
         var text = model.tree().map(tree -> String.join("\n", tree.current().notes())).orElse("");
         if (!text.equals(note.getText().strip())) {
-            updating = true;
+            updatingFields = true;
             note.setText(text);
-            updating = false;
+            updatingFields = false;
         }
         note.setDisable(model.tree().isEmpty());
     }

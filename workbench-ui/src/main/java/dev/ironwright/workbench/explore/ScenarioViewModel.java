@@ -74,10 +74,10 @@ public final class ScenarioViewModel {
             Map<ExplorationNode, Interventions> interventions) {
         private static final Contents NONE = new Contents("", Set.of(), Map.of());
 
-        boolean isCoveredBy(Contents stored) {
-            return text.equals(stored.text)
-                    && stored.steps.containsAll(steps)
-                    && stored.interventions.entrySet().containsAll(interventions.entrySet());
+        boolean isCoveredBy(Contents savedVersion) {
+            return text.equals(savedVersion.text)
+                    && savedVersion.steps.containsAll(steps)
+                    && savedVersion.interventions.entrySet().containsAll(interventions.entrySet());
         }
     }
 
@@ -178,9 +178,9 @@ public final class ScenarioViewModel {
     }
 
     /// Computes the equivalent command for an exploration that starts from the model.
-    void startedFromModel(Subject subject, GlobalState initial) {
+    void startedFromModel(Subject subject, GlobalState initialState) {
         job.add(
-                () -> commandForInitialState(subject, initial),
+                () -> commandForInitialState(subject, initialState),
                 text -> {
                     if (command.get().isEmpty()) {
                         baseCommand = text;
@@ -205,14 +205,18 @@ public final class ScenarioViewModel {
         command.set(subject.command());
     }
 
-    private static String commandForInitialState(Subject subject, GlobalState initial) {
+    private static String commandForInitialState(Subject subject, GlobalState initialState) {
         var start =
                 Scenario.of(
-                        "", "", subject.spec(), subject.instance(), new Trace(initial, List.of()));
+                        "",
+                        "",
+                        subject.modelNameOrPath(),
+                        subject.instance(),
+                        new Trace(initialState, List.of()));
         return new CommandLineBuilder("scenario")
-                .parameter(subject.spec())
+                .parameter(subject.modelNameOrPath())
                 .classPath(Loader.classPath(subject.instance().model()))
-                .settings(subject.spec().contains(":") ? Map.of() : start.settings())
+                .settings(subject.modelNameOrPath().contains(":") ? Map.of() : start.settings())
                 .option("--network", start.network().map(Network::label))
                 .toString();
     }
@@ -241,80 +245,91 @@ public final class ScenarioViewModel {
         message.set("");
         job.start(
                 () -> {
-                    var opened = serializationTask.run();
-                    return Map.entry(opened, TreeReader.read(opened));
+                    var openedScenario = serializationTask.run();
+                    return Map.entry(openedScenario, TreeReader.read(openedScenario));
                 },
                 loadedTree -> showScenario(loadedTree.getKey(), loadedTree.getValue()),
                 thrown -> message.set("The scenario cannot be opened: " + thrown.getMessage()));
     }
 
-    private OpenedScenario open(Scenario scenario, String spec, String name) {
-        var model = services.opener().open(spec);
-        var suggested = model.variant().map(Variant::settings).orElse(Map.<String, String>of());
-        var instance = scenario.instance(model.model(), suggested);
+    private OpenedScenario open(Scenario scenario, String modelNameOrPath, String name) {
+        var model = services.opener().open(modelNameOrPath);
+        var variantSettings =
+                model.variant().map(Variant::settings).orElse(Map.<String, String>of());
+        var instance = scenario.instance(model.model(), variantSettings);
         var command = new CommandLineBuilder("scenario").parameter(name).toString();
-        var subject = new Subject(spec, model, instance, Plan.DEFAULT, command);
-        var explored = new ExploredModel(services.explore(), instance, Plan.DEFAULT);
-        var exploration = explored.exploration(false);
+        var subject = new Subject(modelNameOrPath, model, instance, Plan.DEFAULT, command);
+        var exploredModel = new ExploredModel(services.explore(), instance, Plan.DEFAULT);
+        var exploration = exploredModel.exploration(false);
         return new OpenedScenario(
-                scenario, subject, explored, exploration.initial(), exploration.replay(scenario));
+                scenario,
+                subject,
+                exploredModel,
+                exploration.initial(),
+                exploration.replay(scenario));
     }
 
-    /// Opens an exploration of a replayed scenario. Shows only an error if the replay has no
-    /// states, or only the first quiz question if that hides the initial state.
-    private void showScenario(OpenedScenario opened, Optional<ExplorationTree> loadedTree) {
-        var replayed = opened.replayed();
-        if (replayed.trace().isEmpty() && replayed.stop().isPresent()) {
+    /// Displays a scenario that has been replayed. If the replay failed before its first
+    /// state, shows the error instead. If a quiz question precedes the first state, shows only
+    /// that question.
+    private void showScenario(OpenedScenario openedScenario, Optional<ExplorationTree> loadedTree) {
+        var replayResult = openedScenario.replayed();
+        if (replayResult.trace().isEmpty() && replayResult.stop().isPresent()) {
             message.set(
-                    "The scenario cannot be replayed: " + String.join("\n", replayed.problems()));
+                    "The scenario cannot be replayed: "
+                            + String.join("\n", replayResult.problems()));
             return;
         }
-        if (replayed.trace().isEmpty()) {
+        if (replayResult.trace().isEmpty()) {
             explore.close();
-            questions.start(opened, Optional.empty());
+            questions.start(openedScenario, Optional.empty());
             return;
         }
         var tree = loadedTree.orElseThrow();
         explore.open(
-                new ExplorationSession(opened.subject(), opened.model(), opened.initial(), tree));
-        questions.start(opened, Optional.of(tree));
-        title.set(opened.scenario().title());
-        description.set(opened.scenario().story());
+                new ExplorationSession(
+                        openedScenario.subject(),
+                        openedScenario.model(),
+                        openedScenario.initial(),
+                        tree));
+        questions.start(openedScenario, Optional.of(tree));
+        title.set(openedScenario.scenario().title());
+        description.set(openedScenario.scenario().story());
         savedContents.put(tree, contentsOf(tree));
         baseCommand = "";
-        command.set(opened.subject().command());
+        command.set(openedScenario.subject().command());
         message.set(
-                replayed.passed()
+                replayResult.passed()
                         ? ""
                         : "The scenario does not match the model: "
-                                + String.join("\n", replayed.problems()));
+                                + String.join("\n", replayResult.problems()));
     }
 
-    /// Shows the states that a correct quiz answer unlocks. Presentation mode advances by one
-    /// step only.
-    private void showUnlockedStates(OpenedScenario opened) {
+    /// Reveals the next states of the scenario after a quiz question was answered correctly.
+    /// In presentation mode, the selection moves forward by only one step.
+    private void showUnlockedStates(OpenedScenario openedScenario) {
         var tree = explore.tree();
-        var trace = opened.replayed().trace();
+        var trace = openedScenario.replayed().trace();
         if (tree.isEmpty() || trace.isEmpty()) {
-            questions.start(opened, Optional.empty());
-            open(() -> opened);
+            questions.start(openedScenario, Optional.empty());
+            open(() -> openedScenario);
             return;
         }
-        questions.start(opened, tree);
+        questions.start(openedScenario, tree);
         if (explore.presentingProperty().get()) {
             int next = tree.get().current().depth() + 1;
             withoutUnsavedChanges(
                     tree.get(),
                     () -> {
-                        TreeReader.extend(opened, tree.get());
+                        TreeReader.extend(openedScenario, tree.get());
                         explore.addTrace(
                                 trace.get(), nodes -> nodes.get(Math.min(next, nodes.size() - 1)));
                     });
             return;
         }
-        TreeReader.extend(opened, tree.get());
+        TreeReader.extend(openedScenario, tree.get());
         explore.addTrace(trace.get(), List::getLast);
-        if (opened.replayed().next().isEmpty()) {
+        if (openedScenario.replayed().next().isEmpty()) {
             message.set("All questions are answered. Continue exploring, or save your answers.");
         }
     }
@@ -390,11 +405,13 @@ public final class ScenarioViewModel {
         var descriptionText = description.get();
         // A model in or below the scenario's folder is named relative to it.
         var folder = file.toAbsolutePath().resolveSibling("") + File.separator;
-        var spec = session.subject().spec();
+        var modelNameOrPath = session.subject().modelNameOrPath();
         var model =
-                spec.startsWith(folder)
-                        ? spec.substring(folder.length()).replace(File.separatorChar, '/')
-                        : spec;
+                modelNameOrPath.startsWith(folder)
+                        ? modelNameOrPath
+                                .substring(folder.length())
+                                .replace(File.separatorChar, '/')
+                        : modelNameOrPath;
         return () -> writer.scenario(heading, descriptionText, model, hiddenLines).text();
     }
 

@@ -35,13 +35,13 @@ public final class ShortestPathViewModel {
         record Finished(String text, boolean succeeded) implements State {}
     }
 
-    private final ExploreViewModel explore;
+    private final ExploreViewModel exploreViewModel;
     private final BackgroundJob<Progress.Snapshot> job;
     private final ReadOnlyObjectWrapper<State> state =
             new ReadOnlyObjectWrapper<>(new State.Idle());
 
-    ShortestPathViewModel(ExploreViewModel explore, Threads threads) {
-        this.explore = explore;
+    ShortestPathViewModel(ExploreViewModel exploreViewModel, Threads threads) {
+        this.exploreViewModel = exploreViewModel;
         job = new BackgroundJob<>(threads);
     }
 
@@ -51,7 +51,7 @@ public final class ShortestPathViewModel {
 
     /// Returns the possible search targets: the model's goals, then violations of its claims.
     public List<Target> targets() {
-        var model = explore.subject().map(subject -> subject.instance().model());
+        var model = exploreViewModel.subject().map(subject -> subject.instance().model());
         var names = model.map(it -> it.claims().stream().map(ClaimType::name)).stream();
         var claimNames = names.flatMap(it -> it).toList();
         var targets = new java.util.ArrayList<Target>();
@@ -75,9 +75,9 @@ public final class ShortestPathViewModel {
 
     /// Starts a search, unless one is running.
     public void search(Target target) {
-        var session = explore.sessionProperty().get();
+        var session = exploreViewModel.sessionProperty().get();
         if (session.isEmpty()
-                || explore.isSearchDisabled()
+                || exploreViewModel.isSearchDisabled()
                 || state.get() instanceof State.Searching) {
             return;
         }
@@ -117,7 +117,7 @@ public final class ShortestPathViewModel {
             case Way.Found(var trace, var violated) -> {
                 appendToTree(from, trace);
                 if (from.depth() == 0) {
-                    explore.scenario().appendSearchOption(commandLineOption(target));
+                    exploreViewModel.scenario().appendSearchOption(commandLineOption(target));
                 }
                 var outcome =
                         violated.map(it -> it.property() + " is violated").orElse(describe(target));
@@ -147,15 +147,16 @@ public final class ShortestPathViewModel {
         }
     }
 
-    /// Adds a found path to the tree and moves to its end, unless the user has moved since the
-    /// search began.
+    /// Adds the path that the search found to the exploration tree. Selects its last state,
+    /// unless the user selected another state while the search was running.
     private void appendToTree(ExplorationNode from, Trace suffix) {
         var fullTrace = from.trace();
         for (var step : suffix.transitions()) {
             fullTrace = fullTrace.then(step);
         }
-        var movedTo = explore.tree().map(ExplorationTree::current).filter(node -> node != from);
-        explore.addTrace(fullTrace, nodes -> movedTo.orElse(nodes.getLast()));
+        var movedTo =
+                exploreViewModel.tree().map(ExplorationTree::current).filter(node -> node != from);
+        exploreViewModel.addTrace(fullTrace, nodes -> movedTo.orElse(nodes.getLast()));
     }
 
     private static String successMessage(String outcome, Trace trace) {

@@ -41,9 +41,9 @@ public record FileText(String raw, Charset charset, boolean hasByteOrderMark) {
     }
 
     private static Charset charsetOf(byte[] bytes) {
-        var declared = TextFile.encodingOf(bytes);
-        if (declared.isPresent()) {
-            return declared.get();
+        var detectedCharset = TextFile.encodingOf(bytes);
+        if (detectedCharset.isPresent()) {
+            return detectedCharset.get();
         }
         try {
             StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
@@ -87,9 +87,9 @@ public record FileText(String raw, Charset charset, boolean hasByteOrderMark) {
         for (int i = 1; i < newLines.size(); i++) {
             // Find the original ending of the previous line.
             int oldIndex = i - 1 < prefix ? i - 1 : i - 1 + oldLines.size() - newLines.size();
-            boolean unchanged = i - 1 < prefix || i - 1 >= newLines.size() - suffix;
+            boolean lineUnchanged = i - 1 < prefix || i - 1 >= newLines.size() - suffix;
             result.append(
-                            unchanged && oldIndex < endings.size()
+                            lineUnchanged && oldIndex < endings.size()
                                     ? endings.get(oldIndex)
                                     : mostCommonEnding)
                     .append(newLines.get(i));
@@ -98,10 +98,12 @@ public record FileText(String raw, Charset charset, boolean hasByteOrderMark) {
     }
 
     private static String mostCommonEnding(List<String> endings) {
-        long windows = endings.stream().filter("\r\n"::equals).count();
-        long classicMac = endings.stream().filter("\r"::equals).count();
-        long unix = endings.size() - windows - classicMac;
-        return windows >= unix && windows >= classicMac ? "\r\n" : unix >= classicMac ? "\n" : "\r";
+        long crlfCount = endings.stream().filter("\r\n"::equals).count();
+        long crCount = endings.stream().filter("\r"::equals).count();
+        long lfCount = endings.size() - crlfCount - crCount;
+        return crlfCount >= lfCount && crlfCount >= crCount
+                ? "\r\n"
+                : lfCount >= crCount ? "\n" : "\r";
     }
 
     /// Returns the encoded contents.
@@ -114,9 +116,9 @@ public record FileText(String raw, Charset charset, boolean hasByteOrderMark) {
                             .encode(
                                     CharBuffer.wrap(
                                             hasByteOrderMark ? BYTE_ORDER_MARK + raw : raw));
-            var exact = new byte[bytes.remaining()];
-            bytes.get(exact);
-            return exact;
+            var encodedBytes = new byte[bytes.remaining()];
+            bytes.get(encodedBytes);
+            return encodedBytes;
         } catch (CharacterCodingException e) {
             throw new IOException(
                     ("The file's encoding, %s, cannot represent this text. Save a"

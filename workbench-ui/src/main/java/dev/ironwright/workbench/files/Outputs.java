@@ -25,7 +25,7 @@ public final class Outputs {
 
     private final Threads threads;
     private final QuestionsViewModel questions;
-    private final Map<Path, byte[]> written = new ConcurrentHashMap<>();
+    private final Map<Path, byte[]> lastWrittenContents = new ConcurrentHashMap<>();
 
     public Outputs(Threads threads, QuestionsViewModel questions) {
         this.threads = threads;
@@ -63,8 +63,8 @@ public final class Outputs {
                 callbacks.failed());
     }
 
-    /// Returns the existing files whose contents differ both from the new contents and from
-    /// those that this window last wrote.
+    /// Returns the files in which writing would destroy someone else's data. These files
+    /// exist, and hold neither the new contents nor the contents that this window last wrote.
     private List<Path> findConflicts(Map<Path, byte[]> contents) throws IOException {
         var onDisk = new HashMap<Path, byte[]>();
         for (var file : contents.keySet()) {
@@ -75,14 +75,15 @@ public final class Outputs {
         return contents.keySet().stream()
                 .filter(onDisk::containsKey)
                 .filter(file -> !Arrays.equals(onDisk.get(file), contents.get(file)))
-                .filter(file -> !Arrays.equals(onDisk.get(file), written.get(normalize(file))))
+                .filter(file ->
+                        !Arrays.equals(onDisk.get(file), lastWrittenContents.get(normalize(file))))
                 .toList();
     }
 
     private void writeAll(Map<Path, byte[]> contents) throws IOException {
         for (var each : contents.entrySet()) {
             SafeFileWriter.write(each.getKey(), each.getValue());
-            written.put(normalize(each.getKey()), each.getValue());
+            lastWrittenContents.put(normalize(each.getKey()), each.getValue());
         }
     }
 

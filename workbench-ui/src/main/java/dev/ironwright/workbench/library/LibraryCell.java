@@ -42,7 +42,7 @@ final class LibraryCell extends TreeCell<LibraryItem> {
 
     private ContextMenu menu(LibraryItem item) {
         var entry = new MenuItem("Remove from this list");
-        entry.setOnAction(_ -> removeRecent.accept(item.spec()));
+        entry.setOnAction(_ -> removeRecent.accept(item.modelNameOrPath()));
         return new ContextMenu(entry);
     }
 

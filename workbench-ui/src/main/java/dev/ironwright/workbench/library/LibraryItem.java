@@ -8,10 +8,14 @@ import java.util.Locale;
 
 /// An entry or heading in the protocol library's tree.
 ///
-/// @param spec the model's command-line name, or empty for a heading
+/// @param modelNameOrPath the model's command-line name, or empty for a heading
 /// @param detail a one-sentence description, or empty
 public record LibraryItem(
-        Kind kind, String spec, String title, String detail, List<LibraryItem> children) {
+        Kind kind,
+        String modelNameOrPath,
+        String title,
+        String detail,
+        List<LibraryItem> children) {
 
     /// The type of a library entry.
     public enum Kind {
@@ -52,8 +56,8 @@ public record LibraryItem(
                 Kind.FILE, path, name == null ? path : name.toString(), path, List.of());
     }
 
-    boolean matches(List<String> words) {
-        var text = (spec + " " + title + " " + detail).toLowerCase(Locale.ROOT);
-        return words.stream().allMatch(text::contains);
+    boolean matches(List<String> searchTerms) {
+        var text = (modelNameOrPath + " " + title + " " + detail).toLowerCase(Locale.ROOT);
+        return searchTerms.stream().allMatch(text::contains);
     }
 }

@@ -25,19 +25,19 @@ import java.util.function.Consumer;
 public final class LibraryView extends VBox {
 
     private final LibraryViewModel model;
-    private final Consumer<String> open;
+    private final Consumer<String> openModel;
     private final TreeView<LibraryItem> tree = new TreeView<>(new TreeItem<>());
     private final TextField search = new TextField();
-    private String openSpec = "";
+    private String openModelName = "";
 
     /// @param current the open model's name, whose entry is selected
     public LibraryView(
             LibraryViewModel model,
             ObservableValue<String> current,
-            Consumer<String> open,
+            Consumer<String> openModel,
             Button... buttons) {
         this.model = model;
-        this.open = open;
+        this.openModel = openModel;
         getStyleClass().add("library");
         var header = new HBox(4, Panes.heading("Library"), Panes.spacer());
         header.setAlignment(Pos.CENTER_LEFT);
@@ -100,22 +100,22 @@ public final class LibraryView extends VBox {
         if (selected == null || selected.getValue() == null) {
             return;
         }
-        var spec = selected.getValue().spec();
-        if (!spec.isEmpty() && !spec.equals(openSpec)) {
+        var modelNameOrPath = selected.getValue().modelNameOrPath();
+        if (!modelNameOrPath.isEmpty() && !modelNameOrPath.equals(openModelName)) {
             selected.setExpanded(true);
-            open.accept(spec);
+            openModel.accept(modelNameOrPath);
             // The previous model stays open while the user is asked to save it.
-            selectOpenModel(openSpec);
+            selectOpenModel(openModelName);
         }
     }
 
     private void showItems(List<LibraryItem> items, EmptyPane placeholder) {
-        var searching = !model.searchProperty().get().isBlank();
+        var hasSearchText = !model.searchProperty().get().isBlank();
         tree.getRoot()
                 .getChildren()
-                .setAll(items.stream().map(item -> node(item, searching)).toList());
+                .setAll(items.stream().map(item -> node(item, hasSearchText)).toList());
         Panes.show(placeholder, items.isEmpty() && !model.loadingProperty().get());
-        selectOpenModel(openSpec);
+        selectOpenModel(openModelName);
     }
 
     private static TreeItem<LibraryItem> node(LibraryItem item, boolean expanded) {
@@ -126,21 +126,21 @@ public final class LibraryView extends VBox {
     }
 
     /// Selects the open model's entry in the tree, if it has one.
-    private void selectOpenModel(String spec) {
-        openSpec = spec;
-        if (!spec.isEmpty()) {
-            expandTo(tree.getRoot(), spec);
+    private void selectOpenModel(String modelNameOrPath) {
+        openModelName = modelNameOrPath;
+        if (!modelNameOrPath.isEmpty()) {
+            expandTo(tree.getRoot(), modelNameOrPath);
         }
     }
 
-    private void expandTo(TreeItem<LibraryItem> from, String spec) {
+    private void expandTo(TreeItem<LibraryItem> from, String modelNameOrPath) {
         for (var child : from.getChildren()) {
-            if (child.getValue().spec().equals(spec)) {
+            if (child.getValue().modelNameOrPath().equals(modelNameOrPath)) {
                 from.setExpanded(true);
                 tree.getSelectionModel().select(child);
                 child.setExpanded(true);
             } else {
-                expandTo(child, spec);
+                expandTo(child, modelNameOrPath);
             }
         }
     }

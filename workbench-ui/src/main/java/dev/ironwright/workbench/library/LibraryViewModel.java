@@ -30,7 +30,7 @@ public final class LibraryViewModel {
     private final Threads threads;
     private final ReadOnlyObjectWrapper<List<LibraryEntry>> protocols =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<List<String>> recent;
+    private final ReadOnlyObjectWrapper<List<String>> recentFiles;
     private final ReadOnlyBooleanWrapper loading = new ReadOnlyBooleanWrapper();
     private final StringProperty search = new SimpleStringProperty("");
     private final ObjectBinding<List<LibraryItem>> items;
@@ -39,8 +39,9 @@ public final class LibraryViewModel {
         this.catalog = catalog;
         this.settings = settings;
         this.threads = threads;
-        this.recent = new ReadOnlyObjectWrapper<>(settings.getList(RECENT));
-        this.items = Bindings.createObjectBinding(this::filteredItems, protocols, recent, search);
+        this.recentFiles = new ReadOnlyObjectWrapper<>(settings.getList(RECENT));
+        this.items =
+                Bindings.createObjectBinding(this::filteredItems, protocols, recentFiles, search);
     }
 
     /// The words that an entry's name or description must contain.
@@ -80,7 +81,7 @@ public final class LibraryViewModel {
 
     /// Moves a file to the top of the recent files.
     public void addRecent(String path) {
-        var paths = new ArrayList<>(recent.get());
+        var paths = new ArrayList<>(recentFiles.get());
         paths.remove(path);
         paths.addFirst(path);
         saveRecent(paths.subList(0, Math.min(paths.size(), MAX_RECENT)));
@@ -88,56 +89,62 @@ public final class LibraryViewModel {
 
     /// Removes a file from the recent files, without deleting it.
     public void removeRecent(String path) {
-        saveRecent(recent.get().stream().filter(each -> !each.equals(path)).toList());
+        saveRecent(recentFiles.get().stream().filter(each -> !each.equals(path)).toList());
     }
 
     /// Returns true if the name is a path. Names of built-in protocols contain no dots or
     /// slashes, so this works before the library is loaded.
-    public boolean isFile(String spec) {
-        return spec.contains("/") || spec.contains("\\") || spec.contains(".");
+    public boolean isFile(String modelNameOrPath) {
+        return modelNameOrPath.contains("/")
+                || modelNameOrPath.contains("\\")
+                || modelNameOrPath.contains(".");
     }
 
     private void saveRecent(List<String> paths) {
-        recent.set(List.copyOf(paths));
+        recentFiles.set(List.copyOf(paths));
         settings.putList(RECENT, paths);
     }
 
     private List<LibraryItem> filteredItems() {
-        var words =
+        var searchTerms =
                 List.of(search.get().toLowerCase(Locale.ROOT).strip().split("\\s+")).stream()
                         .filter(word -> !word.isEmpty())
                         .toList();
         var headings = new ArrayList<LibraryItem>();
         var files =
-                recent.get().stream().map(LibraryItem::file).filter(f -> f.matches(words)).toList();
+                recentFiles.get().stream()
+                        .map(LibraryItem::file)
+                        .filter(f -> f.matches(searchTerms))
+                        .toList();
         if (!files.isEmpty()) {
             headings.add(LibraryItem.heading("Your models", files));
         }
-        var builtIn =
+        var builtInItems =
                 protocols.get().stream()
                         .map(LibraryItem::of)
-                        .map(item -> filterVariants(item, words))
+                        .map(item -> filterVariants(item, searchTerms))
                         .flatMap(Optional::stream)
                         .toList();
-        if (!builtIn.isEmpty()) {
-            headings.add(LibraryItem.heading("Protocols", builtIn));
+        if (!builtInItems.isEmpty()) {
+            headings.add(LibraryItem.heading("Protocols", builtInItems));
         }
         return headings;
     }
 
-    /// Returns the whole protocol if it matches the search words. Otherwise returns it with
-    /// only its matching variants, or empty if none match.
-    private static Optional<LibraryItem> filterVariants(LibraryItem protocol, List<String> words) {
-        if (protocol.matches(words)) {
+    /// Filters one protocol by the search terms. If the protocol itself matches, all its
+    /// variants are kept; otherwise only the matching ones. Returns empty if nothing matches.
+    private static Optional<LibraryItem> filterVariants(
+            LibraryItem protocol, List<String> searchTerms) {
+        if (protocol.matches(searchTerms)) {
             return Optional.of(protocol);
         }
-        var matches = protocol.children().stream().filter(it -> it.matches(words)).toList();
+        var matches = protocol.children().stream().filter(it -> it.matches(searchTerms)).toList();
         return matches.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         new LibraryItem(
                                 protocol.kind(),
-                                protocol.spec(),
+                                protocol.modelNameOrPath(),
                                 protocol.title(),
                                 protocol.detail(),
                                 matches));

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /// The page shown before a model is open, with New, Open and a few built-in examples.
 public final class StartPage extends ScrollPane {
 
-    private record Example(String spec, String title, String description) {}
+    private record Example(String modelNameOrPath, String title, String description) {}
 
     private static final double MAX_WIDTH = 860;
 
@@ -45,9 +45,10 @@ public final class StartPage extends ScrollPane {
     /// Creates the page.
     ///
     /// @param actions the buttons above the examples
-    /// @param explore opens a model on the Explore page
-    /// @param open opens a model in the editor
-    public StartPage(List<Button> actions, Consumer<String> explore, Consumer<String> open) {
+    /// @param exploreModel opens a model on the Explore page
+    /// @param openModel opens a model in the editor
+    public StartPage(
+            List<Button> actions, Consumer<String> exploreModel, Consumer<String> openModel) {
         var buttons = new FlowPane(8, 8);
         buttons.getChildren().addAll(actions);
         var title =
@@ -65,12 +66,12 @@ public final class StartPage extends ScrollPane {
                                 "Explore a view change",
                                 "Commit a request, stop the leader, and watch another take over.",
                                 VIEW_CHANGES,
-                                explore),
+                                exploreModel),
                         section(
                                 "Check a small model",
                                 "Read the source, then press F5 to check every reachable state.",
                                 SMALL_MODELS,
-                                open));
+                                openModel));
         column.getStyleClass().add("start-column");
         column.setMaxSize(MAX_WIDTH, USE_PREF_SIZE);
         column.setMinHeight(USE_PREF_SIZE);
@@ -81,24 +82,24 @@ public final class StartPage extends ScrollPane {
     }
 
     private static VBox section(
-            String heading, String hint, List<Example> examples, Consumer<String> open) {
+            String heading, String hint, List<Example> examples, Consumer<String> openModel) {
         var cards = new HBox(10);
-        examples.forEach(example -> cards.getChildren().add(card(example, open)));
+        examples.forEach(example -> cards.getChildren().add(card(example, openModel)));
         return new VBox(
                 8, new VBox(2, label(heading, "start-heading"), label(hint, "quiet")), cards);
     }
 
-    private static Button card(Example example, Consumer<String> open) {
+    private static Button card(Example example, Consumer<String> openModel) {
         var description = label(example.description(), "quiet");
         description.setWrapText(true);
         var text = new VBox(3, label(example.title(), "example-title"), description);
         var card = new Button(example.title(), text);
-        card.setId("example-" + example.spec());
+        card.setId("example-" + example.modelNameOrPath());
         card.getStyleClass().add("example");
         card.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
         card.setAlignment(Pos.TOP_LEFT);
         card.setAccessibleHelp(example.description());
-        card.setOnAction(_ -> open.accept(example.spec()));
+        card.setOnAction(_ -> openModel.accept(example.modelNameOrPath()));
         // All cards in a row get the same width.
         card.setMinWidth(0);
         card.setPrefWidth(0);

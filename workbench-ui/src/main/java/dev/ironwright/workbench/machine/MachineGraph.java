@@ -64,9 +64,9 @@ final class MachineGraph extends Pane {
             hosts.get(i).setText(String.join(" ", hostNames));
         }
         for (int i = 0; i < lines.size(); i++) {
-            for (var part : lines.get(i)) {
-                part.pseudoClassStateChanged(TAKEN, highlights.takenEdges().contains(i));
-                part.pseudoClassStateChanged(CURRENT, highlights.currentEdges().contains(i));
+            for (var edgeNode : lines.get(i)) {
+                edgeNode.pseudoClassStateChanged(TAKEN, highlights.takenEdges().contains(i));
+                edgeNode.pseudoClassStateChanged(CURRENT, highlights.currentEdges().contains(i));
             }
             if (highlights.takenEdges().contains(i)) {
                 lines.get(i).forEach(Node::toFront);
@@ -77,15 +77,15 @@ final class MachineGraph extends Pane {
 
     /// Returns the bounds of the selected step's edges, or else of a node that a host is in.
     Optional<Bounds> focusBounds(Highlights highlights) {
-        var parts = new ArrayList<Node>();
-        highlights.currentEdges().forEach(i -> parts.addAll(lines.get(i)));
-        if (parts.isEmpty()) {
+        var shapes = new ArrayList<Node>();
+        highlights.currentEdges().forEach(i -> shapes.addAll(lines.get(i)));
+        if (shapes.isEmpty()) {
             highlights.hostsByNode().keySet().stream()
                     .findFirst()
                     .map(boxes::get)
-                    .ifPresent(parts::add);
+                    .ifPresent(shapes::add);
         }
-        return parts.stream().map(Node::getBoundsInParent).reduce(MachineGraph::union);
+        return shapes.stream().map(Node::getBoundsInParent).reduce(MachineGraph::union);
     }
 
     private static Bounds union(Bounds a, Bounds b) {
@@ -131,24 +131,24 @@ final class MachineGraph extends Pane {
     }
 
     private VBox box(Box box) {
-        var created = new VBox();
-        created.getStyleClass().add("machine-box");
-        created.relocate(box.at().x(), box.at().y());
-        created.setMinSize(box.at().width(), box.at().height());
-        created.setMaxSize(box.at().width(), box.at().height());
-        box.title().forEach(text -> created.getChildren().add(text(text, "machine-title")));
-        box.staying().forEach(text -> created.getChildren().add(text(text, "machine-staying")));
+        var stateBox = new VBox();
+        stateBox.getStyleClass().add("machine-box");
+        stateBox.relocate(box.at().x(), box.at().y());
+        stateBox.setMinSize(box.at().width(), box.at().height());
+        stateBox.setMaxSize(box.at().width(), box.at().height());
+        box.title().forEach(text -> stateBox.getChildren().add(text(text, "machine-title")));
+        box.staying().forEach(text -> stateBox.getChildren().add(text(text, "machine-staying")));
         var hostsLabel = text("", "machine-hosts");
         hosts.add(hostsLabel);
-        created.getChildren().add(hostsLabel);
+        stateBox.getChildren().add(hostsLabel);
         if (!box.staying().isEmpty()) {
             var selfLoops = box.staying().stream().collect(Collectors.joining("\n"));
             Tooltip.install(
-                    created,
+                    stateBox,
                     Buttons.tooltip(
                             "Steps that leave the displayed fields unchanged:\n" + selfLoops));
         }
-        return created;
+        return stateBox;
     }
 
     private static Label text(String text, String style) {

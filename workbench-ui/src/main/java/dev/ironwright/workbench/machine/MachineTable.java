@@ -65,8 +65,8 @@ final class MachineTable extends TableView<MachineTable.Line> {
         getItems().setAll(lines);
     }
 
-    void highlight(Highlights updated) {
-        highlights = updated;
+    void highlight(Highlights newHighlights) {
+        highlights = newHighlights;
         refresh();
     }
 

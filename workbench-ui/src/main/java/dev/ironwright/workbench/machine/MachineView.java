@@ -35,7 +35,7 @@ public final class MachineView extends VBox {
     private final MenuButton fields = new MenuButton();
     private final Label warning = new Label();
     private Optional<MachineGraph> graph = Optional.empty();
-    private boolean updating;
+    private boolean updatingControls;
 
     /// @param save exports the graph
     /// @param visible true while the view is visible
@@ -84,7 +84,7 @@ public final class MachineView extends VBox {
         subjects.setTooltip(Buttons.tooltip("Select a host, or all hosts of a role"));
         subjects.valueProperty()
                 .subscribe(current -> {
-                    if (!updating && current != null) {
+                    if (!updatingControls && current != null) {
                         model.selectSubject(current);
                     }
                 });
@@ -152,8 +152,8 @@ public final class MachineView extends VBox {
     }
 
     private void updateSilently(Runnable task) {
-        updating = true;
+        updatingControls = true;
         task.run();
-        updating = false;
+        updatingControls = false;
     }
 }

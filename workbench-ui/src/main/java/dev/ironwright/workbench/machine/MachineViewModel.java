@@ -32,10 +32,10 @@ public final class MachineViewModel {
     private Optional<Machines> machines = Optional.empty();
     private Optional<Trace> trace = Optional.empty();
     private TracePath path = TracePath.NONE;
-    private String modelSpec = "";
+    private String modelName = "";
     private int selected;
     private int visibleViews;
-    private boolean working;
+    private boolean busy;
 
     public MachineViewModel(Threads threads) {
         job = new BackgroundJob<>(threads);
@@ -57,13 +57,13 @@ public final class MachineViewModel {
 
     /// Shows the state machines of a search, or nothing.
     ///
-    /// @param spec the model's command-line name
-    public void show(String spec, Optional<Report> searchReport) {
-        modelSpec = spec;
+    /// @param modelNameOrPath the model's command-line name
+    public void show(String modelNameOrPath, Optional<Report> searchReport) {
+        modelName = modelNameOrPath;
         report = searchReport;
         machines = Optional.empty();
         job.discard();
-        working = false;
+        busy = false;
         subjects.set(List.of());
         shownMachine.set(Optional.empty());
         loadIfVisible();
@@ -88,16 +88,18 @@ public final class MachineViewModel {
     }
 
     private void loadIfVisible() {
-        if (visibleViews <= 0 || machines.isPresent() || working || report.isEmpty()) {
+        if (visibleViews <= 0 || machines.isPresent() || busy || report.isEmpty()) {
             return;
         }
         var searchReport = report.get();
         runInBackground(() -> {
-            var loaded = Machines.of(searchReport);
-            var first = ShownMachine.of(loaded, loaded.subjects().getFirst(), Optional.empty());
+            var loadedMachines = Machines.of(searchReport);
+            var first =
+                    ShownMachine.of(
+                            loadedMachines, loadedMachines.subjects().getFirst(), Optional.empty());
             return () -> {
-                machines = Optional.of(loaded);
-                subjects.set(loaded.subjects());
+                machines = Optional.of(loadedMachines);
+                subjects.set(loadedMachines.subjects());
                 shownMachine.set(Optional.of(first));
             };
         });
@@ -128,19 +130,19 @@ public final class MachineViewModel {
     }
 
     private void draw(String subject, Optional<List<String>> fields) {
-        machines.ifPresent(loaded ->
+        machines.ifPresent(loadedMachines ->
                 runInBackground(() -> {
-                    var next = ShownMachine.of(loaded, subject, fields);
+                    var next = ShownMachine.of(loadedMachines, subject, fields);
                     return () -> shownMachine.set(Optional.of(next));
                 }));
     }
 
     private void runInBackground(Threads.Task<Runnable> task) {
-        working = true;
+        busy = true;
         job.start(
                 task,
                 update -> {
-                    working = false;
+                    busy = false;
                     update.run();
                 });
     }
@@ -183,7 +185,7 @@ public final class MachineViewModel {
                 .map(current ->
                         "./ironwright states %s --host %s --fields %s --save-as %s.svg"
                                 .formatted(
-                                        modelSpec,
+                                        modelName,
                                         current.machine().subject(),
                                         String.join(",", current.machine().fields()),
                                         current.machine().subject()))

@@ -21,8 +21,8 @@ record ShownMachine(
     ///
     /// @param fields the fields that distinguish states, or empty to choose them automatically
     static ShownMachine of(Machines machines, String subject, Optional<List<String>> fields) {
-        var chosen = fields.orElseGet(() -> machines.suggested(subject));
-        var machine = machines.machine(subject, chosen);
+        var chosenFields = fields.orElseGet(() -> machines.suggested(subject));
+        var machine = machines.machine(subject, chosenFields);
         var hosts = String.join(" ", machines.hosts(subject));
         var widestHostLine = hosts.substring(0, Math.min(hosts.length(), MAX_HOST_LINE_LENGTH));
         return new ShownMachine(

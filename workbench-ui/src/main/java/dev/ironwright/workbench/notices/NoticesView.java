@@ -33,25 +33,26 @@ public final class NoticesView extends VBox {
     private static final double MAX_TEXT_HEIGHT = 110;
 
     private final NoticesViewModel model;
-    private final Timeline clock = new Timeline();
+    private final Timeline expiryTimer = new Timeline();
 
     public NoticesView(NoticesViewModel model) {
         this.model = model;
         getStyleClass().add("notices");
         setMaxSize(MAX_WIDTH, USE_PREF_SIZE);
         setPickOnBounds(false);
-        clock.getKeyFrames()
+        expiryTimer
+                .getKeyFrames()
                 .add(
                         new KeyFrame(
                                 javafx.util.Duration.millis(TICK_MILLIS),
                                 _ -> model.elapse(Duration.ofMillis(TICK_MILLIS))));
-        clock.setCycleCount(Animation.INDEFINITE);
+        expiryTimer.setCycleCount(Animation.INDEFINITE);
         // Notices wait while the user points at them, answers a question or is in another window.
-        var active =
+        var windowActive =
                 sceneProperty().flatMap(Scene::windowProperty).flatMap(Window::focusedProperty);
         model.pausedProperty()
                 .bind(
-                        BooleanExpression.booleanExpression(active.orElse(false))
+                        BooleanExpression.booleanExpression(windowActive.orElse(false))
                                 .not()
                                 .or(hoverProperty())
                                 .or(disabledProperty()));
@@ -65,13 +66,14 @@ public final class NoticesView extends VBox {
         updateClock();
     }
 
-    /// Stops the clock when possible, because a running animation keeps JavaFX busy.
+    /// Runs the expiry timer only while a notice can expire, because a running timer keeps
+    /// JavaFX busy.
     private void updateClock() {
         if (!model.pausedProperty().get()
                 && model.notices().stream().anyMatch(it -> it.kind() == Kind.INFORMATION)) {
-            clock.play();
+            expiryTimer.play();
         } else {
-            clock.stop();
+            expiryTimer.stop();
         }
     }
 

@@ -32,7 +32,7 @@ public final class NoticesViewModel {
     private static final Duration BASE_LIFETIME = Duration.ofSeconds(6);
     private static final Duration TIME_PER_CHARACTER = Duration.ofMillis(60);
 
-    private final Map<Notice, Duration> remaining = new HashMap<>();
+    private final Map<Notice, Duration> remainingLifetimes = new HashMap<>();
     private final BooleanProperty paused = new SimpleBooleanProperty();
     private final ObservableList<Notice> notices = FXCollections.observableArrayList();
 
@@ -59,7 +59,7 @@ public final class NoticesViewModel {
     }
 
     public void dismiss(Notice notice) {
-        remaining.remove(notice);
+        remainingLifetimes.remove(notice);
         notices.remove(notice);
     }
 
@@ -76,8 +76,8 @@ public final class NoticesViewModel {
     /// Ages the notices, and dismisses those that have expired.
     public void elapse(Duration time) {
         if (!paused.get()) {
-            remaining.replaceAll((_, timeLeft) -> timeLeft.minus(time));
-            Map.copyOf(remaining)
+            remainingLifetimes.replaceAll((_, timeLeft) -> timeLeft.minus(time));
+            Map.copyOf(remainingLifetimes)
                     .forEach((notice, timeLeft) -> {
                         if (!timeLeft.isPositive()) {
                             dismiss(notice);
@@ -97,7 +97,7 @@ public final class NoticesViewModel {
         }
         if (notice.kind() == Kind.INFORMATION) {
             var readingTime = TIME_PER_CHARACTER.multipliedBy(notice.text().length());
-            remaining.put(notice, BASE_LIFETIME.plus(readingTime));
+            remainingLifetimes.put(notice, BASE_LIFETIME.plus(readingTime));
         }
         notices.addFirst(notice);
     }

@@ -25,12 +25,13 @@ public final class DiagramViews {
                 new Diagram(
                         "State machine",
                         visible -> new MachineView(model.machine(), save, visible)),
-                picture("Picture", model.pictures(), palette, save),
-                picture("History", model.histories(), palette, save));
+                pictureDiagram("Picture", model.pictures(), palette, save),
+                pictureDiagram("History", model.histories(), palette, save));
     }
 
-    /// Creates a diagram that is selectable only while its view model has something to draw.
-    private static Diagram picture(
+    /// Creates an entry of the diagram selector. The entry is available only while `model` has
+    /// something to draw.
+    private static Diagram pictureDiagram(
             String name,
             PictureViewModel model,
             ObservableValue<Palette> palette,

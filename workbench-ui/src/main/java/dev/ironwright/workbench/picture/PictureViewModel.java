@@ -19,7 +19,7 @@ final class PictureViewModel {
 
     private final StateDrawings kind;
     private final BackgroundJob<Void> job;
-    private final ReadOnlyBooleanWrapper available = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyBooleanWrapper hasPicture = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<Optional<StateDrawing>> selectedDrawing =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private Optional<Instance> instance = Optional.empty();
@@ -36,7 +36,7 @@ final class PictureViewModel {
 
     /// True when there is something to draw.
     ReadOnlyBooleanProperty availableProperty() {
-        return available.getReadOnlyProperty();
+        return hasPicture.getReadOnlyProperty();
     }
 
     /// The drawing of the selected state, once it is ready.
@@ -51,8 +51,8 @@ final class PictureViewModel {
         selected = stateIndex;
         upToDate = false;
         job.discard();
-        available.set(newInstance.filter(it -> kind.isAvailable(it, traceStates)).isPresent());
-        if (!available.get()) {
+        hasPicture.set(newInstance.filter(it -> kind.isAvailable(it, traceStates)).isPresent());
+        if (!hasPicture.get()) {
             diagrams = List.of();
             selectedDrawing.set(Optional.empty());
         }
@@ -73,7 +73,7 @@ final class PictureViewModel {
     }
 
     private void draw() {
-        if (!visible || upToDate || !available.get()) {
+        if (!visible || upToDate || !hasPicture.get()) {
             return;
         }
         upToDate = true;

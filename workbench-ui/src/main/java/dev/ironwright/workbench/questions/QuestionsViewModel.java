@@ -36,7 +36,7 @@ public final class QuestionsViewModel {
 
     private final ReadOnlyObjectWrapper<Optional<Question>> question =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final Queue<Question> pending = new ArrayDeque<>();
+    private final Queue<Question> queuedQuestions = new ArrayDeque<>();
 
     /// The question that waits for its answer.
     public ReadOnlyObjectProperty<Optional<Question>> questionProperty() {
@@ -48,14 +48,14 @@ public final class QuestionsViewModel {
         if (question.get().isEmpty()) {
             question.set(Optional.of(newQuestion));
         } else if (!question.get().get().title().equals(newQuestion.title())) {
-            pending.add(newQuestion);
+            queuedQuestions.add(newQuestion);
         }
     }
 
     /// Closes the dialog, and runs the chosen button's action.
-    public void answer(Answer chosen) {
+    public void answer(Answer chosenAnswer) {
         question.set(Optional.empty());
-        chosen.action().run();
+        chosenAnswer.action().run();
         showNext();
     }
 
@@ -67,7 +67,7 @@ public final class QuestionsViewModel {
 
     private void showNext() {
         if (question.get().isEmpty()) {
-            question.set(Optional.ofNullable(pending.poll()));
+            question.set(Optional.ofNullable(queuedQuestions.poll()));
         }
     }
 }

@@ -14,9 +14,9 @@ final class AxisScale {
         double quarter = Math.max(1, maximum / 4);
         double power = Math.pow(10, Math.floor(Math.log10(quarter)));
         for (double factor : QUARTERS) {
-            double round = factor * power;
-            if (round >= quarter && round == Math.rint(round)) {
-                return 4 * round;
+            double roundedStep = factor * power;
+            if (roundedStep >= quarter && roundedStep == Math.rint(roundedStep)) {
+                return 4 * roundedStep;
             }
         }
         return 40 * power;

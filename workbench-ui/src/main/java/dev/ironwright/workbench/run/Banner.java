@@ -43,7 +43,7 @@ public record Banner(
                 summary.warnings().stream().map(Sentence::toString).collect(joining("\n")));
     }
 
-    /// Omits the middle of a very long text, which is usually a large value.
+    /// Shortens a very long text by replacing its middle with an ellipsis.
     private static String abbreviate(String text) {
         return text.length() <= 3 * LINE_LENGTH
                 ? text

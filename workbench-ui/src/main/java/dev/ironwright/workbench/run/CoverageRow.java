@@ -41,12 +41,12 @@ public record CoverageRow(
         return rows;
     }
 
-    private static CoverageRow row(ActionCoverage action, boolean explicit) {
+    private static CoverageRow row(ActionCoverage action, boolean isExplicitSearch) {
         return new CoverageRow(
                 "action",
                 action.action(),
                 Words.count(action.enabled()),
-                explicit ? Words.count(action.fresh()) : "–",
+                isExplicitSearch ? Words.count(action.fresh()) : "–",
                 reasons(action.skipped()),
                 action.enabled() == 0);
     }
@@ -62,8 +62,8 @@ public record CoverageRow(
                 neverEvaluated);
     }
 
-    private static String reasons(Map<String, Long> skipped) {
-        return skipped.entrySet().stream()
+    private static String reasons(Map<String, Long> skipCountsByReason) {
+        return skipCountsByReason.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                 .map(e -> e.getKey() + " " + Words.count(e.getValue()))
                 .collect(Collectors.joining(" · "));

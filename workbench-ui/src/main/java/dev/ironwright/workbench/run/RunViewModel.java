@@ -131,11 +131,11 @@ public final class RunViewModel {
 
     /// Marks the result as outdated while the form's command differs from the one that was
     /// run.
-    public void commandChanged(String spec, String command) {
+    public void commandChanged(String modelNameOrPath, String command) {
         optionsChanged =
                 state.get()
                         .subjectOfRun()
-                        .filter(subject -> subject.spec().equals(spec))
+                        .filter(subject -> subject.modelNameOrPath().equals(modelNameOrPath))
                         .filter(subject -> !subject.command().equals(command))
                         .isPresent();
         updateOutdated();

@@ -50,22 +50,22 @@ final class SearchChart extends Region {
 
     private void paint() {
         var colours = palette.getValue();
-        var g = canvas.graphics();
-        g.setFill(colours.surface());
-        g.fillRect(0, 0, canvas.logicalWidth(), canvas.logicalHeight());
+        var graphics = canvas.graphics();
+        graphics.setFill(colours.surface());
+        graphics.fillRect(0, 0, canvas.logicalWidth(), canvas.logicalHeight());
         if (points.isEmpty() || plotWidth() < 80 || plotHeight() < 40) {
             return;
         }
         double time = Math.max(0.05, points.getLast().seconds());
         double states = AxisScale.roundedMaximum(maximum(Point::distinct, Point::queued));
         double depth = AxisScale.roundedMaximum(maximum(Point::depth, Point::depth));
-        drawGrid(g, colours, time, states, depth);
-        drawArea(g, colours.lane(0), Point::distinct, time, states);
+        drawGrid(graphics, colours, time, states, depth);
+        drawArea(graphics, colours.lane(0), Point::distinct, time, states);
         if (points.getLast().explicit()) {
-            drawArea(g, colours.lane(3), Point::queued, time, states);
-            drawLine(g, colours.lane(2), Point::depth, time, depth, 1.4);
+            drawArea(graphics, colours.lane(3), Point::queued, time, states);
+            drawLine(graphics, colours.lane(2), Point::depth, time, depth, 1.4);
         }
-        drawLegend(g, colours);
+        drawLegend(graphics, colours);
     }
 
     private double maximum(ToDoubleFunction<Point> first, ToDoubleFunction<Point> second) {
@@ -92,27 +92,27 @@ final class SearchChart extends Region {
     }
 
     private void drawGrid(
-            GraphicsContext g, Palette colours, double time, double states, double depth) {
-        g.setFont(Fonts.text(11));
-        g.setTextBaseline(VPos.CENTER);
-        g.setLineWidth(1);
+            GraphicsContext graphics, Palette colours, double time, double states, double depth) {
+        graphics.setFont(Fonts.text(11));
+        graphics.setTextBaseline(VPos.CENTER);
+        graphics.setLineWidth(1);
         for (int i = 0; i <= 4; i++) {
             double y = Math.round(y(i, 4)) + 0.5;
-            g.setStroke(colours.blend(colours.line(), i == 0 ? 1 : 0.6));
-            g.strokeLine(LEFT_MARGIN, y, LEFT_MARGIN + plotWidth(), y);
-            g.setTextAlign(TextAlignment.RIGHT);
-            g.setFill(colours.muted());
-            g.fillText(AxisScale.label(states * i / 4), LEFT_MARGIN - 8, y);
+            graphics.setStroke(colours.blend(colours.line(), i == 0 ? 1 : 0.6));
+            graphics.strokeLine(LEFT_MARGIN, y, LEFT_MARGIN + plotWidth(), y);
+            graphics.setTextAlign(TextAlignment.RIGHT);
+            graphics.setFill(colours.muted());
+            graphics.fillText(AxisScale.label(states * i / 4), LEFT_MARGIN - 8, y);
             if (points.getLast().explicit()) {
-                g.setTextAlign(TextAlignment.LEFT);
-                g.setFill(colours.lane(2));
-                g.fillText(AxisScale.label(depth * i / 4), LEFT_MARGIN + plotWidth() + 8, y);
+                graphics.setTextAlign(TextAlignment.LEFT);
+                graphics.setFill(colours.lane(2));
+                graphics.fillText(AxisScale.label(depth * i / 4), LEFT_MARGIN + plotWidth() + 8, y);
             }
         }
-        g.setFill(colours.muted());
-        g.setTextAlign(TextAlignment.CENTER);
+        graphics.setFill(colours.muted());
+        graphics.setTextAlign(TextAlignment.CENTER);
         for (int i = 0; i <= 4; i++) {
-            g.fillText(
+            graphics.fillText(
                     String.format(Locale.ROOT, time < 4 ? "%.2f s" : "%.1f s", time * i / 4),
                     x(i, 4),
                     canvas.logicalHeight() - BOTTOM_MARGIN / 2);
@@ -120,59 +120,73 @@ final class SearchChart extends Region {
     }
 
     private void drawArea(
-            GraphicsContext g,
+            GraphicsContext graphics,
             Color colour,
             ToDoubleFunction<Point> value,
             double time,
             double maximum) {
-        g.beginPath();
-        g.moveTo(x(0, time), y(0, maximum));
-        points.forEach(p -> g.lineTo(x(p.seconds(), time), y(value.applyAsDouble(p), maximum)));
-        g.lineTo(x(points.getLast().seconds(), time), y(0, maximum));
-        g.closePath();
-        g.setFill(colour.deriveColor(0, 1, 1, 0.14));
-        g.fill();
-        drawLine(g, colour, value, time, maximum, 2);
+        graphics.beginPath();
+        graphics.moveTo(x(0, time), y(0, maximum));
+        points.forEach(
+                p -> graphics.lineTo(x(p.seconds(), time), y(value.applyAsDouble(p), maximum)));
+        graphics.lineTo(x(points.getLast().seconds(), time), y(0, maximum));
+        graphics.closePath();
+        graphics.setFill(colour.deriveColor(0, 1, 1, 0.14));
+        graphics.fill();
+        drawLine(graphics, colour, value, time, maximum, 2);
     }
 
     private void drawLine(
-            GraphicsContext g,
+            GraphicsContext graphics,
             Color colour,
             ToDoubleFunction<Point> value,
             double time,
             double maximum,
             double width) {
-        g.setStroke(colour);
-        g.setLineWidth(width);
-        g.beginPath();
-        g.moveTo(x(0, time), y(0, maximum));
-        points.forEach(p -> g.lineTo(x(p.seconds(), time), y(value.applyAsDouble(p), maximum)));
-        g.stroke();
+        graphics.setStroke(colour);
+        graphics.setLineWidth(width);
+        graphics.beginPath();
+        graphics.moveTo(x(0, time), y(0, maximum));
+        points.forEach(
+                p -> graphics.lineTo(x(p.seconds(), time), y(value.applyAsDouble(p), maximum)));
+        graphics.stroke();
     }
 
-    private void drawLegend(GraphicsContext g, Palette colours) {
+    private void drawLegend(GraphicsContext graphics, Palette colours) {
         var last = points.getLast();
         double x = LEFT_MARGIN;
         x =
                 drawLegendEntry(
-                        g, colours, x, colours.lane(0), "Distinct " + Words.count(last.distinct()));
+                        graphics,
+                        colours,
+                        x,
+                        colours.lane(0),
+                        "Distinct " + Words.count(last.distinct()));
         if (last.explicit()) {
             x =
                     drawLegendEntry(
-                            g, colours, x, colours.lane(3), "Queue " + Words.count(last.queued()));
+                            graphics,
+                            colours,
+                            x,
+                            colours.lane(3),
+                            "Queue " + Words.count(last.queued()));
             drawLegendEntry(
-                    g, colours, x, colours.lane(2), "Depth " + last.depth() + " (right scale)");
+                    graphics,
+                    colours,
+                    x,
+                    colours.lane(2),
+                    "Depth " + last.depth() + " (right scale)");
         }
     }
 
     private static double drawLegendEntry(
-            GraphicsContext g, Palette colours, double x, Color colour, String text) {
-        g.setFill(colour);
-        g.fillRoundRect(x, TOP_MARGIN / 2 - 5, 10, 10, 4, 4);
-        g.setFill(colours.text());
-        g.setTextAlign(TextAlignment.LEFT);
-        g.setFont(Fonts.text(12));
-        g.fillText(text, x + 16, TOP_MARGIN / 2);
+            GraphicsContext graphics, Palette colours, double x, Color colour, String text) {
+        graphics.setFill(colour);
+        graphics.fillRoundRect(x, TOP_MARGIN / 2 - 5, 10, 10, 4, 4);
+        graphics.setFill(colours.text());
+        graphics.setTextAlign(TextAlignment.LEFT);
+        graphics.setFont(Fonts.text(12));
+        graphics.fillText(text, x + 16, TOP_MARGIN / 2);
         return x + 16 + 7.2 * text.length() + 24;
     }
 }

@@ -30,7 +30,7 @@ public final class SearchView extends VBox {
 
     private final List<Label> values = new ArrayList<>();
     private final SplitPane body = new SplitPane();
-    private boolean collapsed;
+    private boolean chartCollapsed;
 
     /// @param extraTabs the analysis tabs that follow the Coverage tab
     public SearchView(RunViewModel model, ObservableValue<Palette> palette, Tab... extraTabs) {
@@ -56,8 +56,8 @@ public final class SearchView extends VBox {
                     chart.show(model.history().points());
                     Panes.show(placeholder, state instanceof RunState.Idle);
                     command.set(state.subjectOfRun().map(Subject::command).orElse(""));
-                    if (collapsed && state.running()) {
-                        collapsed = false;
+                    if (chartCollapsed && state.running()) {
+                        chartCollapsed = false;
                         Panes.setInitialDividers(body, 0.5);
                     }
                 });
@@ -65,7 +65,7 @@ public final class SearchView extends VBox {
 
     /// Gives the chart's space to the tabs, until the user drags the divider or runs a search.
     public void collapseChart() {
-        collapsed = true;
+        chartCollapsed = true;
         Panes.setInitialDividers(body, 0);
     }
 

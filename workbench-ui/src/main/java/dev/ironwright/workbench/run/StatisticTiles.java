@@ -30,7 +30,7 @@ public final class StatisticTiles {
     }
 
     private static List<Statistic> statistics(Optional<Census> census, Optional<Long> memory) {
-        var explicit = census.filter(c -> c.symbolic().isEmpty());
+        var explicitSearchStatistics = census.filter(c -> c.symbolic().isEmpty());
         return List.of(
                 new Statistic(
                         "Distinct states",
@@ -38,12 +38,12 @@ public final class StatisticTiles {
                         "Distinct states found so far, including initial states."),
                 new Statistic(
                         "Generated",
-                        explicit.map(c -> Words.count(c.generated())).orElse("–"),
+                        explicitSearchStatistics.map(c -> Words.count(c.generated())).orElse("–"),
                         "Initial states and every enabled step, whether or not it led to a new"
                                 + " state."),
                 new Statistic(
                         "Queue",
-                        explicit.map(c -> Words.count(c.queued())).orElse("–"),
+                        explicitSearchStatistics.map(c -> Words.count(c.queued())).orElse("–"),
                         "States that have been found but not yet expanded."),
                 new Statistic(
                         "Depth",
@@ -53,7 +53,7 @@ public final class StatisticTiles {
                         "Search depth. Initial states have depth 1."),
                 new Statistic(
                         "Rate",
-                        explicit.map(c -> Words.brief(c.rate()) + "/s").orElse("–"),
+                        explicitSearchStatistics.map(c -> Words.brief(c.rate()) + "/s").orElse("–"),
                         "Generated states per second, over the whole run."),
                 new Statistic(
                         "Memory",

@@ -15,12 +15,12 @@ import java.util.Optional;
 
 /// The input to a search: a model instance, its search plan and the equivalent command line.
 ///
-/// @param spec the model's command-line name
+/// @param modelNameOrPath the model's command-line name
 /// @param model the model as compiled for this search, unaffected by later edits
 /// @param command the equivalent command line, or empty if there is none
 /// @param prefix the trace to continue, or empty to start from the initial states
 public record Subject(
-        String spec,
+        String modelNameOrPath,
         Loaded model,
         Instance instance,
         Plan plan,
@@ -28,12 +28,13 @@ public record Subject(
         Optional<Trace> prefix) {
 
     /// A run from the initial states.
-    public Subject(String spec, Loaded model, Instance instance, Plan plan, String command) {
-        this(spec, model, instance, plan, command, Optional.empty());
+    public Subject(
+            String modelNameOrPath, Loaded model, Instance instance, Plan plan, String command) {
+        this(modelNameOrPath, model, instance, plan, command, Optional.empty());
     }
 
     public Subject withPlan(Plan other) {
-        return new Subject(spec, model, instance, other, command, prefix);
+        return new Subject(modelNameOrPath, model, instance, other, command, prefix);
     }
 
     /// Returns the subject of a search from the end of an execution. Liveness claims and
@@ -47,11 +48,12 @@ public record Subject(
                         .map(ClaimType::name)
                         .filter(name -> !ClaimKind.of(fullModel, name).ofBehaviours())
                         .toList();
-        var restricted = instance.claiming(safetyClaims);
+        var safetyOnlyInstance = instance.claiming(safetyClaims);
         var plan =
                 basePlan.withSymmetry(Plan.Symmetry.OFF)
                         .withStorage(basePlan.storage().withIdentity(Storage.Identity.FINGERPRINT));
-        return new Subject(spec, model, restricted, plan, "", Optional.of(execution));
+        return new Subject(
+                modelNameOrPath, model, safetyOnlyInstance, plan, "", Optional.of(execution));
     }
 
     /// Returns true if the other subject has the same model, bounds and network.
@@ -62,8 +64,9 @@ public record Subject(
     }
 
     /// Returns a model's command-line name without its folder.
-    public static String shortName(String spec) {
-        return spec.substring(Math.max(spec.lastIndexOf('/'), spec.lastIndexOf('\\')) + 1);
+    public static String shortName(String modelNameOrPath) {
+        return modelNameOrPath.substring(
+                Math.max(modelNameOrPath.lastIndexOf('/'), modelNameOrPath.lastIndexOf('\\')) + 1);
     }
 
     /// Returns the request that checks this subject.

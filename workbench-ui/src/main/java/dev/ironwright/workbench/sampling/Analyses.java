@@ -97,13 +97,13 @@ public final class Analyses {
     ///
     /// @param command the equivalent command line
     public void mutate(Subject subject, String command) {
-        if (mutation.working().get()) {
+        if (mutation.isBusy().get()) {
             return;
         }
         // Each run has its own list, so that late results of a dropped run are not shown.
-        ObservableList<Trial> tested = FXCollections.observableArrayList();
-        trials.set(tested);
-        Consumer<Trial> add = trial -> threads.fx().execute(() -> tested.add(trial));
+        ObservableList<Trial> testedMutants = FXCollections.observableArrayList();
+        trials.set(testedMutants);
+        Consumer<Trial> add = trial -> threads.fx().execute(() -> testedMutants.add(trial));
         var request =
                 new MutationTesting(subject.model(), subject.instance(), subject.plan().deadlock());
         mutation.start(
@@ -122,7 +122,7 @@ public final class Analyses {
         var output = new Generation.Output(folder, false, false, command);
         var request =
                 new Generation(
-                        subject.spec(),
+                        subject.modelNameOrPath(),
                         subject.model(),
                         subject.request(),
                         Set.of(),
@@ -181,9 +181,9 @@ public final class Analyses {
     /// @throws IllegalArgumentException if a number in the form is invalid
     public void simulate(Subject subject, Function<Map<String, String>, String> command) {
         var plan = form.plan(subject.plan().deadlock());
-        var simulated =
+        var simulationSubject =
                 new Subject(
-                        subject.spec(),
+                        subject.modelNameOrPath(),
                         subject.model(),
                         subject.instance(),
                         subject.plan(),
@@ -198,7 +198,8 @@ public final class Analyses {
                     var document =
                             new SimulationDocument(
                                     subject.instance(), subject.model().sources(), result);
-                    return ReportLine.of(simulated, document.full(), simulated.command());
+                    return ReportLine.of(
+                            simulationSubject, document.full(), simulationSubject.command());
                 });
     }
 }

@@ -107,7 +107,7 @@ public final class AnalysisTabs {
 
     private static Tab tab(String name, AnalysisView view, AnalysisViewModel model) {
         var tab = new Tab(name, view);
-        model.working()
+        model.isBusy()
                 .subscribe(working -> {
                     if (working && tab.getTabPane() != null) {
                         tab.getTabPane().getSelectionModel().select(tab);

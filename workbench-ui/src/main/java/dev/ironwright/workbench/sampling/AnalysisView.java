@@ -31,7 +31,7 @@ public final class AnalysisView extends VBox {
             HBox header,
             EmptyPane placeholder,
             Consumer<DisplayedTrace> openTrace) {
-        this(model, header, new StackPane(report(model, openTrace), placeholder));
+        this(model, header, new StackPane(reportPane(model, openTrace), placeholder));
         model.reportProperty().subscribe(lines -> Panes.show(placeholder, lines.isEmpty()));
     }
 
@@ -44,7 +44,8 @@ public final class AnalysisView extends VBox {
     }
 
     /// Returns a pane with the lines of the latest report.
-    private static ScrollPane report(AnalysisViewModel model, Consumer<DisplayedTrace> openTrace) {
+    private static ScrollPane reportPane(
+            AnalysisViewModel model, Consumer<DisplayedTrace> openTrace) {
         var lines = new VBox();
         lines.getStyleClass().add("told-lines");
         var scroll = new ScrollPane(lines);

@@ -17,7 +17,7 @@ public final class AnalysisViewModel {
 
     private final BackgroundJob<String> job;
     private final ReadOnlyStringWrapper status = new ReadOnlyStringWrapper("");
-    private final BooleanBinding working = status.isNotEmpty();
+    private final BooleanBinding busy = status.isNotEmpty();
     private final ReadOnlyObjectWrapper<List<ReportLine>> report =
             new ReadOnlyObjectWrapper<>(List.of());
 
@@ -31,8 +31,8 @@ public final class AnalysisViewModel {
     }
 
     /// True while an analysis is running.
-    public BooleanBinding working() {
-        return working;
+    public BooleanBinding isBusy() {
+        return busy;
     }
 
     /// The report of the last analysis.
@@ -44,7 +44,7 @@ public final class AnalysisViewModel {
     ///
     /// @param initialStatus the message to show until the first progress report
     public void start(String initialStatus, BackgroundJob.Work<String, List<ReportLine>> work) {
-        if (working.get()) {
+        if (busy.get()) {
             return;
         }
         report.set(List.of());

@@ -22,12 +22,13 @@ final class AtomicStepsReport {
 
     static List<ReportLine> of(Subject subject, Trace trace, long seed) {
         var network = subject.instance().setup().network();
-        var refusal = Interleaving.refusal(trace, network);
-        if (refusal.isPresent()) {
+        var unsupportedReason = Interleaving.refusal(trace, network);
+        if (unsupportedReason.isPresent()) {
             return List.of(
                     ReportLine.of(
                             Style.CAUTION,
-                            "This trace cannot be reduced to atomic steps: " + refusal.get()),
+                            "This trace cannot be reduced to atomic steps: "
+                                    + unsupportedReason.get()),
                     ReportLine.of(
                             Style.TEXT,
                             "Reduction requires hosts that communicate only by messages."));
@@ -40,9 +41,10 @@ final class AtomicStepsReport {
                     ReportLine.of(Style.BAD, "The trace is not reducible"),
                     text.lines(violation.get()));
         }
-        var reduced = LiptonReduction.of(log);
+        var reduction = LiptonReduction.of(log);
         return toReportLines(
-                ReportLine.of(Style.GOOD, text.sentence(log, reduced)), text.lines(log, reduced));
+                ReportLine.of(Style.GOOD, text.sentence(log, reduction)),
+                text.lines(log, reduction));
     }
 
     private static List<ReportLine> toReportLines(ReportLine first, List<String> text) {

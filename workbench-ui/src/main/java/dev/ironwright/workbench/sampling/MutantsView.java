@@ -60,7 +60,7 @@ final class MutantsView extends StackPane {
                 };
         analyses.trials().emptyProperty().subscribe(_ -> update.run());
         report.subscribe(lines -> {
-            summary.getChildren().setAll(lines.stream().map(MutantsView::view).toList());
+            summary.getChildren().setAll(lines.stream().map(MutantsView::reportLineView).toList());
             update.run();
         });
         table.getSelectionModel()
@@ -96,12 +96,12 @@ final class MutantsView extends StackPane {
     }
 
     private static Node line(Style style, String text) {
-        return view(ReportLine.of(style, text));
+        return reportLineView(ReportLine.of(style, text));
     }
 
-    /// Creates the view of a report line. It needs no trace handler, since mutation reports
-    /// have no traces.
-    private static Node view(ReportLine line) {
+    /// Creates the view of one line of a mutation report. These reports contain no links to
+    /// traces, so the link handler does nothing.
+    private static Node reportLineView(ReportLine line) {
         return new ReportLineView(line, _ -> {});
     }
 }

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 public final class BackgroundJob<P> {
 
     private final Threads threads;
-    private Run<P> latest;
+    private Run<P> latestRun;
 
     /// A cancellable computation with progress reports of type `P` and a result of type `R`.
     @FunctionalInterface
@@ -28,7 +28,7 @@ public final class BackgroundJob<P> {
 
     public BackgroundJob(Threads threads) {
         this.threads = threads;
-        latest = new Run<>(_ -> {});
+        latestRun = new Run<>(_ -> {});
     }
 
     /// Returns a search listener that forwards only progress snapshots.
@@ -50,7 +50,7 @@ public final class BackgroundJob<P> {
             Consumer<? super R> onDone,
             Consumer<Throwable> onFailure) {
         var run = new Run<>(progress);
-        latest = run;
+        latestRun = run;
         add(() -> work.run(run.control, report -> queueProgress(run, report)), onDone, onFailure);
     }
 
@@ -68,7 +68,7 @@ public final class BackgroundJob<P> {
     /// Adds a task to the latest run, so that both become stale together.
     public <R> void add(
             Threads.Task<R> task, Consumer<? super R> onDone, Consumer<Throwable> onFailure) {
-        var run = latest;
+        var run = latestRun;
         threads.submit(
                 task,
                 result -> finishIfCurrent(run, () -> onDone.accept(result)),
@@ -78,19 +78,19 @@ public final class BackgroundJob<P> {
     /// Returns a test of whether the latest run is still current, for tasks whose side effects
     /// must be recorded even when they are stale.
     public BooleanSupplier stillCurrent() {
-        var run = latest;
-        return () -> run == latest;
+        var run = latestRun;
+        return () -> run == latestRun;
     }
 
     /// Returns the latest run's control. A stopped run still delivers its partial result.
     public Control control() {
-        return latest.control;
+        return latestRun.control;
     }
 
     /// Stops the latest run and ignores its result.
     public void discard() {
-        latest.control.stop();
-        latest = new Run<>(_ -> {});
+        latestRun.control.stop();
+        latestRun = new Run<>(_ -> {});
     }
 
     /// Posts a progress report from the worker thread to the JavaFX thread. At most one report
@@ -103,13 +103,13 @@ public final class BackgroundJob<P> {
 
     private void deliverProgress(Run<P> run) {
         var report = run.pendingReport.getAndSet(null);
-        if (report != null && run == latest) {
+        if (report != null && run == latestRun) {
             run.progress.accept(report);
         }
     }
 
     private void finishIfCurrent(Run<P> run, Runnable callback) {
-        if (run == latest) {
+        if (run == latestRun) {
             deliverProgress(run);
             callback.run();
         }

@@ -62,12 +62,13 @@ final class LiveCluster implements ServerCluster {
     static ServerCluster start(Loaded model, Instance instance) throws Exception {
         var folder = Files.createTempDirectory("ironwright-cluster");
         try {
-            var generated = GeneratedServers.cached(model, GeneratedServers.cache(System.getenv()));
-            var code = generated.code();
+            var generatedServers =
+                    GeneratedServers.cached(model, GeneratedServers.cache(System.getenv()));
+            var code = generatedServers.code();
             var processes =
                     ServerProcesses.start(
                             code,
-                            generated.command(),
+                            generatedServers.command(),
                             folder,
                             new ServerProcesses.Setting(
                                     hosts(instance),
@@ -122,14 +123,14 @@ final class LiveCluster implements ServerCluster {
     }
 
     private Server server(HostName host) {
-        var running = processes.isRunning(host);
+        var isRunning = processes.isRunning(host);
         var status = processes.status(host);
         return new Server(
                 host.toString(),
-                running,
+                isRunning,
                 status.isPresent(),
                 status.map(LiveCluster::megabytes).orElse(0L),
-                running ? "" : lastOutput(host));
+                isRunning ? "" : lastOutput(host));
     }
 
     private static long megabytes(JsonObject status) {
@@ -185,8 +186,8 @@ final class LiveCluster implements ServerCluster {
         }
     }
 
-    /// Sends a client's next request, pausing while conformance checking lags so that unchecked
-    /// logs cannot fill the disk.
+    /// Sends a client's next request. Waits first if the conformance checker has fallen behind
+    /// the servers, because their unchecked logs could otherwise fill the disk.
     private void sendWhenCaughtUp() {
         if (follower.isLagging()) {
             CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS)
@@ -228,14 +229,14 @@ final class LiveCluster implements ServerCluster {
     public Traffic traffic() {
         synchronized (loadLock) {
             long now = System.nanoTime();
-            var recorded = latencies;
+            var recordedLatencies = latencies;
             var nanos = Math.max(1, now - intervalStart);
             latencies = new Histogram(MAX_LATENCY_NANOS, 2);
             intervalStart = now;
             return new Traffic(
-                    recorded.getTotalCount() * TimeUnit.SECONDS.toNanos(1) / nanos,
-                    recorded.getValueAtPercentile(50) / NANOS_PER_MILLI,
-                    recorded.getValueAtPercentile(99) / NANOS_PER_MILLI);
+                    recordedLatencies.getTotalCount() * TimeUnit.SECONDS.toNanos(1) / nanos,
+                    recordedLatencies.getValueAtPercentile(50) / NANOS_PER_MILLI,
+                    recordedLatencies.getValueAtPercentile(99) / NANOS_PER_MILLI);
         }
     }
 

@@ -20,15 +20,15 @@ final class ModelOpener implements Services.Opener {
     }
 
     @Override
-    public Loaded open(String spec) {
-        return Loader.load(spec, fromTraces.getOrDefault(spec, classPath));
+    public Loaded open(String modelNameOrPath) {
+        return Loader.load(modelNameOrPath, fromTraces.getOrDefault(modelNameOrPath, classPath));
     }
 
     @Override
-    public Loaded open(String spec, List<Path> libraries) {
+    public Loaded open(String modelNameOrPath, List<Path> libraries) {
         if (classPath.isEmpty() && !libraries.isEmpty()) {
-            fromTraces.put(spec, libraries);
+            fromTraces.put(modelNameOrPath, libraries);
         }
-        return open(spec);
+        return open(modelNameOrPath);
     }
 }

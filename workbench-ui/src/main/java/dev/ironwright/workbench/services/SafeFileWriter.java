@@ -21,25 +21,25 @@ public final class SafeFileWriter {
             Files.write(file, bytes);
             return;
         }
-        var real = file.toRealPath();
-        if (!Files.isRegularFile(real) || !Files.isWritable(real)) {
+        var realPath = file.toRealPath();
+        if (!Files.isRegularFile(realPath) || !Files.isWritable(realPath)) {
             throw new AccessDeniedException(file.toString(), null, "not a writable file");
         }
-        var folder = Objects.requireNonNull(real.getParent());
+        var folder = Objects.requireNonNull(realPath.getParent());
         if (!Files.isWritable(folder)) {
-            Files.write(real, bytes);
+            Files.write(realPath, bytes);
             return;
         }
-        var temporary = Files.createTempFile(folder, "." + real.getFileName(), ".tmp");
+        var temporary = Files.createTempFile(folder, "." + realPath.getFileName(), ".tmp");
         try {
             // The copy has the permissions of the file that it will replace.
             Files.copy(
-                    real,
+                    realPath,
                     temporary,
                     StandardCopyOption.REPLACE_EXISTING,
                     StandardCopyOption.COPY_ATTRIBUTES);
             Files.write(temporary, bytes);
-            Files.move(temporary, real, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(temporary, realPath, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(temporary);
         }

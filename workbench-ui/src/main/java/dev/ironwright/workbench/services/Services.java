@@ -38,11 +38,11 @@ public record Services(
         /// Loads the named model.
         ///
         /// @throws dev.ironwright.protocols.loader.LoadException if it cannot be loaded
-        Loaded open(String spec);
+        Loaded open(String modelNameOrPath);
 
         /// Opens the model of a stored trace, which names the libraries that it needs.
-        default Loaded open(String spec, List<Path> libraries) {
-            return open(spec);
+        default Loaded open(String modelNameOrPath, List<Path> libraries) {
+            return open(modelNameOrPath);
         }
     }
 

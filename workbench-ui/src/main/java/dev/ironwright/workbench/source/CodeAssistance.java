@@ -18,7 +18,7 @@ final class CodeAssistance {
     private final OpenFiles files;
     private final Threads threads;
     private final BackgroundJob<Void> job;
-    private Optional<Loaded> lastReady = Optional.empty();
+    private Optional<Loaded> lastCompiledModel = Optional.empty();
 
     CodeAssistance(OpenFiles files, Threads threads) {
         this.files = files;
@@ -27,12 +27,12 @@ final class CodeAssistance {
     }
 
     void setCompiledModel(Loaded model) {
-        lastReady = Optional.of(model);
+        lastCompiledModel = Optional.of(model);
     }
 
     /// Discards the compiled model when another one is opened.
     void reset() {
-        lastReady = Optional.empty();
+        lastCompiledModel = Optional.empty();
     }
 
     /// Computes the completions at the caret.
@@ -80,19 +80,19 @@ final class CodeAssistance {
                 .orElseThrow();
     }
 
-    /// Returns the editor's text of the open files, followed by the model's other source
-    /// files.
+    /// Returns all source files of the model. Files that are open in the editor come first,
+    /// and include their unsaved edits.
     private List<SourceFile> sources() {
         var openFiles = files.filesProperty().get();
         var names = openFiles.stream().map(OpenFile::name).toList();
-        var others =
-                lastReady.stream()
+        var unopenedFiles =
+                lastCompiledModel.stream()
                         .flatMap(it -> it.sources().files().stream())
                         .filter(it -> !names.contains(it.name()));
         return Stream.concat(
                         openFiles.stream()
                                 .map(it -> new SourceFile(it.name(), it.textProperty().get())),
-                        others)
+                        unopenedFiles)
                 .toList();
     }
 }

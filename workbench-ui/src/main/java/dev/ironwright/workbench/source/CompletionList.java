@@ -156,38 +156,43 @@ final class CompletionList extends VBox {
             return;
         }
         var prefix = editor.getText(prefixStart, caret).toLowerCase(Locale.ROOT);
-        var matching =
+        var matchingProposals =
                 proposals.stream()
                         .filter(it -> it.name().toLowerCase(Locale.ROOT).startsWith(prefix))
                         .toList();
-        list.getItems().setAll(matching);
+        list.getItems().setAll(matchingProposals);
         list.getSelectionModel().select(0);
         list.scrollTo(0);
-        Panes.show(doc, matching.stream().anyMatch(it -> !it.doc().isEmpty()));
-        setVisible(!matching.isEmpty());
+        Panes.show(doc, matchingProposals.stream().anyMatch(it -> !it.doc().isEmpty()));
+        setVisible(!matchingProposals.isEmpty());
         Panes.afterLayout(this, () -> editor.getCaretBounds().ifPresent(this::positionPopup));
     }
 
     /// Places the popup below the caret, or above it if more lines fit there.
     private void positionPopup(Bounds caret) {
         var caretBounds = getParent().screenToLocal(caret);
-        var available = getParent().getLayoutBounds();
-        double frame = 4 + (doc.isVisible() ? DOC_HEIGHT : 0);
+        var availableBounds = getParent().getLayoutBounds();
+        double nonListHeight = 4 + (doc.isVisible() ? DOC_HEIGHT : 0);
         int desiredRows = Math.clamp(list.getItems().size(), 1, MAX_LINES);
-        int below =
+        int rowsBelow =
                 Math.clamp(
                         (int)
-                                ((available.getHeight() - caretBounds.getMaxY() - frame)
+                                ((availableBounds.getHeight()
+                                                - caretBounds.getMaxY()
+                                                - nonListHeight)
                                         / ROW_HEIGHT),
                         0,
                         desiredRows);
-        int above =
-                Math.clamp((int) ((caretBounds.getMinY() - frame) / ROW_HEIGHT), 0, desiredRows);
-        double height = frame + ROW_HEIGHT * Math.max(1, Math.max(below, above));
+        int rowsAbove =
+                Math.clamp(
+                        (int) ((caretBounds.getMinY() - nonListHeight) / ROW_HEIGHT),
+                        0,
+                        desiredRows);
+        double height = nonListHeight + ROW_HEIGHT * Math.max(1, Math.max(rowsBelow, rowsAbove));
         resizeRelocate(
-                Math.max(0, Math.min(caretBounds.getMinX(), available.getWidth() - WIDTH)),
-                above > below ? caretBounds.getMinY() - height : caretBounds.getMaxY(),
-                Math.min(WIDTH, available.getWidth()),
+                Math.max(0, Math.min(caretBounds.getMinX(), availableBounds.getWidth() - WIDTH)),
+                rowsAbove > rowsBelow ? caretBounds.getMinY() - height : caretBounds.getMaxY(),
+                Math.min(WIDTH, availableBounds.getWidth()),
                 height);
     }
 
@@ -197,17 +202,17 @@ final class CompletionList extends VBox {
     }
 
     private void insertSelected() {
-        var chosen = list.getSelectionModel().getSelectedItem();
+        var chosenProposal = list.getSelectionModel().getSelectedItem();
         var editor = area;
         hide();
-        if (chosen == null || editor == null) {
+        if (chosenProposal == null || editor == null) {
             return;
         }
         int end = editor.getCaretPosition();
         var hasParentheses = editor.getText().startsWith("(", end);
-        var parentheses = chosen.call() == Call.NONE || hasParentheses ? "" : "()";
-        editor.replaceText(prefixStart, end, chosen.name() + parentheses);
-        if (chosen.call() == Call.WITH_ARGUMENTS && !hasParentheses) {
+        var parentheses = chosenProposal.call() == Call.NONE || hasParentheses ? "" : "()";
+        editor.replaceText(prefixStart, end, chosenProposal.name() + parentheses);
+        if (chosenProposal.call() == Call.WITH_ARGUMENTS && !hasParentheses) {
             editor.moveTo(editor.getCaretPosition() - 1);
         }
         editor.requestFocus();

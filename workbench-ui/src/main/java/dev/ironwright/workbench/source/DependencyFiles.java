@@ -25,11 +25,14 @@ record DependencyFiles(Map<Path, Integer> stamps) {
         stamps = Map.copyOf(stamps);
     }
 
-    /// @param edited the files open in the editor, which are not watched here
+    /// @param editedFiles the files open in the editor, which are not watched here
     /// @param sources the files that the model was compiled from
-    static DependencyFiles of(String spec, List<FileSnapshot> edited, List<SourceFile> sources) {
-        int colon = spec.lastIndexOf(':');
-        var modelFile = path(spec).or(() -> path(spec.substring(0, Math.max(colon, 0))));
+    static DependencyFiles of(
+            String modelNameOrPath, List<FileSnapshot> editedFiles, List<SourceFile> sources) {
+        int colon = modelNameOrPath.lastIndexOf(':');
+        var modelFile =
+                path(modelNameOrPath)
+                        .or(() -> path(modelNameOrPath.substring(0, Math.max(colon, 0))));
         if (modelFile.isEmpty()) {
             return NOTHING;
         }
@@ -37,11 +40,11 @@ record DependencyFiles(Map<Path, Integer> stamps) {
                 colon < 0
                         ? Optional.<Path>empty()
                         : path(
-                                spec.substring(0, colon).replaceFirst("\\.java$", "")
+                                modelNameOrPath.substring(0, colon).replaceFirst("\\.java$", "")
                                         + "."
-                                        + spec.substring(colon + 1)
+                                        + modelNameOrPath.substring(colon + 1)
                                         + ".variant");
-        var editedNames = edited.stream().map(FileSnapshot::name).toList();
+        var editedNames = editedFiles.stream().map(FileSnapshot::name).toList();
         var files =
                 Stream.of(
                                 modelFile.stream(),

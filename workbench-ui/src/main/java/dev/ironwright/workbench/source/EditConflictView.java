@@ -82,9 +82,9 @@ final class EditConflictView extends VBox {
         var resolutionButtons = new FlowPane(8, 6);
         var saveElsewhere = button("save-mine-as", "Save mine under another name…", saveAs);
         switch (conflict) {
-            case EditConflict.Changed(var theirs) -> {
+            case EditConflict.Changed(var diskText) -> {
                 var show = button("show-difference", "Show the difference", () -> {});
-                show.setOnAction(_ -> toggleDiff(file, theirs.text()));
+                show.setOnAction(_ -> toggleDiff(file, diskText.text()));
                 var keepMine = button("keep-mine", "Keep mine", () -> model.keepMine(file));
                 keepMine.setTooltip(
                         Buttons.tooltip("The next save will overwrite the file on disk"));
@@ -110,9 +110,9 @@ final class EditConflictView extends VBox {
         return resolutionButtons;
     }
 
-    private void toggleDiff(OpenFile file, String theirs) {
+    private void toggleDiff(OpenFile file, String diskText) {
         if (!getChildren().remove(difference)) {
-            var lines = LineDiff.of(theirs, file.textProperty().get());
+            var lines = LineDiff.of(diskText, file.textProperty().get());
             difference.setText("- on disk   + here\n\n" + lines);
             difference.setPrefRowCount(Math.min(MAX_ROWS, 2 + (int) lines.lines().count()));
             getChildren().add(difference);

@@ -40,8 +40,8 @@ record FileSnapshot(String name, Optional<FileText> text, String problem) {
         if (!Files.isDirectory(root)) {
             return List.of(read(root));
         }
-        var main = root.resolve("src/main/java");
-        var sourceRoot = Files.isDirectory(main) ? main : root;
+        var mavenSourceFolder = root.resolve("src/main/java");
+        var sourceRoot = Files.isDirectory(mavenSourceFolder) ? mavenSourceFolder : root;
         try (var paths = Files.walk(sourceRoot)) {
             var files =
                     paths.filter(file -> isJava(file) && !isHidden(sourceRoot.relativize(file)))
@@ -58,8 +58,8 @@ record FileSnapshot(String name, Optional<FileText> text, String problem) {
     }
 
     private static boolean isHidden(Path relative) {
-        for (var part : relative) {
-            if (part.toString().startsWith(".")) {
+        for (var pathElement : relative) {
+            if (pathElement.toString().startsWith(".")) {
                 return true;
             }
         }

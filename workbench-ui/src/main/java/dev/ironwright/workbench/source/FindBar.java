@@ -21,14 +21,14 @@ import java.util.regex.Pattern;
 /// The editor's case-insensitive find and replace bar. Escape closes it.
 final class FindBar extends HBox {
 
-    private final Supplier<CodeBox> code;
+    private final Supplier<CodeBox> editor;
     private final TextField replacement = new TextField();
     private final HBox replaceControls;
     private final TextField field = new TextField();
     private final Label result = new Label();
 
-    FindBar(Supplier<CodeBox> code) {
-        this.code = code;
+    FindBar(Supplier<CodeBox> editor) {
+        this.editor = editor;
         getStyleClass().add("find-bar");
         setAlignment(Pos.CENTER_LEFT);
         Panes.show(this, false);
@@ -48,7 +48,7 @@ final class FindBar extends HBox {
         field.setOnAction(_ -> findNext());
         // Use a listener, since subscribing would create the slow editor at startup.
         field.textProperty()
-                .addListener(_ -> findFrom(code.get().area().getSelection().getStart()));
+                .addListener(_ -> findFrom(editor.get().area().getSelection().getStart()));
         setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ESCAPE) {
                 close();
@@ -71,7 +71,7 @@ final class FindBar extends HBox {
     void open(boolean replace) {
         Panes.show(this, true);
         Panes.show(replaceControls, replace);
-        var selected = code.get().area().getSelectedText();
+        var selected = editor.get().area().getSelectedText();
         if (!selected.isEmpty() && !selected.contains("\n")) {
             field.setText(selected);
         }
@@ -81,16 +81,16 @@ final class FindBar extends HBox {
 
     private void close() {
         Panes.show(this, false);
-        code.get().area().requestFocus();
+        editor.get().area().requestFocus();
     }
 
     private void findNext() {
-        findFrom(code.get().area().getSelection().getEnd());
+        findFrom(editor.get().area().getSelection().getEnd());
     }
 
     /// Replaces the selection if it matches the search text, and selects the next match.
     private void replace() {
-        var area = code.get().area();
+        var area = editor.get().area();
         if (!field.getText().isEmpty()
                 && area.getSelectedText().equalsIgnoreCase(field.getText())) {
             area.replaceSelection(replacement.getText());
@@ -99,7 +99,7 @@ final class FindBar extends HBox {
     }
 
     private void replaceAll() {
-        var area = code.get().area();
+        var area = editor.get().area();
         var query = field.getText();
         if (!query.isEmpty()) {
             var matcher =
@@ -108,7 +108,7 @@ final class FindBar extends HBox {
                                     Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
                             .matcher(area.getText());
             long count = matcher.results().count();
-            code.get()
+            editor.get()
                     .replaceText(
                             matcher.replaceAll(Matcher.quoteReplacement(replacement.getText())));
             result.setText(count == 1 ? "1 replaced" : count + " replaced");
@@ -116,7 +116,7 @@ final class FindBar extends HBox {
     }
 
     private void findFrom(int start) {
-        var text = code.get().area().getText().toLowerCase(Locale.ROOT);
+        var text = editor.get().area().getText().toLowerCase(Locale.ROOT);
         var query = field.getText().toLowerCase(Locale.ROOT);
         int matchIndex = query.isEmpty() ? -1 : text.indexOf(query, start);
         select(
@@ -125,9 +125,9 @@ final class FindBar extends HBox {
     }
 
     private void findPrevious() {
-        var text = code.get().area().getText().toLowerCase(Locale.ROOT);
+        var text = editor.get().area().getText().toLowerCase(Locale.ROOT);
         var query = field.getText().toLowerCase(Locale.ROOT);
-        int searchFrom = code.get().area().getSelection().getStart() - 1;
+        int searchFrom = editor.get().area().getSelection().getStart() - 1;
         int matchIndex =
                 query.isEmpty() || searchFrom < 0 ? -1 : text.lastIndexOf(query, searchFrom);
         select(
@@ -138,8 +138,8 @@ final class FindBar extends HBox {
     private void select(int matchIndex, int length) {
         result.setText(length > 0 && matchIndex < 0 ? "not found" : "");
         if (matchIndex >= 0) {
-            code.get().area().selectRange(matchIndex, matchIndex + length);
-            code.get().area().requestFollowCaret();
+            editor.get().area().selectRange(matchIndex, matchIndex + length);
+            editor.get().area().requestFollowCaret();
         }
     }
 }

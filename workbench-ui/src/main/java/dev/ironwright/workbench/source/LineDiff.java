@@ -57,33 +57,38 @@ final class LineDiff {
         return lines;
     }
 
-    /// Diffs the lines from index `from` to each text's end index, using their longest common
-    /// subsequence.
+    /// Returns the diff of two ranges of lines, based on their longest common subsequence.
+    /// Both ranges start at index `from`.
     private static List<String> diffRange(
             String[] first, String[] second, int from, int firstEnd, int secondEnd) {
-        var common = new int[firstEnd - from + 1][secondEnd - from + 1];
+        var lcsLengths = new int[firstEnd - from + 1][secondEnd - from + 1];
         boolean useLcs = (long) (firstEnd - from) * (secondEnd - from) <= MAX_LINE_PAIRS;
-        for (int a = firstEnd - from - 1; useLcs && a >= 0; a--) {
-            for (int b = secondEnd - from - 1; b >= 0; b--) {
-                common[a][b] =
-                        first[from + a].equals(second[from + b])
-                                ? common[a + 1][b + 1] + 1
-                                : Math.max(common[a + 1][b], common[a][b + 1]);
+        for (int firstIndex = firstEnd - from - 1; useLcs && firstIndex >= 0; firstIndex--) {
+            for (int secondIndex = secondEnd - from - 1; secondIndex >= 0; secondIndex--) {
+                lcsLengths[firstIndex][secondIndex] =
+                        first[from + firstIndex].equals(second[from + secondIndex])
+                                ? lcsLengths[firstIndex + 1][secondIndex + 1] + 1
+                                : Math.max(
+                                        lcsLengths[firstIndex + 1][secondIndex],
+                                        lcsLengths[firstIndex][secondIndex + 1]);
             }
         }
         var lines = new ArrayList<String>();
-        int a = 0;
-        int b = 0;
-        while (a < firstEnd - from || b < secondEnd - from) {
-            boolean bothRemain = useLcs && a < firstEnd - from && b < secondEnd - from;
-            if (bothRemain && first[from + a].equals(second[from + b])) {
-                lines.add("  " + first[from + a++]);
-                b++;
-            } else if (a < firstEnd - from
-                    && (!bothRemain || common[a + 1][b] >= common[a][b + 1])) {
-                lines.add("- " + first[from + a++]);
+        int firstIndex = 0;
+        int secondIndex = 0;
+        while (firstIndex < firstEnd - from || secondIndex < secondEnd - from) {
+            boolean bothRemain =
+                    useLcs && firstIndex < firstEnd - from && secondIndex < secondEnd - from;
+            if (bothRemain && first[from + firstIndex].equals(second[from + secondIndex])) {
+                lines.add("  " + first[from + firstIndex++]);
+                secondIndex++;
+            } else if (firstIndex < firstEnd - from
+                    && (!bothRemain
+                            || lcsLengths[firstIndex + 1][secondIndex]
+                                    >= lcsLengths[firstIndex][secondIndex + 1])) {
+                lines.add("- " + first[from + firstIndex++]);
             } else {
-                lines.add("+ " + second[from + b++]);
+                lines.add("+ " + second[from + secondIndex++]);
             }
         }
         return lines;

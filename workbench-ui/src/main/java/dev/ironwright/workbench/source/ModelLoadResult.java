@@ -34,18 +34,18 @@ record ModelLoadResult(
     }
 
     /// Loads a model. The result includes its source even if that does not compile.
-    static ModelLoadResult of(String spec, Supplier<Loaded> load) throws IOException {
-        var saveLocation = saveLocation(spec);
+    static ModelLoadResult of(String modelNameOrPath, Supplier<Loaded> load) throws IOException {
+        var saveLocation = saveLocation(modelNameOrPath);
         // Read before compiling, so that the next poll detects changes made meanwhile.
         var files =
                 saveLocation.isPresent()
                         ? FileSnapshot.readAll(saveLocation.get())
                         : List.<FileSnapshot>of();
-        var initialStamps = DependencyFiles.of(spec, files, List.of());
+        var initialStamps = DependencyFiles.of(modelNameOrPath, files, List.of());
         try {
             var model = load.get();
             var snapshots = saveLocation.isPresent() ? files : snapshots(model);
-            var dependencies = DependencyFiles.of(spec, files, model.sources().files());
+            var dependencies = DependencyFiles.of(modelNameOrPath, files, model.sources().files());
             var state = new ModelState.Ready(model);
             return new ModelLoadResult(
                     saveLocation, snapshots, dependencies, state, Problem.warnings(model));
@@ -55,7 +55,9 @@ record ModelLoadResult(
             // The errors may be in other files of the project, whose repair must trigger a reload.
             var filesWithErrors =
                     e.diagnostics().stream().map(d -> new SourceFile(d.file(), "")).toList();
-            var visible = new HashMap<>(DependencyFiles.of(spec, files, filesWithErrors).stamps());
+            var visible =
+                    new HashMap<>(
+                            DependencyFiles.of(modelNameOrPath, files, filesWithErrors).stamps());
             visible.putAll(initialStamps.stamps());
             return new ModelLoadResult(
                     saveLocation,
@@ -89,15 +91,17 @@ record ModelLoadResult(
         return e.getMessage() == null ? e.toString() : e.getMessage();
     }
 
-    /// Returns the file or folder to save edits to, or empty for a read-only model such as a
-    /// built-in protocol, variant or jar.
-    private static Optional<Path> saveLocation(String spec) {
+    /// Returns the file or folder to save edits to. Returns empty if the model is read-only,
+    /// as built-in protocols, variants and jars are.
+    private static Optional<Path> saveLocation(String modelNameOrPath) {
         try {
-            var path = Path.of(spec);
-            var writable = Files.isDirectory(path) || spec.endsWith(".java");
+            var path = Path.of(modelNameOrPath);
+            var writable = Files.isDirectory(path) || modelNameOrPath.endsWith(".java");
             return Optional.of(path)
                     .filter(existing ->
-                            writable && Files.exists(existing) && !ModelPlace.isBuiltIn(spec));
+                            writable
+                                    && Files.exists(existing)
+                                    && !ModelPlace.isBuiltIn(modelNameOrPath));
         } catch (InvalidPathException _) {
             return Optional.empty();
         }

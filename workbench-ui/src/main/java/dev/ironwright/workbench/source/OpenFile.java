@@ -17,7 +17,7 @@ public final class OpenFile {
 
     private final String name;
     private final StringProperty text;
-    private final ReadOnlyStringWrapper saved;
+    private final ReadOnlyStringWrapper savedText;
     private final ReadOnlyObjectWrapper<Optional<EditConflict>> conflict =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private FileText disk;
@@ -29,7 +29,7 @@ public final class OpenFile {
         this.name = name;
         this.disk = disk;
         text = new SimpleStringProperty(disk.text());
-        saved = new ReadOnlyStringWrapper(disk.text());
+        savedText = new ReadOnlyStringWrapper(disk.text());
     }
 
     /// The name as the user would write it.
@@ -48,7 +48,7 @@ public final class OpenFile {
 
     /// The text on disk, as far as the window knows.
     public ReadOnlyStringProperty savedProperty() {
-        return saved.getReadOnlyProperty();
+        return savedText.getReadOnlyProperty();
     }
 
     /// The conflict that the user must resolve before this file can be saved, if any.
@@ -58,7 +58,7 @@ public final class OpenFile {
 
     /// Returns true if the editor's text is not saved on disk.
     public boolean dirty() {
-        return recreateOnSave || conflict.get().isPresent() || !text.get().equals(saved.get());
+        return recreateOnSave || conflict.get().isPresent() || !text.get().equals(savedText.get());
     }
 
     /// Returns the last known contents on disk.
@@ -69,7 +69,7 @@ public final class OpenFile {
     /// Restores backed-up edits, and the disk contents on which they were based.
     void recover(FileText previous, String edited) {
         disk = previous;
-        saved.set(previous.text());
+        savedText.set(previous.text());
         text.set(edited);
     }
 
@@ -87,11 +87,11 @@ public final class OpenFile {
     }
 
     /// Records the contents that are now on disk.
-    void markSaved(FileText written) {
-        disk = written;
+    void markSaved(FileText writtenText) {
+        disk = writtenText;
         recreateOnSave = false;
         conflict.set(Optional.empty());
-        saved.set(written.text());
+        savedText.set(writtenText.text());
     }
 
     /// Applies the file's current disk contents. Unedited text is reloaded; edited text is
@@ -117,7 +117,7 @@ public final class OpenFile {
             conflict.set(Optional.empty());
             return false;
         }
-        var edited = !text.get().equals(saved.get()) && !text.get().equals(diskVersion.text());
+        var edited = !text.get().equals(savedText.get()) && !text.get().equals(diskVersion.text());
         if (edited) {
             var newConflict = Optional.<EditConflict>of(new EditConflict.Changed(diskVersion));
             var isNew = !conflict.get().equals(newConflict);
@@ -132,7 +132,7 @@ public final class OpenFile {
     void loadFromDisk(FileText diskVersion) {
         disk = diskVersion;
         conflict.set(Optional.empty());
-        saved.set(diskVersion.text());
+        savedText.set(diskVersion.text());
         text.set(diskVersion.text());
     }
 
@@ -161,6 +161,6 @@ public final class OpenFile {
     void discard() {
         recreateOnSave = false;
         conflict.set(Optional.empty());
-        text.set(saved.get());
+        text.set(savedText.get());
     }
 }

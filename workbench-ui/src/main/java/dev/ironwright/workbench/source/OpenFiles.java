@@ -92,43 +92,43 @@ final class OpenFiles {
         snapshots.forEach(each -> onDisk.put(each.name(), each));
         var readError = snapshots.size() == 1 ? snapshots.getFirst().problem() : "";
         boolean anyReadable = snapshots.stream().anyMatch(each -> each.text().isPresent());
-        boolean changed = false;
+        boolean anyChanged = false;
         var openFiles = new ArrayList<OpenFile>();
         for (var each : files.get()) {
             var snapshot =
                     Optional.ofNullable(onDisk.remove(each.name()))
                             .orElse(new FileSnapshot(each.name(), Optional.empty(), readError));
             // Close a deleted file if it has no edits and other files remain.
-            boolean removed = snapshot.isMissing() && anyReadable && !each.dirty();
-            changed |= removed || each.syncWithDisk(snapshot);
-            if (!removed) {
+            boolean shouldClose = snapshot.isMissing() && anyReadable && !each.dirty();
+            anyChanged |= shouldClose || each.syncWithDisk(snapshot);
+            if (!shouldClose) {
                 openFiles.add(each);
             }
         }
         onDisk.values().forEach(each -> toOpenFile(each).ifPresent(openFiles::add));
         openFiles.sort(Comparator.comparing(each -> Path.of(each.name())));
         if (!openFiles.equals(files.get())) {
-            changed = true;
+            anyChanged = true;
             setFiles(openFiles);
             if (displayedFile.get().filter(openFiles::contains).isEmpty()) {
                 displayedFile.set(openFiles.stream().findFirst());
             }
         }
         updateStatus();
-        return changed;
+        return anyChanged;
     }
 
     /// Restores a file's backed-up edits. The next poll reports any conflict with the disk.
     void recover(UnsavedEdits.Text backup) {
-        var existing =
+        var existingFile =
                 files.get().stream().filter(each -> each.name().equals(backup.file())).findFirst();
         var file =
-                existing.orElseGet(() -> {
-                    var created = new OpenFile(backup.file(), backup.disk());
-                    var extended = new ArrayList<>(files.get());
-                    extended.add(created);
-                    setFiles(extended);
-                    return created;
+                existingFile.orElseGet(() -> {
+                    var recoveredFile = new OpenFile(backup.file(), backup.disk());
+                    var updatedFiles = new ArrayList<>(files.get());
+                    updatedFiles.add(recoveredFile);
+                    setFiles(updatedFiles);
+                    return recoveredFile;
                 });
         file.recover(backup.disk(), backup.text());
         displayedFile.set(Optional.of(file));

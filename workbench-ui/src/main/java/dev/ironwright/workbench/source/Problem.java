@@ -41,10 +41,10 @@ public record Problem(Severity severity, String file, int line, int column, Stri
     /// Locates a model error at its reported line, or else at its class declaration.
     static Problem of(Mistake error, List<SourceFile> files) {
         var type = error.site().type();
-        var outermost = type.substring(type.lastIndexOf('.') + 1).replaceAll("\\$.*", "");
+        var topLevelClass = type.substring(type.lastIndexOf('.') + 1).replaceAll("\\$.*", "");
         var file =
                 files.stream()
-                        .filter(each -> fileName(each.name()).equals(outermost + ".java"))
+                        .filter(each -> fileName(each.name()).equals(topLevelClass + ".java"))
                         .findFirst()
                         .or(() -> files.stream().findFirst());
         var line =
@@ -53,7 +53,7 @@ public record Problem(Severity severity, String file, int line, int column, Stri
                         : file.map(each -> declarationLine(each, type)).orElse(0);
         return new Problem(
                 Severity.ERROR,
-                file.map(SourceFile::name).orElse(outermost + ".java"),
+                file.map(SourceFile::name).orElse(topLevelClass + ".java"),
                 line,
                 0,
                 error.what() + ". " + error.usualCause());
@@ -62,13 +62,15 @@ public record Problem(Severity severity, String file, int line, int column, Stri
     /// Returns the 1-based line that declares the class with this binary name, or 0 if not
     /// found.
     private static int declarationLine(SourceFile file, String type) {
-        var simple = type.substring(Math.max(type.lastIndexOf('$'), type.lastIndexOf('.')) + 1);
-        var declares =
+        var simpleName = type.substring(Math.max(type.lastIndexOf('$'), type.lastIndexOf('.')) + 1);
+        var declarationPattern =
                 Pattern.compile(
-                        "\\b(?:record|class|interface|enum)\\s+" + Pattern.quote(simple) + "\\b");
+                        "\\b(?:record|class|interface|enum)\\s+"
+                                + Pattern.quote(simpleName)
+                                + "\\b");
         var lines = file.lines();
         return IntStream.range(0, lines.size())
-                        .filter(i -> declares.matcher(lines.get(i)).find())
+                        .filter(i -> declarationPattern.matcher(lines.get(i)).find())
                         .findFirst()
                         .orElse(-1)
                 + 1;

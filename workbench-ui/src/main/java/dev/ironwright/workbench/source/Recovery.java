@@ -23,7 +23,7 @@ public final class Recovery {
     private final Threads threads;
     private UnsavedEdits backedUp = new UnsavedEdits("", List.of());
     private final List<Path> handledBackups = new ArrayList<>();
-    private boolean writing;
+    private boolean writeInProgress;
 
     public Recovery(Path folder, SourceViewModel source, Threads threads) {
         this.folder = folder;
@@ -33,13 +33,15 @@ public final class Recovery {
 
     /// Backs up the unsaved edits if they have changed. Called periodically.
     public void backUp() {
-        var current = UnsavedEdits.of(source.specProperty().get(), source.unsavedFiles());
+        var current =
+                UnsavedEdits.of(source.modelNameOrPathProperty().get(), source.unsavedFiles());
         var nothingUnsaved = current.texts().isEmpty() && backedUp.texts().isEmpty();
-        if (writing || handledBackups.isEmpty() && (current.equals(backedUp) || nothingUnsaved)) {
+        if (writeInProgress
+                || handledBackups.isEmpty() && (current.equals(backedUp) || nothingUnsaved)) {
             return;
         }
-        writing = true;
-        var obsolete = List.copyOf(handledBackups);
+        writeInProgress = true;
+        var obsoleteBackups = List.copyOf(handledBackups);
         threads.submit(
                 () -> {
                     if (current.texts().isEmpty()) {
@@ -47,19 +49,19 @@ public final class Recovery {
                     } else {
                         current.write(backupFile());
                     }
-                    for (var file : obsolete) {
+                    for (var file : obsoleteBackups) {
                         Files.deleteIfExists(file);
                     }
-                    return obsolete;
+                    return obsoleteBackups;
                 },
                 _ -> {
-                    writing = false;
+                    writeInProgress = false;
                     backedUp = current;
-                    handledBackups.removeAll(obsolete);
+                    handledBackups.removeAll(obsoleteBackups);
                 },
                 thrown -> {
                     // Report the failure once for each edit, not at every poll.
-                    writing = false;
+                    writeInProgress = false;
                     backedUp = current;
                     threads.failed().accept(thrown);
                 });
@@ -68,7 +70,7 @@ public final class Recovery {
     /// Deletes this window's backup, once the user has confirmed closing it.
     public void deleteBackup() {
         // Prevent further backups.
-        writing = true;
+        writeInProgress = true;
         try {
             Files.deleteIfExists(backupFile());
         } catch (IOException _) {

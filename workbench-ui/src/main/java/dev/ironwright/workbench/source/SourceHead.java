@@ -23,7 +23,7 @@ final class SourceHead extends HBox {
     private final SourceViewModel model;
     private final Label name = new Label();
     private final Label editedBadge = new Label("edited");
-    private final ComboBox<OpenFile> choice = new ComboBox<>();
+    private final ComboBox<OpenFile> fileSelector = new ComboBox<>();
 
     SourceHead(SourceViewModel model, Runnable saveCopy) {
         this.model = model;
@@ -40,14 +40,15 @@ final class SourceHead extends HBox {
         var status = new Label();
         status.getStyleClass().add("badge-quiet");
         status.textProperty().bind(model.stateProperty().map(SourceHead::status));
-        Buttons.setHelp(choice, "Select the file to edit");
+        Buttons.setHelp(fileSelector, "Select the file to edit");
         prepareChoice();
         model.filesProperty().subscribe(this::showFiles);
         model.fileProperty().subscribe(this::show);
         model.dirtyProperty().subscribe(dirty -> Panes.show(editedBadge, dirty));
         model.saveLocationProperty().subscribe(_ -> updateReadOnly(readOnly, copy));
         model.filesProperty().subscribe(_ -> updateReadOnly(readOnly, copy));
-        Panes.addWhenShown(this, name, choice, editedBadge, status, Panes.spacer(), readOnly, copy);
+        Panes.addWhenShown(
+                this, name, fileSelector, editedBadge, status, Panes.spacer(), readOnly, copy);
     }
 
     private void updateReadOnly(Label readOnly, Node copy) {
@@ -67,7 +68,7 @@ final class SourceHead extends HBox {
     }
 
     private void prepareChoice() {
-        choice.setConverter(
+        fileSelector.setConverter(
                 new StringConverter<>() {
                     @Override
                     public String toString(@Nullable OpenFile file) {
@@ -79,19 +80,20 @@ final class SourceHead extends HBox {
                         return null;
                     }
                 });
-        choice.valueProperty()
+        fileSelector
+                .valueProperty()
                 .subscribe(selected ->
                         Optional.ofNullable(selected).ifPresent(file -> model.show(file.name())));
     }
 
     private void showFiles(List<OpenFile> files) {
-        choice.getItems().setAll(files);
-        Panes.show(choice, files.size() > 1);
+        fileSelector.getItems().setAll(files);
+        Panes.show(fileSelector, files.size() > 1);
         Panes.show(name, files.size() <= 1);
     }
 
     private void show(Optional<OpenFile> file) {
         name.setText(file.map(OpenFile::shortName).orElse("Model"));
-        choice.setValue(file.orElse(null));
+        fileSelector.setValue(file.orElse(null));
     }
 }

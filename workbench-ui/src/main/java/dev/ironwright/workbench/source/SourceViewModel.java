@@ -23,9 +23,9 @@ import java.util.function.Consumer;
 /// files.
 public final class SourceViewModel {
 
-    private final Services.Opener opener;
+    private final Services.Opener modelOpener;
     private final Threads threads;
-    private final ReadOnlyStringWrapper spec = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper modelNameOrPath = new ReadOnlyStringWrapper("");
     private final OpenFiles files = new OpenFiles();
     private final ReadOnlyObjectWrapper<ModelState> state =
             new ReadOnlyObjectWrapper<>(new ModelState.None());
@@ -36,12 +36,12 @@ public final class SourceViewModel {
     private DependencyFiles dependencies = DependencyFiles.NOTHING;
     private Optional<Consumer<Loaded>> pendingCallback = Optional.empty();
     private final CodeAssistance assistance;
-    private boolean polling;
+    private boolean pollInProgress;
     private final BackgroundJob<Void> job;
     private int pollCount;
 
-    public SourceViewModel(Services.Opener opener, Threads threads) {
-        this.opener = opener;
+    public SourceViewModel(Services.Opener modelOpener, Threads threads) {
+        this.modelOpener = modelOpener;
         this.threads = threads;
         job = new BackgroundJob<>(threads);
         assistance = new CodeAssistance(files, threads);
@@ -53,8 +53,8 @@ public final class SourceViewModel {
     }
 
     /// The open model's command-line name, or an empty string.
-    public ReadOnlyStringProperty specProperty() {
-        return spec.getReadOnlyProperty();
+    public ReadOnlyStringProperty modelNameOrPathProperty() {
+        return modelNameOrPath.getReadOnlyProperty();
     }
 
     public ReadOnlyObjectProperty<List<OpenFile>> filesProperty() {
@@ -96,10 +96,10 @@ public final class SourceViewModel {
     }
 
     /// Opens a model by its name, file, folder or jar, discarding unsaved edits.
-    public void open(String modelSpec) {
+    public void open(String modelToLoad) {
         assistance.reset();
         pendingCallback = Optional.empty();
-        spec.set(modelSpec);
+        modelNameOrPath.set(modelToLoad);
         dependencies = DependencyFiles.NOTHING;
         compile(result -> {
             saveLocation.set(result.saveLocation());
@@ -112,11 +112,11 @@ public final class SourceViewModel {
     ///
     /// @param callback runs once the edits are in the editor
     public void recover(UnsavedEdits backup, Runnable callback) {
-        spec.set(backup.spec());
+        modelNameOrPath.set(backup.modelNameOrPath());
         dependencies = DependencyFiles.NOTHING;
         compile(result -> {
             // Set the location even if the file was deleted, so that it can be saved again.
-            saveLocation.set(Optional.of(Path.of(backup.spec())));
+            saveLocation.set(Optional.of(Path.of(backup.modelNameOrPath())));
             files.open(result.files());
             applyLoadResult(result);
             backup.texts().forEach(files::recover);
@@ -125,12 +125,13 @@ public final class SourceViewModel {
         });
     }
 
-    /// Compiles the files on disk and delivers the result unless it has been superseded.
+    /// Compiles the files on disk in the background, and passes the result to the callback.
+    /// The result is discarded if a newer compilation has started meanwhile.
     private void compile(Consumer<ModelLoadResult> callback) {
-        var modelSpec = spec.get();
+        var modelToLoad = modelNameOrPath.get();
         state.set(new ModelState.Compiling());
         job.start(
-                () -> ModelLoadResult.of(modelSpec, () -> opener.open(modelSpec)),
+                () -> ModelLoadResult.of(modelToLoad, () -> modelOpener.open(modelToLoad)),
                 result -> {
                     dependencies = result.dependencies();
                     callback.accept(result);
@@ -149,7 +150,7 @@ public final class SourceViewModel {
 
     /// Polls for external changes, reloading and recompiling unedited files.
     public void pollForChanges() {
-        if (!polling && !(state.get() instanceof ModelState.Compiling)) {
+        if (!pollInProgress && !(state.get() instanceof ModelState.Compiling)) {
             checkDisk(changed -> {
                 if (changed && !files.dirtyProperty().get()) {
                     reload(_ -> {});
@@ -158,9 +159,11 @@ public final class SourceViewModel {
         }
     }
 
-    /// Compares the open files and their dependencies with the disk, in the background.
+    /// Checks in the background whether the open files or their dependencies have changed on
+    /// disk.
     ///
-    /// @param callback receives whether any changed; skipped if a later load or poll has begun
+    /// @param callback receives true if any file changed; not called if a newer load or check
+    /// has started meanwhile
     private void checkDisk(Consumer<Boolean> callback) {
         var location = saveLocation.get();
         var previous = dependencies;
@@ -168,7 +171,7 @@ public final class SourceViewModel {
             callback.accept(false);
             return;
         }
-        polling = true;
+        pollInProgress = true;
         var isCurrent = job.stillCurrent();
         int number = ++pollCount;
         threads.submit(
@@ -179,7 +182,7 @@ public final class SourceViewModel {
                                         : List.of(),
                                 previous.refreshed()),
                 disk -> {
-                    polling = false;
+                    pollInProgress = false;
                     if (isCurrent.getAsBoolean() && number == pollCount) {
                         boolean filesChanged =
                                 location.isPresent() && files.syncWithDisk(disk.files());
@@ -187,7 +190,7 @@ public final class SourceViewModel {
                     }
                 },
                 thrown -> {
-                    polling = false;
+                    pollInProgress = false;
                     threads.failed().accept(thrown);
                 });
     }
@@ -284,10 +287,11 @@ public final class SourceViewModel {
                 });
     }
 
-    /// Runs the callback if the edits were written. Otherwise shows the conflict, or retries
-    /// the write if the external change turned out not to conflict.
-    private void continueOrRetry(boolean written, Runnable callback) {
-        if (written) {
+    /// Continues after an attempt to save. If the files were written, runs the callback. If a
+    /// file had changed on disk, shows the conflict to the user, or saves again if there is no
+    /// conflict.
+    private void continueOrRetry(boolean wasWritten, Runnable callback) {
+        if (wasWritten) {
             callback.run();
         } else if (files.showConflict()) {
             pendingCallback = Optional.empty();

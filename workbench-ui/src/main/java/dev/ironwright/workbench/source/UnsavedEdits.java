@@ -15,8 +15,8 @@ import java.util.Properties;
 
 /// A backup of unsaved edits, for crash recovery.
 ///
-/// @param spec the command-line name of the edited model
-public record UnsavedEdits(String spec, List<Text> texts) {
+/// @param modelNameOrPath the command-line name of the edited model
+public record UnsavedEdits(String modelNameOrPath, List<Text> texts) {
 
     /// One file's unsaved text and the on-disk version on which it is based.
     public record Text(String file, FileText disk, String text) {}
@@ -25,9 +25,9 @@ public record UnsavedEdits(String spec, List<Text> texts) {
         texts = List.copyOf(texts);
     }
 
-    static UnsavedEdits of(String spec, List<OpenFile> files) {
+    static UnsavedEdits of(String modelNameOrPath, List<OpenFile> files) {
         return new UnsavedEdits(
-                spec,
+                modelNameOrPath,
                 files.stream()
                         .map(it -> new Text(it.name(), it.disk(), it.textProperty().get()))
                         .toList());
@@ -35,7 +35,7 @@ public record UnsavedEdits(String spec, List<Text> texts) {
 
     void write(Path backup) throws IOException {
         var values = new Properties();
-        values.setProperty("model", spec);
+        values.setProperty("model", modelNameOrPath);
         for (int i = 0; i < texts.size(); i++) {
             var text = texts.get(i);
             values.setProperty(i + ".file", text.file());

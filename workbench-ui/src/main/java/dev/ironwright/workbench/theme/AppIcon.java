@@ -29,20 +29,20 @@ public final class AppIcon {
         return canvas.snapshot(parameters, null);
     }
 
-    private static void paint(GraphicsContext g, double size) {
-        g.setFill(BACKGROUND);
-        g.fillRoundRect(0, 0, size, size, size * 0.4, size * 0.4);
-        g.setStroke(Color.WHITE);
-        g.setLineWidth(Math.max(1, size * 0.06));
-        g.strokeLine(size * 0.28, size * 0.3, size * 0.72, size * 0.5);
-        g.strokeLine(size * 0.72, size * 0.5, size * 0.28, size * 0.72);
-        g.setFill(Color.WHITE);
-        drawHost(g, size * 0.28, size * 0.3, size * 0.11);
-        drawHost(g, size * 0.72, size * 0.5, size * 0.13);
-        drawHost(g, size * 0.28, size * 0.72, size * 0.11);
+    private static void paint(GraphicsContext graphics, double size) {
+        graphics.setFill(BACKGROUND);
+        graphics.fillRoundRect(0, 0, size, size, size * 0.4, size * 0.4);
+        graphics.setStroke(Color.WHITE);
+        graphics.setLineWidth(Math.max(1, size * 0.06));
+        graphics.strokeLine(size * 0.28, size * 0.3, size * 0.72, size * 0.5);
+        graphics.strokeLine(size * 0.72, size * 0.5, size * 0.28, size * 0.72);
+        graphics.setFill(Color.WHITE);
+        drawHost(graphics, size * 0.28, size * 0.3, size * 0.11);
+        drawHost(graphics, size * 0.72, size * 0.5, size * 0.13);
+        drawHost(graphics, size * 0.28, size * 0.72, size * 0.11);
     }
 
-    private static void drawHost(GraphicsContext g, double x, double y, double radius) {
-        g.fillOval(x - radius, y - radius, 2 * radius, 2 * radius);
+    private static void drawHost(GraphicsContext graphics, double x, double y, double radius) {
+        graphics.fillOval(x - radius, y - radius, 2 * radius, 2 * radius);
     }
 }

@@ -19,8 +19,8 @@ public final class Appearance {
     private final ObservableValue<Palette> palette;
     private final ReadOnlyDoubleWrapper scale = new ReadOnlyDoubleWrapper(1);
 
-    public Appearance(Theme initial) {
-        theme = new ReadOnlyObjectWrapper<>(initial);
+    public Appearance(Theme initialTheme) {
+        theme = new ReadOnlyObjectWrapper<>(initialTheme);
         palette = theme.map(Theme::palette);
         // Set this before any control is created, or JavaFX loads its default sheet too.
         theme.subscribe(
@@ -42,9 +42,9 @@ public final class Appearance {
     }
 
     /// Sets the zoom factor, rounded and clamped to the supported range.
-    public void scale(double requested) {
-        if (Double.isFinite(requested)) {
-            scale.set(Math.clamp(Math.round(requested * 20) / 20.0, MIN_SCALE, MAX_SCALE));
+    public void scale(double requestedScale) {
+        if (Double.isFinite(requestedScale)) {
+            scale.set(Math.clamp(Math.round(requestedScale * 20) / 20.0, MIN_SCALE, MAX_SCALE));
         }
     }
 
@@ -57,7 +57,7 @@ public final class Appearance {
     }
 
     public void toggleTheme() {
-        theme.set(theme.get().other());
+        theme.set(theme.get().opposite());
     }
 
     /// Styles this root now and whenever the theme changes.

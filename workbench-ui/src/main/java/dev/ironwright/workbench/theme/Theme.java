@@ -10,7 +10,7 @@ public enum Theme {
     LIGHT,
     DARK;
 
-    public Theme other() {
+    public Theme opposite() {
         return this == LIGHT ? DARK : LIGHT;
     }
 

@@ -46,8 +46,8 @@ final class CompareMenu extends MenuButton {
         model.choicesProperty().get().stream()
                 .filter(it -> model.displayedTraceProperty().get().filter(it::equals).isEmpty())
                 .forEach(it -> add(it, ""));
-        for (var earlier : model.earlierProperty().get()) {
-            add(earlier.trace(), ", shown until " + TIME.format(earlier.shownUntil()));
+        for (var earlierTrace : model.earlierProperty().get()) {
+            add(earlierTrace.trace(), ", shown until " + TIME.format(earlierTrace.shownUntil()));
         }
         if (!getItems().isEmpty()) {
             getItems().add(new SeparatorMenuItem());

@@ -23,14 +23,14 @@ import java.util.function.IntConsumer;
 final class ComparisonViewModel extends AbstractTraceSelection {
 
     private final BackgroundJob<Void> job;
-    private final IntConsumer select;
+    private final IntConsumer onSelect;
     private final ReadOnlyObjectWrapper<Optional<DisplayedTrace>> comparedTrace =
             new ReadOnlyObjectWrapper<>(Optional.empty());
 
-    /// @param select receives the step that the user selects in the second trace
-    ComparisonViewModel(Threads threads, IntConsumer select) {
+    /// @param onSelect receives the step that the user selects in the second trace
+    ComparisonViewModel(Threads threads, IntConsumer onSelect) {
         job = new BackgroundJob<>(threads);
-        this.select = select;
+        this.onSelect = onSelect;
     }
 
     ReadOnlyObjectProperty<Optional<DisplayedTrace>> comparedTraceProperty() {
@@ -38,16 +38,16 @@ final class ComparisonViewModel extends AbstractTraceSelection {
     }
 
     /// Shows a second trace, and finds its first difference from the primary one.
-    void show(DisplayedTrace other, DisplayedTrace primary) {
+    void show(DisplayedTrace otherTrace, DisplayedTrace primary) {
         clear();
-        var trace = other.trace();
-        var instance = other.subject().instance();
-        failing.set(other.endsInFailure());
-        steps.set(StepRow.of(trace, instance, Optional.of(other.ending())));
-        sequence.set(Sequencer.of(trace, instance).looping(other.loop()));
-        comparedTrace.set(Optional.of(other));
+        var trace = otherTrace.trace();
+        var instance = otherTrace.subject().instance();
+        failing.set(otherTrace.endsInFailure());
+        steps.set(StepRow.of(trace, instance, Optional.of(otherTrace.ending())));
+        sequence.set(Sequencer.of(trace, instance).looping(otherTrace.loop()));
+        comparedTrace.set(Optional.of(otherTrace));
         job.start(
-                () -> Divergence.of(primary, other),
+                () -> Divergence.of(primary, otherTrace),
                 index -> divergence.set(index.orElse(Integer.MAX_VALUE)));
     }
 
@@ -65,8 +65,8 @@ final class ComparisonViewModel extends AbstractTraceSelection {
     }
 
     /// Collapses these runs of repeated steps.
-    void fold(List<RepeatedSteps> repeated) {
-        folded.set(repeated);
+    void fold(List<RepeatedSteps> repetitions) {
+        folded.set(repetitions);
         selectClamped(selected.get());
     }
 
@@ -91,7 +91,7 @@ final class ComparisonViewModel extends AbstractTraceSelection {
     @Override
     public void select(int state) {
         if (state >= 0 && state <= last()) {
-            select.accept(state);
+            onSelect.accept(state);
         }
     }
 }

@@ -83,8 +83,8 @@ public final class PathViewModel extends AbstractTraceSelection {
     }
 
     /// Sets whether the path's last state violates a claim.
-    public void setFailing(boolean violated) {
-        failing.set(violated);
+    public void setFailing(boolean endsInViolation) {
+        failing.set(endsInViolation);
     }
 
     public void clear() {

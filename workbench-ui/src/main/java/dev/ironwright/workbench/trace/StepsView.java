@@ -71,14 +71,14 @@ final class StepsView extends ListView<StepRow> {
             Panes.afterLayout(
                     this,
                     () -> {
-                        reveal(index);
-                        Panes.afterLayout(this, () -> reveal(index));
+                        scrollToRow(index);
+                        Panes.afterLayout(this, () -> scrollToRow(index));
                     });
         }
     }
 
     /// Scrolls as little as possible to show the row with this index.
-    private void reveal(int index) {
+    private void scrollToRow(int index) {
         if (index < getItems().size()
                 && lookup(".virtual-flow") instanceof VirtualFlow<?> flow
                 && !isFullyVisible(flow, index)) {
@@ -86,7 +86,8 @@ final class StepsView extends ListView<StepRow> {
         }
     }
 
-    /// Returns true if the cell lies strictly between the first and last visible cells.
+    /// Returns true if the row at `index` is on screen and is neither the first nor the last
+    /// visible row, which may be cut off.
     private static boolean isFullyVisible(VirtualFlow<?> flow, int index) {
         var first = flow.getFirstVisibleCell();
         var last = flow.getLastVisibleCell();
@@ -189,8 +190,8 @@ final class StepsView extends ListView<StepRow> {
             texts.setMinWidth(0);
             HBox.setHgrow(texts, Priority.ALWAYS);
             row.detail().lines().forEach(line -> texts.getChildren().add(detail(line)));
-            for (var pinned : model.watches().valuesAt(row.index())) {
-                var label = detail(pinned);
+            for (var watchedValue : model.watches().valuesAt(row.index())) {
+                var label = detail(watchedValue);
                 label.getStyleClass().add("step-pinned");
                 texts.getChildren().add(label);
             }
@@ -222,10 +223,10 @@ final class StepsView extends ListView<StepRow> {
                         case REACHED -> Icons.of(Feather.FLAG, "icon-good");
                         case CLOSEST_TO_GOAL -> Icons.of(Feather.FLAG, "icon-caution");
                     };
-            var holder = new HBox(icon);
-            holder.setAlignment(Pos.CENTER);
-            holder.setMinWidth(Region.USE_PREF_SIZE);
-            return holder;
+            var iconBox = new HBox(icon);
+            iconBox.setAlignment(Pos.CENTER);
+            iconBox.setMinWidth(Region.USE_PREF_SIZE);
+            return iconBox;
         }
     }
 }

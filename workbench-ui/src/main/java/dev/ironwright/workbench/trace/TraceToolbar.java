@@ -24,7 +24,7 @@ import java.util.Optional;
 final class TraceToolbar extends VBox {
 
     private final TraceViewModel model;
-    private final ComboBox<DisplayedTrace> choice = new ComboBox<>();
+    private final ComboBox<DisplayedTrace> traceComboBox = new ComboBox<>();
     private final Label positionLabel = Panes.heading("");
     private final TextField searchField = new TextField();
 
@@ -42,10 +42,10 @@ final class TraceToolbar extends VBox {
                         Buttons.icon(Feather.CHEVRONS_RIGHT, "Last state (End)", model::last));
         navigation.setAlignment(Pos.CENTER_LEFT);
         navigation.getStyleClass().add("pane-head");
-        choice.setMaxWidth(Double.MAX_VALUE);
-        choice.setTooltip(Buttons.tooltip("Select a trace"));
-        HBox.setHgrow(choice, Priority.ALWAYS);
-        var traceSelector = new HBox(choice);
+        traceComboBox.setMaxWidth(Double.MAX_VALUE);
+        traceComboBox.setTooltip(Buttons.tooltip("Select a trace"));
+        HBox.setHgrow(traceComboBox, Priority.ALWAYS);
+        var traceSelector = new HBox(traceComboBox);
         traceSelector.getStyleClass().add("tab-head");
         searchField.setId("find-steps");
         searchField.setPromptText("Find: 12, a host, a field…");
@@ -62,7 +62,8 @@ final class TraceToolbar extends VBox {
         getChildren().addAll(navigation, traceSelector, searchBar);
         prepareChoice();
         model.choicesProperty().subscribe(traces -> showTraces(traces, traceSelector));
-        model.displayedTraceProperty().subscribe(trace -> choice.setValue(trace.orElse(null)));
+        model.displayedTraceProperty()
+                .subscribe(trace -> traceComboBox.setValue(trace.orElse(null)));
         model.selectedProperty().subscribe(_ -> updatePosition());
         model.stepsProperty().subscribe(_ -> updatePosition());
     }
@@ -73,8 +74,8 @@ final class TraceToolbar extends VBox {
     }
 
     private void showTraces(List<DisplayedTrace> traces, HBox traceSelector) {
-        choice.getItems().setAll(traces);
-        choice.setValue(model.displayedTraceProperty().get().orElse(null));
+        traceComboBox.getItems().setAll(traces);
+        traceComboBox.setValue(model.displayedTraceProperty().get().orElse(null));
         Panes.show(traceSelector, traces.size() > 1);
     }
 
@@ -88,15 +89,16 @@ final class TraceToolbar extends VBox {
     }
 
     private void prepareChoice() {
-        choice.setConverter(
+        traceComboBox.setConverter(
                 new StringConverter<>() {
                     @Override
-                    public String toString(@Nullable DisplayedTrace displayed) {
-                        return displayed == null
+                    public String toString(@Nullable DisplayedTrace displayedTrace) {
+                        return displayedTrace == null
                                 ? ""
                                 : "%s (%d)"
                                         .formatted(
-                                                displayed.title(), displayed.trace().length() - 1);
+                                                displayedTrace.title(),
+                                                displayedTrace.trace().length() - 1);
                     }
 
                     @Override
@@ -104,7 +106,8 @@ final class TraceToolbar extends VBox {
                         return null;
                     }
                 });
-        choice.valueProperty()
+        traceComboBox
+                .valueProperty()
                 .subscribe(selected ->
                         Optional.ofNullable(selected)
                                 .filter(model.choicesProperty().get()::contains)

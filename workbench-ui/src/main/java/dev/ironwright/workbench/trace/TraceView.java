@@ -43,7 +43,7 @@ public final class TraceView extends StackPane {
     private final Tab atomicStepsTab;
     private final StepsView steps;
     private final TraceToolbar header;
-    private final VBox left = new VBox();
+    private final VBox stepsColumn = new VBox();
     private final SplitPane mainSplit;
     private final SplitPane columns;
     private final SplitPane bottomSplit;
@@ -76,7 +76,7 @@ public final class TraceView extends StackPane {
                         "Run a search (F5). Traces to a violation, deadlock or goal"
                                 + " appear here.");
         var diagram = new SequenceView(model, palette);
-        model.specProperty().subscribe((_, _) -> diagram.hidden().clear());
+        model.modelNameOrPathProperty().subscribe((_, _) -> diagram.hidden().clear());
         columns = topRow(diagram, diagrams, new CompareMenu(model, compareWithFile), commands);
         codePanes =
                 List.of(
@@ -168,24 +168,30 @@ public final class TraceView extends StackPane {
             source.setOnContextMenuRequested(
                     event -> menu.show(source, event.getScreenX(), event.getScreenY()));
         }
-        var choice = new DiagramChoice("Sequence", diagram, diagrams);
-        var middle = new VBox(diagramHeader(diagram, choice, compare, commands), choice.diagrams());
+        var diagramSelector = new DiagramChoice("Sequence", diagram, diagrams);
+        var diagramColumn =
+                new VBox(
+                        diagramHeader(diagram, diagramSelector, compare, commands),
+                        diagramSelector.diagrams());
         VBox.setVgrow(steps, Priority.ALWAYS);
-        left.getChildren().setAll(header, steps);
+        stepsColumn.getChildren().setAll(header, steps);
         // Room for the numbers of long traces, and for the names of the tabs.
-        left.setMinWidth(230);
+        stepsColumn.setMinWidth(230);
         tabs.setMinWidth(275);
-        var split = new SplitPane(left, middle, tabs);
+        var split = new SplitPane(stepsColumn, diagramColumn, tabs);
         return split;
     }
 
     private HBox diagramHeader(
-            SequenceView diagram, DiagramChoice choice, CompareMenu compare, Command... commands) {
+            SequenceView diagram,
+            DiagramChoice diagramSelector,
+            CompareMenu compare,
+            Command... commands) {
         var buttons = diagram.buttons();
-        choice.isFirst().subscribe(value -> Panes.show(buttons, value));
+        diagramSelector.isFirst().subscribe(value -> Panes.show(buttons, value));
         var header =
                 new HBox(
-                        choice,
+                        diagramSelector,
                         Panes.spacer(),
                         buttons,
                         compare,
@@ -204,18 +210,18 @@ public final class TraceView extends StackPane {
     }
 
     private TabPane tabs() {
-        var whyNot = tab("Why not?", new WhyNotView(model.whyNot()));
+        var disabledActionsTab = tab("Why not?", new WhyNotView(model.whyNot()));
         var chains = tab("Chains", new ChainsView(model.chains()));
         var tabs =
                 new TabPane(
                         tab("State", statePane()),
                         tab("Network", new NetworkView(model)),
-                        whyNot,
+                        disabledActionsTab,
                         chains,
                         atomicStepsTab);
         tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
         tabs.getStyleClass().add("state-tabs");
-        whyNot.selectedProperty().subscribe(model.whyNot()::setVisible);
+        disabledActionsTab.selectedProperty().subscribe(model.whyNot()::setVisible);
         chains.selectedProperty().subscribe(model.chains()::setVisible);
         return tabs;
     }
@@ -243,7 +249,7 @@ public final class TraceView extends StackPane {
     }
 
     private void onKeyPressed(KeyEvent event) {
-        var typing = event.getTarget() instanceof TextInputControl;
+        var isTyping = event.getTarget() instanceof TextInputControl;
         if (event.isShortcutDown() && !event.isAltDown() && !event.isShiftDown()) {
             switch (event.getCode()) {
                 case UP -> navigate(event, () -> model.goToWatchChange(false));
@@ -260,16 +266,16 @@ public final class TraceView extends StackPane {
         switch (event.getCode()) {
             case UP -> navigate(event, model::previous);
             case DOWN -> navigate(event, model::next);
-            case LEFT -> navigateUnless(typing, event, model::previous);
-            case RIGHT -> navigateUnless(typing, event, model::next);
-            case HOME -> navigateUnless(typing, event, model::first);
-            case END -> navigateUnless(typing, event, model::last);
+            case LEFT -> navigateUnless(isTyping, event, model::previous);
+            case RIGHT -> navigateUnless(isTyping, event, model::next);
+            case HOME -> navigateUnless(isTyping, event, model::first);
+            case END -> navigateUnless(isTyping, event, model::last);
             default -> {}
         }
     }
 
-    private void navigateUnless(boolean typing, KeyEvent event, Runnable move) {
-        if (!typing) {
+    private void navigateUnless(boolean isTyping, KeyEvent event, Runnable move) {
+        if (!isTyping) {
             navigate(event, move);
         }
     }

@@ -52,44 +52,46 @@ public final class TraceViewModel extends AbstractTraceSelection {
     private final ReadOnlyObjectWrapper<List<StepRow>> matchingSteps =
             new ReadOnlyObjectWrapper<>(List.of());
     private final StringProperty query = new SimpleStringProperty("");
-    private final ReadOnlyStringWrapper spec = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper modelNameOrPath = new ReadOnlyStringWrapper("");
     private final StepFolding folding = new StepFolding();
     private StepSearch search = new StepSearch(List.of(), List.of());
     private final WatchList watches;
     private final ComparisonViewModel comparison;
-    private final ReadOnlyObjectWrapper<List<EarlierTrace>> earlier =
+    private final ReadOnlyObjectWrapper<List<EarlierTrace>> earlierTraces =
             new ReadOnlyObjectWrapper<>(List.of());
-    private final WhyNotViewModel whyNot;
+    private final WhyNotViewModel disabledActions;
     private final CodeViewModel code;
     private final ChainsViewModel chains;
 
     public TraceViewModel(
-            Services.DisabledActions whyNot, Services.CodeGenerator generator, Threads threads) {
-        this.whyNot = new WhyNotViewModel(whyNot, threads);
+            Services.DisabledActions disabledActions,
+            Services.CodeGenerator generator,
+            Threads threads) {
+        this.disabledActions = new WhyNotViewModel(disabledActions, threads);
         this.code = new CodeViewModel(generator, threads);
         chains = new ChainsViewModel(threads);
         watches = new WatchList(threads);
         comparison = new ComparisonViewModel(threads, this::selectBoth);
         comparison
                 .divergenceProperty()
-                .subscribe(displayed -> {
-                    divergence.set(displayed.intValue());
+                .subscribe(shownTrace -> {
+                    divergence.set(shownTrace.intValue());
                     foldComparison();
                 });
         displayedTrace.subscribe(this::load);
         query.subscribe(this::filterSteps);
-        spec.subscribe((_, _) -> resetFilters());
+        modelNameOrPath.subscribe((_, _) -> resetFilters());
     }
 
     /// The model of the latest trace. Watches and filters last until it changes, so they
     /// survive edits and new bounds.
-    ReadOnlyStringProperty specProperty() {
-        return spec.getReadOnlyProperty();
+    ReadOnlyStringProperty modelNameOrPathProperty() {
+        return modelNameOrPath.getReadOnlyProperty();
     }
 
     private void resetFilters() {
         watches.clear();
-        whyNot.filterProperty().set("");
+        disabledActions.filterProperty().set("");
         onlyChangesProperty().set(false);
         comparison.onlyChangesProperty().set(false);
     }
@@ -132,7 +134,8 @@ public final class TraceViewModel extends AbstractTraceSelection {
         refold();
     }
 
-    /// Collapses the same runs in the compared trace, up to the step where the traces diverge.
+    /// Collapses repeated steps in the second trace of a comparison to match the first trace,
+    /// up to the step where the two diverge.
     private void foldComparison() {
         comparison.fold(
                 folding.folded().stream().filter(it -> it.last() < divergence.get()).toList());
@@ -186,7 +189,7 @@ public final class TraceViewModel extends AbstractTraceSelection {
     }
 
     public WhyNotViewModel whyNot() {
-        return whyNot;
+        return disabledActions;
     }
 
     public ChainsViewModel chains() {
@@ -213,13 +216,14 @@ public final class TraceViewModel extends AbstractTraceSelection {
 
     /// The previously displayed traces, newest first.
     ReadOnlyObjectProperty<List<EarlierTrace>> earlierProperty() {
-        return earlier.getReadOnlyProperty();
+        return earlierTraces.getReadOnlyProperty();
     }
 
     private void addToHistory(DisplayedTrace before) {
         var entry = new EarlierTrace(before, LocalTime.now(ZoneId.systemDefault()));
-        var others = earlier.get().stream().filter(it -> !it.trace().equals(before));
-        earlier.set(Stream.concat(Stream.of(entry), others).limit(MAX_EARLIER_TRACES).toList());
+        var otherTraces = earlierTraces.get().stream().filter(it -> !it.trace().equals(before));
+        earlierTraces.set(
+                Stream.concat(Stream.of(entry), otherTraces).limit(MAX_EARLIER_TRACES).toList());
     }
 
     ComparisonViewModel comparison() {
@@ -227,23 +231,25 @@ public final class TraceViewModel extends AbstractTraceSelection {
     }
 
     /// Shows a second trace, whose selection follows this one's.
-    public void compareWith(DisplayedTrace other) {
+    public void compareWith(DisplayedTrace otherTrace) {
         displayedTrace
                 .get()
                 .ifPresent(it -> {
-                    comparison.show(other, it);
+                    comparison.show(otherTrace, it);
                     comparison.selectClamped(selected.get());
                 });
     }
 
-    /// Selects a step in both compared traces. The shorter trace stops at its last step.
+    /// Selects the same step number in both compared traces. If one trace is too short, its
+    /// last step is selected.
     private void selectBoth(int state) {
         int last = steps.get().size() - 1;
         select(Math.min(state, last));
         comparison.selectClamped(state);
     }
 
-    /// Returns true if the compared trace's selected step is past the end of this trace.
+    /// Returns true if the step selected in the second trace of a comparison is beyond the end
+    /// of the first trace.
     private boolean isComparisonAhead() {
         return selected.get() == steps.get().size() - 1
                 && comparison.selectedProperty().get() > selected.get();
@@ -260,8 +266,8 @@ public final class TraceViewModel extends AbstractTraceSelection {
     }
 
     /// The steps of a trace that lead to the selected state.
-    public Trace prefixToSelection(DisplayedTrace displayed) {
-        var fullTrace = displayed.trace();
+    public Trace prefixToSelection(DisplayedTrace shownTrace) {
+        var fullTrace = shownTrace.trace();
         return new Trace(fullTrace.initial(), fullTrace.transitions().subList(0, selected.get()));
     }
 
@@ -282,8 +288,8 @@ public final class TraceViewModel extends AbstractTraceSelection {
         }
     }
 
-    /// Returns the first step of the collapsed run that contains this step, or else the step
-    /// itself.
+    /// If the step is inside a collapsed group of repeated steps, returns the group's first
+    /// step. Otherwise returns the step itself.
     private int firstOfFold(int step) {
         return folding.foldedAt(step).map(RepeatedSteps::first).orElse(step);
     }
@@ -301,40 +307,40 @@ public final class TraceViewModel extends AbstractTraceSelection {
         return displayedTrace.get().map(DisplayedTrace::text).orElse("");
     }
 
-    private void load(Optional<DisplayedTrace> displayed) {
-        failing.set(displayed.filter(DisplayedTrace::endsInFailure).isPresent());
+    private void load(Optional<DisplayedTrace> shownTrace) {
+        failing.set(shownTrace.filter(DisplayedTrace::endsInFailure).isPresent());
         comparison.clear();
         folding.clear();
         folded.set(List.of());
-        if (displayed.isEmpty()) {
+        if (shownTrace.isEmpty()) {
             selected.set(0);
             show(List.of(), List.of());
             sequence.set(Sequence.EMPTY);
             cards.set(List.of());
             network.set(List.of());
-            whyNot.clear();
+            disabledActions.clear();
             chains.clear();
             code.clear();
             return;
         }
-        spec.set(displayed.get().subject().spec());
-        var trace = displayed.get().trace();
-        var instance = displayed.get().subject().instance();
+        modelNameOrPath.set(shownTrace.get().subject().modelNameOrPath());
+        var trace = shownTrace.get().trace();
+        var instance = shownTrace.get().subject().instance();
         selected.set(trace.length() - 1);
-        var rows = StepRow.of(trace, instance, Optional.of(displayed.get().ending()));
-        var loop = displayed.get().loop();
+        var rows = StepRow.of(trace, instance, Optional.of(shownTrace.get().ending()));
+        var loop = shownTrace.get().loop();
         if (loop.isEmpty()) {
             folding.load(rows);
         }
         show(loop.isPresent() ? StepRow.withCycle(rows, loop.getAsInt()) : rows, trace.states());
         var diagram =
                 Sequencer.of(trace, instance)
-                        .beginning(StepRow.initialTitle(Optional.of(displayed.get().ending())))
+                        .beginning(StepRow.initialTitle(Optional.of(shownTrace.get().ending())))
                         .looping(loop);
         chains.show(instance, trace.states(), selected.get());
-        watches.evaluateAll(displayed.get().subject().model(), trace.states());
+        watches.evaluateAll(shownTrace.get().subject().model(), trace.states());
         sequence.set(
-                displayed
+                shownTrace
                         .get()
                         .specificationRun()
                         .map(it -> new SpecificationLane(it).addTo(diagram))
@@ -351,25 +357,25 @@ public final class TraceViewModel extends AbstractTraceSelection {
     }
 
     private void refresh() {
-        displayedTrace.get().ifPresent(displayed -> show(displayed, selected.get()));
+        displayedTrace.get().ifPresent(shownTrace -> show(shownTrace, selected.get()));
     }
 
-    private void show(DisplayedTrace displayed, int index) {
-        var trace = displayed.trace();
+    private void show(DisplayedTrace shownTrace, int index) {
+        var trace = shownTrace.trace();
         var states = trace.states();
         var before = previousState(states);
         var stateCards = new ArrayList<>(StateCard.of(before, states.get(index)));
-        displayed
+        shownTrace
                 .specificationRun()
                 .ifPresent(it -> stateCards.addAll(0, new SpecificationLane(it).cards(index)));
         cards.set(stateCards);
         network.set(PacketLine.of(before, states.get(index)));
         chains.select(index);
-        whyNot.select(displayed.subject().instance(), states.get(index));
+        disabledActions.select(shownTrace.subject().instance(), states.get(index));
         var step =
                 index == 0
                         ? Optional.<Step>empty()
                         : Optional.of(trace.transitions().get(index - 1).step());
-        code.show(displayed.subject().model(), step);
+        code.show(shownTrace.subject().model(), step);
     }
 }

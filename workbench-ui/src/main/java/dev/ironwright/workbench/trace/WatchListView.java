@@ -65,14 +65,14 @@ public final class WatchListView extends VBox {
         var expression = watch.expression();
         var name = new Label(expression);
         name.getStyleClass().add("watch-name");
-        var invalid = !watch.problem().isEmpty();
+        var hasError = !watch.problem().isEmpty();
         var value =
                 new Label(
-                        invalid
+                        hasError
                                 ? watch.problem()
                                 : watch.valueAt(model.selectedProperty().get()).orElse("…"));
-        value.setWrapText(invalid);
-        value.getStyleClass().add(invalid ? "watch-problem" : "watch-value");
+        value.setWrapText(hasError);
+        value.getStyleClass().add(hasError ? "watch-problem" : "watch-value");
         var texts = new VBox(name, value);
         texts.setMinWidth(0);
         HBox.setHgrow(texts, Priority.ALWAYS);

@@ -63,7 +63,7 @@ class BoundsViewModelTest {
     }
 
     @Test
-    void variantSettingsAreTheInitialAndResetValues() {
+    void boundFieldsStartWithAndResetToTheModelVariantsValues() {
         show(Map.of("laps", "5"), Map.of());
         assertEquals(Map.of("laps", "5"), form.settingsProperty().get());
         assertEquals(

@@ -22,13 +22,13 @@ class OptionsViewModelTest {
     private final OptionsViewModel options = new OptionsViewModel();
 
     @Test
-    void unchangedOptionsProduceTheDefaultPlan() {
+    void unchangedOptionsProduceTheDefaultSearchPlan() {
         assertEquals(Plan.DEFAULT, options.plan());
         assertEquals(Map.of(), options.flags().get());
     }
 
     @Test
-    void limitOptionsAppearInBothPlanAndCommandLine() {
+    void enteredLimitsAppearInTheSearchPlanAndTheCommandLine() {
         options.networkProperty().set(Optional.of(Network.ORDERED_LOSSY));
         options.deadlockProperty().set(false);
         options.workersProperty().set("7");
@@ -52,7 +52,7 @@ class OptionsViewModelTest {
     }
 
     @Test
-    void reductionOptionsAppearInBothPlanAndCommandLine() {
+    void chosenReductionsAppearInTheSearchPlanAndTheCommandLine() {
         var strategy = options.strategy();
         strategy.symmetryProperty().set(Plan.Symmetry.ON);
         strategy.partialOrderProperty().set(Plan.PartialOrder.OFF);

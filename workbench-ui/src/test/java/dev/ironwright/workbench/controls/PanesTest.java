@@ -12,7 +12,7 @@ import java.util.List;
 class PanesTest {
 
     @Test
-    void nodeShownLaterIsInsertedInItsOriginalOrder() {
+    void initiallyHiddenNodeIsInsertedAtItsOriginalPositionWhenShown() {
         var nodes = new Region[] {new Region(), new Region(), new Region(), new Region()};
         Panes.show(nodes[0], false);
         Panes.show(nodes[2], false);

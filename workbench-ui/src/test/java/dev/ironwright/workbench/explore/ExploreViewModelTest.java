@@ -47,7 +47,7 @@ class ExploreViewModelTest {
     }
 
     @Test
-    void actionsAreGroupedByHostWithReasonsForDisabledOnes() {
+    void actionListGroupsByHostAndExplainsWhyActionsAreDisabled() {
         begin();
         assertEquals(
                 List.of(
@@ -158,7 +158,7 @@ class ExploreViewModelTest {
     }
 
     @Test
-    void foundPathDoesNotChangePositionIfTheUserHasMoved() {
+    void finishedPathSearchKeepsAStateThatTheUserSelectedMeanwhile() {
         begin();
         explore.shortestPath().search(new Target.Goal("Started"));
         explore.choices().take(step("Hand"));

@@ -26,7 +26,7 @@ class LibraryViewModelTest {
     }
 
     @Test
-    void configurationVariantIsNotListedAsABug() {
+    void modelVariantsAreLabelledAsBugOrConfiguration() {
         var variants = library.items().get().getFirst().children().getLast().children();
         assertEquals(
                 List.of(LibraryItem.Kind.BUG, LibraryItem.Kind.CONFIGURATION),
@@ -90,7 +90,7 @@ class LibraryViewModelTest {
 
     private static Stream<String> names(LibraryItem item) {
         return Stream.concat(
-                Stream.of(item.spec().isEmpty() ? item.title() : item.spec()),
+                Stream.of(item.modelNameOrPath().isEmpty() ? item.title() : item.modelNameOrPath()),
                 item.children().stream().flatMap(LibraryViewModelTest::names));
     }
 }

@@ -43,7 +43,7 @@ class NoticesViewModelTest {
     }
 
     @Test
-    void fullListEvictsInfoNoticesBeforeErrors() {
+    void infoNoticesAreEvictedBeforeErrorsWhenTheListIsFull() {
         notices.reportError(new IllegalStateException("odd"));
         List.of("a", "b", "c").forEach(notices::inform);
         assertEquals(List.of("c", "b", "odd"), texts());

@@ -17,7 +17,7 @@ import java.util.Optional;
 class BannerTest {
 
     @Test
-    void holdsBannerShowsStatisticsAndCoverageWarnings() {
+    void bannerOfAPassingSearchShowsStatisticsAndCoverageWarnings() {
         var summary = bannerFor(new Verdict.Holds());
         assertEquals(Severity.GOOD, summary.severity());
         assertEquals(

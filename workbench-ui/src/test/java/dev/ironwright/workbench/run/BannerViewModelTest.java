@@ -43,7 +43,7 @@ class BannerViewModelTest {
     }
 
     @Test
-    void pageBannerOverridesTheSearchBanner() {
+    void bannerOfTheCurrentPageReplacesTheSearchStatusBanner() {
         modelName.set("relay");
         pageBanner.set(Optional.of(new Banner(Severity.BAD, "relay evades EverybodyRuns", "", "")));
         assertEquals("relay evades EverybodyRuns", headline());
@@ -52,7 +52,7 @@ class BannerViewModelTest {
     }
 
     @Test
-    void bannerShowsRunningPausedStoppingAndVerdict() {
+    void bannerShowsEachPhaseOfASearchAndThenItsVerdict() {
         run.start(Relays.subject());
         assertEquals("Exploring relay", headline());
         run.togglePause();

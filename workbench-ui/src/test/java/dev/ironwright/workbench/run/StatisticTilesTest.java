@@ -35,7 +35,7 @@ class StatisticTilesTest {
     }
 
     @Test
-    void coverageFlagsActionsAndClaimsThatWereNeverUsed() {
+    void coverageTableMarksUntakenActionsAndUnevaluatedClaims() {
         var rows = CoverageRow.of(Relays.report(new Verdict.Holds()));
         assertEquals(
                 List.of(

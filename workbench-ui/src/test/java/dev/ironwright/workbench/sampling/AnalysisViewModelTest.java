@@ -29,15 +29,15 @@ class AnalysisViewModelTest {
                     return List.of(ReportLine.of(Style.TEXT, "done"));
                 });
         assertEquals("Walking", model.statusProperty().get());
-        assertTrue(model.working().get());
+        assertTrue(model.isBusy().get());
         executors.runBackgroundTasks();
         assertEquals(2, executors.runFxTasks(), "one for the progress, one for the end");
         assertEquals("done", model.reportProperty().get().getFirst().text());
-        assertFalse(model.working().get());
+        assertFalse(model.isBusy().get());
     }
 
     @Test
-    void clearedAnalysisDiscardsItsLateResult() {
+    void resultIsDiscardedIfItArrivesAfterTheAnalysisWasCleared() {
         model.start("Walking", (_, _) -> List.of(ReportLine.of(Style.TEXT, "of another model")));
         model.clear();
         executors.runBackgroundTasks();
@@ -71,7 +71,7 @@ class AnalysisViewModelTest {
     }
 
     @Test
-    void blankSimulationSeedIsGeneratedAndShownInTheCommandLine() {
+    void simulationWithoutASeedPicksOneAndShowsItInTheCommandLine() {
         var form = new WalkFormViewModel(() -> 42);
         form.guidedProperty().set(false);
         assertEquals(

@@ -18,7 +18,7 @@ class BackgroundJobTest {
     private final List<String> received = new ArrayList<>();
 
     @Test
-    void deliversLatestProgressBeforeTheResult() {
+    void jobDeliversItsLatestProgressBeforeItsResult() {
         start("one");
         executors.runBackgroundTasks();
         executors.runFxTasks();
@@ -61,7 +61,7 @@ class BackgroundJobTest {
     }
 
     @Test
-    void startingANewRunDiscardsTasksAddedToTheOldOne() {
+    void restartingAJobDiscardsResultsOfItsEarlierTasks() {
         job.add(() -> "stale", received::add, executors.failures()::add);
         job.add(() -> List.<String>of().getFirst(), received::add, executors.failures()::add);
         var first = job.stillCurrent();

@@ -13,7 +13,7 @@ import java.util.Optional;
 class ChangedLinesTest {
 
     @Test
-    void patchedLinesAreFoundRegardlessOfIndentation() {
+    void linesChangedByAPatchAreLocatedRegardlessOfIndentation() {
         var variant =
                 new Variant(
                         "bug",

@@ -159,7 +159,7 @@ class SourceViewModelTest {
     }
 
     @Test
-    void identicalExternalChangeIsNotAConflict() throws IOException {
+    void externalChangeThatMatchesTheEditorTextIsNotAConflict() throws IOException {
         open(file.toString());
         edit(Relays.text() + "// same\n");
         Files.writeString(file, Relays.text() + "// same\n");

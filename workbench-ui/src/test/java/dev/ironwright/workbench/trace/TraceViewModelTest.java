@@ -71,7 +71,7 @@ class TraceViewModelTest {
     }
 
     @Test
-    void statePaneMarksChangesOfTheSelectedStep() {
+    void statePaneMarksFieldsChangedByTheSelectedStep() {
         showTraces();
         trace.select(2);
         var cards = trace.cardsProperty().get();
@@ -82,7 +82,7 @@ class TraceViewModelTest {
     }
 
     @Test
-    void modelAndGeneratedCodePanesShowTheSelectedAction() {
+    void selectedActionIsShownInBothModelSourceAndGeneratedCode() {
         showTraces();
         trace.select(1);
         assertEquals(

@@ -147,7 +147,7 @@ class ClaimsWindowTest {
     }
 
     @Test
-    void brokenProofChainShowsItsLinks() {
+    void failedLivenessProofChainShowsItsStages() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             open(window, "lock:keeps-the-lock");
             set(window, "fair", "true");
@@ -196,7 +196,8 @@ class ClaimsWindowTest {
     }
 
     @Test
-    void inferredLemmasAreShownAndInserted(@TempDir Path folder) throws IOException {
+    void inferredLemmasAreShownAndCanBeInsertedIntoTheSource(@TempDir Path folder)
+            throws IOException {
         var source =
                 Path.of(
                         "../samples/src/main/java/dev/ironwright/samples/lockserver/LockServer.java");
@@ -254,7 +255,7 @@ class ClaimsWindowTest {
     }
 
     private static void awaitCheck(OpenWindow window) {
-        window.await(window.model().claims().working(), working -> !working);
+        window.await(window.model().claims().isBusy(), working -> !working);
     }
 
     private static void awaitExplanation(OpenWindow window) {

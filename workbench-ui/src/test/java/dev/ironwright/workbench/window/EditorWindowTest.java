@@ -27,7 +27,7 @@ class EditorWindowTest {
     private static final String EDITOR = ".source .styled-text-area";
 
     @Test
-    void editorIndentsCompletesRenamesReplacesAndMarksErrors(@TempDir Path folder)
+    void editorSupportsAutoIndentCompletionRenameReplaceAndErrorMarks(@TempDir Path folder)
             throws IOException {
         var file = folder.resolve("Relay.java");
         Files.writeString(file, Relays.text());
@@ -164,8 +164,8 @@ class EditorWindowTest {
         return found.toString();
     }
 
-    /// Moves the caret behind the first occurrence of `after`. If `following` is not empty,
-    /// moves on to just behind the first character of its next occurrence.
+    /// Places the caret just after the first occurrence of the text `after`. If `following` is
+    /// not empty, searches on for that text, and places the caret after its first character.
     private static void moveCaret(OpenWindow window, String after, String following) {
         Fx.run(() -> {
             var area = (CodeArea) window.node(EDITOR);

@@ -96,7 +96,7 @@ class ExercisesWindowTest {
     }
 
     @Test
-    void bugHuntDisablesSearchesAndSavesTheViolationAsAScenario() throws IOException {
+    void bugHuntModeDisablesSearchAndSavesAManuallyFoundViolation() throws IOException {
         var file = folder.resolve("found.scenario");
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var jar = folder.resolve("anna.jar");

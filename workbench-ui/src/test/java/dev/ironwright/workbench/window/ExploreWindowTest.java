@@ -34,7 +34,7 @@ import java.util.Optional;
 class ExploreWindowTest {
 
     @Test
-    void mouseAndKeyboardTakeUndoAndBranchSteps() {
+    void userCanStepUndoAndBranchWithMouseAndKeyboard() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "paxos");
             window.screenshot("20-explore");
@@ -103,7 +103,7 @@ class ExploreWindowTest {
     }
 
     @Test
-    void randomStepsAdvanceAndEnabledActionsAreListedFirst() {
+    void randomStepKeyExtendsThePathAndEnabledActionsAreListedFirst() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "raft");
             for (int i = 1; i < 5; i++) {

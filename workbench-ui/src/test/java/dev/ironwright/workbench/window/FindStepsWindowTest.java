@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class FindStepsWindowTest {
 
     @Test
-    void traceSearchFindsStepsByNumberAndChangedField() {
+    void searchBoxFindsTraceStepsByNumberOrByChangedField() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("paxos:forgets-what-it-learned");
             window.press(KeyCode.F5);

@@ -56,7 +56,7 @@ class GettingStartedWindowTest {
                         window.model().run().stateProperty(),
                         current ->
                                 current instanceof RunState.Finished(var subject, _, _)
-                                        && subject.spec().equals(spec));
+                                        && subject.modelNameOrPath().equals(spec));
         return ((RunState.Finished) state).report().verdict().label();
     }
 

@@ -34,7 +34,7 @@ import java.util.List;
 class HostViewWindowTest {
 
     @Test
-    void deliveringDroppingAndIsolatingCanBeUndone() {
+    void packetDeliveryPacketDropAndHostIsolationCanBeUndone() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "raft");
             click(window, "#host-server0 .host-timeout");
@@ -177,7 +177,7 @@ class HostViewWindowTest {
     }
 
     @Test
-    void searchFromAnOutOfBoundsStateIsLabelledAndHasAStateLimit() {
+    void searchFromOutsideTheBoundsGetsAWarningLabelAndAStateLimit() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             explore(window, "raft");
             for (int term = 1; term <= 3; term++) {

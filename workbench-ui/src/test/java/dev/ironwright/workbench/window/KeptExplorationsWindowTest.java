@@ -132,7 +132,7 @@ class KeptExplorationsWindowTest {
             window.open("lock");
             window.setBound("hosts", "4");
             window.clickLine(".library-tree", "die-hard");
-            window.await(window.model().source().specProperty(), "die-hard"::equals);
+            window.await(window.model().source().modelNameOrPathProperty(), "die-hard"::equals);
             window.await(
                     window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
             window.open("lock");

@@ -26,7 +26,7 @@ class LastSessionWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800, settings)) {
             Fx.run(() -> new LastSession(settings).reopen(window.model()));
             awaitExplorePage(window);
-            assertEquals("lock", window.model().source().specProperty().get());
+            assertEquals("lock", window.model().source().modelNameOrPathProperty().get());
         }
     }
 

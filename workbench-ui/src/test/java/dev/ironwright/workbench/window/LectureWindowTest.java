@@ -24,7 +24,7 @@ class LectureWindowTest {
     private static final String PROTOCOL = "viewstamped-replication";
 
     @Test
-    void keyboardInstructionsOfTheViewChangeLessonWork(@TempDir Path folder) throws Exception {
+    void viewChangeLessonCanBeFollowedWithItsDocumentedKeys(@TempDir Path folder) throws Exception {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             choose(window, "viewstamped", PROTOCOL, 1);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT4);
@@ -73,7 +73,7 @@ class LectureWindowTest {
             window.press(KeyCode.DOWN);
         }
         window.press(KeyCode.ENTER);
-        window.await(window.model().source().specProperty(), spec::equals);
+        window.await(window.model().source().modelNameOrPathProperty(), spec::equals);
         window.await(window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
     }
 

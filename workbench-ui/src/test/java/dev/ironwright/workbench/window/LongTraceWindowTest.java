@@ -64,7 +64,7 @@ class LongTraceWindowTest {
             """;
 
     @Test
-    void longTraceSupportsWatchesFoldingHiddenHostsAndComparison(@TempDir Path folder)
+    void userCanWatchFieldsCollapseStepsHideHostsAndCompareLongTraces(@TempDir Path folder)
             throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             open(window, folder);

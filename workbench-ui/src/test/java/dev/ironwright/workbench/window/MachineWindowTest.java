@@ -60,7 +60,8 @@ class MachineWindowTest {
         return window.all(".machine-box");
     }
 
-    /// Returns the titles of the states that contain a host after the selected step.
+    /// Returns the titles of the state machine boxes that are highlighted as some host's
+    /// current state.
     private static List<String> occupiedStates(OpenWindow window) {
         return boxes(window).stream()
                 .filter(box -> box.getPseudoClassStates().contains(CURRENT))
@@ -68,7 +69,7 @@ class MachineWindowTest {
                 .toList();
     }
 
-    /// Asserts that no label is truncated, so each fits the space that the layout reserved.
+    /// Asserts that no label of the state machine diagram is truncated.
     private static void assertLabelsFit(OpenWindow window) {
         var labels =
                 Fx.call(() -> {

@@ -81,7 +81,7 @@ class MenuBarWindowTest {
     }
 
     @Test
-    void aHiddenMenuBarKeepsItsShortcutsAndIgnoresAlt() {
+    void hiddenMenuBarKeepsItsShortcutsAndIgnoresTheAltKey() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock:never-stops");
             window.press(KeyCode.F5);

@@ -18,7 +18,7 @@ class ModelChangeWindowTest {
     private record Filters(int watches, Set<String> hidden, String whyNot, boolean changesOnly) {}
 
     @Test
-    void watchesAndFiltersSurviveAnotherRunButNotAnotherModel() {
+    void watchesAndFiltersAreKeptOnRerunAndClearedWhenTheModelChanges() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var trace = window.model().trace();
             window.open("lock:never-stops");

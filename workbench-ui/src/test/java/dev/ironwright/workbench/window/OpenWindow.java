@@ -108,7 +108,7 @@ final class OpenWindow implements AutoCloseable {
         Fx.until(description, condition, this::diagnostics);
     }
 
-    /// Describes the window's state, for the message of a timeout.
+    /// Describes the window's state, for the failure message of a test that times out.
     private String diagnostics() {
         var source = model.source();
         return "focus=%s on %s, page=%s, source=%s dirty=%s starting with \"%s\", run=%s, notices=%s"
@@ -366,7 +366,7 @@ final class OpenWindow implements AutoCloseable {
         return find(selector).orElseThrow(() -> new AssertionError("no such node: " + selector));
     }
 
-    /// Returns the first visible node that matches the selector. Hidden pages may match too.
+    /// Returns the first visible node that matches the CSS selector.
     private Optional<Node> find(String selector) {
         return all(selector).stream().findFirst();
     }

@@ -54,7 +54,8 @@ final class Pictures {
         }
     }
 
-    /// Encodes pixels as an opaque PNG image. `ImageIO` takes eight times as long.
+    /// Encodes pixels as an opaque PNG image. This is done by hand because `ImageIO` takes
+    /// eight times as long.
     private static byte[] png(int width, int height, int[] pixels) throws IOException {
         var lines = ByteBuffer.allocate(height * (3 * width + 1));
         for (int index = 0; index < pixels.length; index++) {

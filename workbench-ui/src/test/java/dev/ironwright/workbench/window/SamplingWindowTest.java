@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class SamplingWindowTest {
 
     @Test
-    void estimateOfASmallModelReportsItAsFullyExplored() {
+    void stateCountEstimateReportsASmallModelAsFullyExplored() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock");
             window.press(KeyCode.F8);

@@ -25,7 +25,7 @@ import java.util.List;
 class SearchFromStateWindowTest {
 
     @Test
-    void chainsTabShowsTheProofChainLinkOfTheSelectedState() {
+    void chainsTabShowsWhichLivenessProofStageTheSelectedStateIsIn() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock");
             window.setBound("fair", "true");

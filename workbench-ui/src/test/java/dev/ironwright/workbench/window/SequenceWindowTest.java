@@ -66,7 +66,8 @@ class SequenceWindowTest {
         }
     }
 
-    /// Asserts that the layout's estimated label widths suffice for the window's real font.
+    /// Asserts that each label, drawn in the real font, fits the width that the layout
+    /// estimated.
     private static void assertTextFits(SequenceLayout layout) {
         for (var label : layout.bands().stream().flatMap(SequenceLayout.Band::labels).toList()) {
             for (var run : label.runs()) {

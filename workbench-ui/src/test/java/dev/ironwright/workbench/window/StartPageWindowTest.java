@@ -31,7 +31,10 @@ class StartPageWindowTest {
                 var explore = window.model().explore();
                 window.until(
                         "an exploration of " + spec,
-                        () -> explore.subject().filter(it -> it.spec().equals(spec)).isPresent());
+                        () ->
+                                explore.subject()
+                                        .filter(it -> it.modelNameOrPath().equals(spec))
+                                        .isPresent());
                 assertFalse(Fx.call(() -> window.shows(".library")));
                 Fx.run(() -> window.model().pageProperty().set(Page.START));
             }
@@ -47,7 +50,7 @@ class StartPageWindowTest {
                 window.click("#example-" + spec);
                 var source = window.model().source();
                 window.await(source.stateProperty(), ModelState.Ready.class::isInstance);
-                assertEquals(spec, source.specProperty().get());
+                assertEquals(spec, source.modelNameOrPathProperty().get());
                 assertEquals(Page.MODEL, window.model().pageProperty().get());
                 assertTrue(Fx.call(() -> window.shows(".library")));
                 window.click("#page-start");

@@ -45,9 +45,9 @@ final class StyleWarnings extends Handler {
         }
     }
 
-    /// Returns true for a warning about an unresolved theme colour. JavaFX logs these,
-    /// depending on timing, for nodes that are briefly outside a window. `ThemeColoursTest`
-    /// checks that all colours are defined.
+    /// Returns true for a warning about an unresolved theme colour. Such warnings are ignored,
+    /// because JavaFX sometimes logs them for nodes that are briefly outside a window.
+    /// `ThemeColoursTest` checks that all colours are defined.
     private static boolean isLookup(String message) {
         return message.contains("while resolving lookups")
                 || message.contains("java.lang.String cannot be cast to class javafx.scene.paint.");

@@ -44,7 +44,7 @@ class SymbolicWindowTest {
     }
 
     @Test
-    void variantSelectsSymbolicSearchOnlyWhileItIsOpen() {
+    void symbolicSearchIsTheDefaultOnlyWhileASymbolicModelVariantIsOpen() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var form = window.model().form();
             var order = form.options().strategy().orderProperty();

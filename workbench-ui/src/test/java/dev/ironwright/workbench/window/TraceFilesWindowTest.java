@@ -54,7 +54,8 @@ class TraceFilesWindowTest {
                     "the trace",
                     () -> window.model().trace().stepsProperty().get().size() == steps);
             assertEquals(Page.TRACE, window.model().pageProperty().get());
-            assertEquals("lock:never-stops", window.model().source().specProperty().get());
+            assertEquals(
+                    "lock:never-stops", window.model().source().modelNameOrPathProperty().get());
 
             window.chooseFiles(stored);
             window.click("#compare");

@@ -42,7 +42,7 @@ class UnsavedEditsWindowTest {
             window.click("#save-copy");
             window.until("the question", () -> showsDialog(window));
             window.click("#answer-1");
-            window.until("the copy", () -> spec(window).equals(other.toString()));
+            window.until("the copy", () -> modelNameOrPath(window).equals(other.toString()));
             assertEquals("// mended by hand\n", Files.readString(existing));
             window.await(
                     window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
@@ -57,7 +57,7 @@ class UnsavedEditsWindowTest {
             var copy = folder.resolve("copy");
             window.chooseFiles(copy);
             window.click("#save-copy");
-            window.until("the copy", () -> spec(window).equals(copy.toString()));
+            window.until("the copy", () -> modelNameOrPath(window).equals(copy.toString()));
             window.await(
                     window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
             assertEquals(count, window.model().source().filesProperty().get().size());
@@ -131,10 +131,10 @@ class UnsavedEditsWindowTest {
             window.press(KeyCode.ESCAPE);
             assertFalse(showsDialog(window));
             assertTrue(window.text().startsWith("mine"));
-            assertEquals(file.toString(), spec(window));
+            assertEquals(file.toString(), modelNameOrPath(window));
             window.clickLine(".library-tree", "die-hard");
             window.click("#answer-1");
-            window.until("the other model", () -> spec(window).equals("die-hard"));
+            window.until("the other model", () -> modelNameOrPath(window).equals("die-hard"));
             assertTrue(Files.readString(file).startsWith("mine"));
         }
     }
@@ -243,7 +243,7 @@ class UnsavedEditsWindowTest {
         return window.model().source().dirtyProperty().get();
     }
 
-    private static String spec(OpenWindow window) {
-        return window.model().source().specProperty().get();
+    private static String modelNameOrPath(OpenWindow window) {
+        return window.model().source().modelNameOrPathProperty().get();
     }
 }

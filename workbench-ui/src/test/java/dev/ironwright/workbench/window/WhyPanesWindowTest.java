@@ -47,7 +47,7 @@ class WhyPanesWindowTest {
                     window.model().claims().selectedProperty(),
                     selected -> selected.filter(claimName::equals).isPresent());
             window.press(KeyCode.F7);
-            window.await(window.model().claims().working(), working -> !working);
+            window.await(window.model().claims().isBusy(), working -> !working);
             var expectedText = expected == null ? claimName + " is false for" : expected;
             window.until(
                     "the reason, " + expectedText,
@@ -106,7 +106,7 @@ class WhyPanesWindowTest {
 
     private static String firstViolatedClaim(OpenWindow window) {
         window.press(KeyCode.SHIFT, KeyCode.F7);
-        window.await(window.model().claims().working(), working -> !working);
+        window.await(window.model().claims().isBusy(), working -> !working);
         return Fx.call(() ->
                 window.model().claims().rowsProperty().get().stream()
                         .filter(row -> row.finding().outcome() == ClaimVerdict.VIOLATED)

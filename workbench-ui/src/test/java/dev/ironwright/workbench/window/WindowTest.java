@@ -51,7 +51,8 @@ class WindowTest {
             window.press(KeyCode.ENTER);
             window.await(
                     window.model().source().stateProperty(), ModelState.Ready.class::isInstance);
-            assertEquals("paxos:forgets-vote", window.model().source().specProperty().get());
+            assertEquals(
+                    "paxos:forgets-vote", window.model().source().modelNameOrPathProperty().get());
             window.screenshot("2-source");
 
             window.press(KeyCode.F5);
@@ -122,7 +123,7 @@ class WindowTest {
     }
 
     @Test
-    void passingModelHoldsAndDeselectingAClaimUpdatesTheCommand() {
+    void correctModelPassesAndDeselectingAClaimUpdatesTheCommandLine() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             open(window, "lock");
             window.click("#run");
@@ -251,7 +252,7 @@ class WindowTest {
             var selection = ((TreeView<?>) window.node(".library-tree")).getSelectionModel();
             return selection.getSelectedItem() != null
                             && selection.getSelectedItem().getValue() instanceof LibraryItem item
-                    ? item.spec()
+                    ? item.modelNameOrPath()
                     : "";
         });
     }

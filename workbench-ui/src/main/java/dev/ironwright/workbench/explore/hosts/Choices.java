@@ -51,10 +51,10 @@ final class Choices {
     /// Returns the rows that match the filter, grouped by host, with enabled steps first.
     static List<Choice> filterAndGroup(
             GlobalState state, List<Choice> lines, String filter, boolean includeDisabled) {
-        var words = filter.toLowerCase(java.util.Locale.ROOT).strip().split("\\s+");
+        var searchTerms = filter.toLowerCase(java.util.Locale.ROOT).strip().split("\\s+");
         var groups =
                 lines.stream()
-                        .filter(line -> Stream.of(words).allMatch(line::matches))
+                        .filter(line -> Stream.of(searchTerms).allMatch(line::matches))
                         .collect(Collectors.partitioningBy(Choice.Step.class::isInstance));
         var rows = new ArrayList<>(groupByHost(state, groups.getOrDefault(true, List.of())));
         if (includeDisabled) {
@@ -147,12 +147,12 @@ final class Choices {
     }
 
     private Choice.Step stepRow(String host, String title, String detail, Offer offer) {
-        boolean visited =
+        boolean alreadyVisited =
                 node.children().stream()
                         .anyMatch(each ->
                                 each.transition().filter(offer.transition()::equals).isPresent());
         var mark =
-                visited
+                alreadyVisited
                         ? Choice.Marker.VISITED
                         : offer.outOfBounds() && !node.outOfBounds()
                                 ? Choice.Marker.LEAVES_BOUNDS
@@ -188,8 +188,8 @@ final class Choices {
         };
     }
 
-    /// Returns the rows of disabled actions, merging those with the same host, action type and
-    /// reason.
+    /// Returns the list rows for disabled actions. Actions share a row if they have the same
+    /// host and type, and are disabled for the same reason.
     private List<Choice.DisabledAction> disabledRows(List<Disabled> disabled) {
         var groups =
                 disabled.stream()

@@ -70,7 +70,7 @@ public final class ChoicesViewModel {
     public void load(
             BackgroundJob<?> job,
             ExplorationSession session,
-            boolean confined,
+            boolean confinedToBounds,
             Consumer<Throwable> onFailure) {
         record Loaded(StepList steps, HostScene scene) {}
         var node = session.tree().current();
@@ -84,7 +84,7 @@ public final class ChoicesViewModel {
                                     node.trace(),
                                     session.subject().instance(),
                                     node.outOfBounds(),
-                                    confined,
+                                    confinedToBounds,
                                     interventions);
                     var availableSteps = new AvailableSteps(session.model(), position);
                     return new Loaded(
@@ -179,8 +179,8 @@ public final class ChoicesViewModel {
                         .filter(Choice.Step.class::isInstance)
                         .map(Choice.Step.class::cast)
                         .toList();
-        var effective = steps.stream().filter(this::changesState).toList();
-        var candidates = effective.isEmpty() ? steps : effective;
+        var stateChangingSteps = steps.stream().filter(this::changesState).toList();
+        var candidates = stateChangingSteps.isEmpty() ? steps : stateChangingSteps;
         if (!candidates.isEmpty()) {
             onStep.accept(candidates.get(random.nextInt(candidates.size())));
         }

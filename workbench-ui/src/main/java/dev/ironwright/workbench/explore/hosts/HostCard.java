@@ -35,13 +35,13 @@ final class HostCard extends VBox {
     private final HostMenus menus;
     private final Interventions interventions;
 
-    /// @param acted whether the host took the last step
+    /// @param tookLastStep whether the host took the last step
     HostCard(
             HostControls model,
             HostScene.Card card,
             Interventions interventions,
             ShapeNodes shapes,
-            boolean acted) {
+            boolean tookLastStep) {
         this.model = model;
         this.interventions = interventions;
         menus = new HostMenus(model);
@@ -62,8 +62,8 @@ final class HostCard extends VBox {
         if (model.allowsSteps()) {
             controls.getStyleClass().add("host-controls");
         }
-        getChildren().addAll(header(card, acted), controls, picture);
-        pseudoClassStateChanged(PseudoClass.getPseudoClass("acted"), acted);
+        getChildren().addAll(header(card, tookLastStep), controls, picture);
+        pseudoClassStateChanged(PseudoClass.getPseudoClass("acted"), tookLastStep);
         pseudoClassStateChanged(
                 PseudoClass.getPseudoClass("isolated"), status.contains("ISOLATED"));
         pseudoClassStateChanged(
@@ -99,36 +99,36 @@ final class HostCard extends VBox {
         return status;
     }
 
-    private HBox header(HostScene.Card card, boolean acted) {
+    private HBox header(HostScene.Card card, boolean tookLastStep) {
         var name = new Label(card.name());
         name.getStyleClass().addAll("host-name", "lane-" + Math.floorMod(card.role(), 6));
-        name.setUnderline(acted);
+        name.setUnderline(tookLastStep);
         name.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
         var header = new HBox(name, Panes.spacer());
         header.setAlignment(Pos.CENTER_LEFT);
         card.host()
                 .filter(_ -> model.allowsSteps())
                 .ifPresent(host -> {
-                    boolean isolated = interventions.isolated().contains(host);
-                    var isolate =
+                    boolean isIsolated = interventions.isolated().contains(host);
+                    var isolateButton =
                             Buttons.icon(
-                                    isolated ? Feather.WIFI : Feather.WIFI_OFF,
-                                    (isolated ? "Reconnect " : "Isolate ") + host,
+                                    isIsolated ? Feather.WIFI : Feather.WIFI_OFF,
+                                    (isIsolated ? "Reconnect " : "Isolate ") + host,
                                     () -> model.intervene(it -> it.withIsolationToggled(host)));
-                    isolate.getStyleClass().add("host-isolate");
-                    boolean stopped = interventions.stopped().contains(host);
-                    var stop =
+                    isolateButton.getStyleClass().add("host-isolate");
+                    boolean isStopped = interventions.stopped().contains(host);
+                    var stopButton =
                             Buttons.icon(
-                                    stopped ? Feather.PLAY : Feather.POWER,
-                                    (stopped ? "Resume " : "Stop ") + host,
+                                    isStopped ? Feather.PLAY : Feather.POWER,
+                                    (isStopped ? "Resume " : "Stop ") + host,
                                     () -> model.intervene(it -> it.withStopToggled(host)));
-                    stop.getStyleClass().add("host-stop");
-                    header.getChildren().addAll(isolate, stop);
+                    stopButton.getStyleClass().add("host-stop");
+                    header.getChildren().addAll(isolateButton, stopButton);
                 });
         return header;
     }
 
-    /// Creates the buttons for the host's timeout and its manually triggered actions.
+    /// Creates the buttons that fire the host's timeout and run its user-triggered actions.
     private FlowPane buttons(HostScene.Card card) {
         var steps = model.allowsSteps() ? menus.steps(card) : List.<Choice.Step>of();
         var buttons = new FlowPane(4, 3);
@@ -152,7 +152,9 @@ final class HostCard extends VBox {
                                         button(
                                                 each.getKey(),
                                                 "action-" + each.getKey(),
-                                                button -> choose(each.getValue(), button))));
+                                                button ->
+                                                        takeStepOrShowMenu(
+                                                                each.getValue(), button))));
         return buttons;
     }
 
@@ -162,10 +164,12 @@ final class HostCard extends VBox {
                 : step.title().replaceFirst("(?s)\\(.*", "");
     }
 
-    /// Takes the step of an action's button, or shows a menu if there are several. If the same
-    /// step is offered within and beyond the checked bounds, takes the one that sends more
-    /// packets.
-    private void choose(List<Choice.Step> steps, Button button) {
+    /// Handles a click on an action's button: takes the action's step, or shows a menu if
+    /// there are several.
+    ///
+    /// The same step may be listed twice, once within the model's bounds and once beyond them.
+    /// In that case no menu is shown, and the version that sends more packets is taken.
+    private void takeStepOrShowMenu(List<Choice.Step> steps, Button button) {
         var first = steps.getFirst();
         var last = steps.getLast();
         if (steps.size() == 1) {

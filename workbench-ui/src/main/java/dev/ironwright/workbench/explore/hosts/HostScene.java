@@ -68,7 +68,8 @@ record HostScene(
         return new HostScene(cards, inFlight, labels);
     }
 
-    /// Returns the default picture, which has one line for each field.
+    /// Draws a state as one line of text per field, for models that define no picture of their
+    /// own.
     private static Shape defaultPicture(Object state) {
         if (!(state instanceof Record record)) {
             return text(ValueText.of(state));

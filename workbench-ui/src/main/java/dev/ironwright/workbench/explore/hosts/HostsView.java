@@ -43,9 +43,10 @@ public final class HostsView extends ScrollPane {
     }
 
     private void show() {
-        var focused = getScene() == null ? null : getScene().getFocusOwner();
+        var focusOwner = getScene() == null ? null : getScene().getFocusOwner();
         boolean hadFocus =
-                Stream.iterate(focused, Objects::nonNull, Node::getParent).anyMatch(grid::equals);
+                Stream.iterate(focusOwner, Objects::nonNull, Node::getParent)
+                        .anyMatch(grid::equals);
         grid.getChildren().clear();
         grid.getColumnConstraints().clear();
         model.choices().sceneProperty().get().ifPresent(this::show);
@@ -56,7 +57,7 @@ public final class HostsView extends ScrollPane {
 
     private void show(HostScene scene) {
         var current = model.current();
-        var actor = current.transition().flatMap(it -> new Offer(it, false).host());
+        var actingHost = current.transition().flatMap(it -> new Offer(it, false).host());
         var shapes = ShapeNodes.of(palette.getValue());
         var hosts = scene.cards().stream().map(HostScene.Card::host).toList();
         for (int i = 0; i < hosts.size(); i++) {
@@ -76,23 +77,23 @@ public final class HostsView extends ScrollPane {
                             scene.cards().get(i),
                             current.interventions(),
                             shapes,
-                            actor.isPresent() && actor.equals(host)),
+                            actingHost.isPresent() && actingHost.equals(host)),
                     i,
                     0);
-            var arriving =
+            var incomingPackets =
                     scene.inFlight().stream()
                             .filter(it -> host.equals(Optional.of(it.packet().destination())))
                             .toList();
-            grid.add(new PacketStack(model, arriving, scene.labels()), i, 2);
+            grid.add(new PacketStack(model, incomingPackets, scene.labels()), i, 2);
         }
         var routes = new LinkedHashMap<PacketArrows.Route, Boolean>();
-        for (var pending : scene.inFlight()) {
-            var packet = pending.packet();
+        for (var pendingPacket : scene.inFlight()) {
+            var packet = pendingPacket.packet();
             routes.merge(
                     new PacketArrows.Route(
                             hosts.indexOf(Optional.of(packet.source())),
                             hosts.indexOf(Optional.of(packet.destination()))),
-                    !pending.deliveries().isEmpty(),
+                    !pendingPacket.deliveries().isEmpty(),
                     Boolean::logicalOr);
         }
         if (!hosts.isEmpty()) {

@@ -35,37 +35,39 @@ final class PacketStack extends VBox {
         super(2);
         setMinWidth(0);
         var menus = new HostMenus(model);
-        var ordered =
+        var sortedPackets =
                 pendingPackets.stream()
                         .sorted(Comparator.comparing(it -> it.deliveries().isEmpty()))
                         .toList();
-        int visibleCount = ordered.size() > MAX_SHOWN ? MAX_SHOWN - 1 : ordered.size();
-        for (var pending : ordered.subList(0, visibleCount)) {
+        int visibleCount = sortedPackets.size() > MAX_SHOWN ? MAX_SHOWN - 1 : sortedPackets.size();
+        for (var pendingPacket : sortedPackets.subList(0, visibleCount)) {
             getChildren()
                     .add(
                             chip(
                                     model,
-                                    pending,
+                                    pendingPacket,
                                     ShapeNodes.text(
-                                            Objects.requireNonNull(labels.get(pending.packet())))));
+                                            Objects.requireNonNull(
+                                                    labels.get(pendingPacket.packet())))));
         }
-        if (visibleCount < ordered.size()) {
-            var more = new Button("%d more…".formatted(ordered.size() - visibleCount));
-            more.getStyleClass().addAll(Styles.FLAT, "packet-more");
-            more.setOnAction(_ ->
-                    menus.ofPackets(ordered.subList(visibleCount, ordered.size()))
-                            .show(more, Side.BOTTOM, 0, 0));
-            getChildren().add(more);
+        if (visibleCount < sortedPackets.size()) {
+            var overflowButton =
+                    new Button("%d more…".formatted(sortedPackets.size() - visibleCount));
+            overflowButton.getStyleClass().addAll(Styles.FLAT, "packet-more");
+            overflowButton.setOnAction(_ ->
+                    menus.ofPackets(sortedPackets.subList(visibleCount, sortedPackets.size()))
+                            .show(overflowButton, Side.BOTTOM, 0, 0));
+            getChildren().add(overflowButton);
         }
     }
 
     private static HBox chip(
-            HostControls model, AvailableSteps.PendingPacket pending, String label) {
+            HostControls model, AvailableSteps.PendingPacket pendingPacket, String label) {
         var menus = new HostMenus(model);
-        boolean undeliverable = pending.deliveries().isEmpty();
+        boolean undeliverable = pendingPacket.deliveries().isEmpty();
         var deliver =
                 new Button(
-                        label + " · " + pending.packet().source(),
+                        label + " · " + pendingPacket.packet().source(),
                         Icons.of(undeliverable ? Feather.CLOCK : Feather.MAIL));
         deliver.setMnemonicParsing(false);
         deliver.setMinWidth(0);
@@ -74,29 +76,30 @@ final class PacketStack extends VBox {
                 .addAll(Styles.FLAT, undeliverable ? "packet-waiting" : "packet-deliver");
         Buttons.setHelp(
                 deliver,
-                HostMenus.describe(pending)
+                HostMenus.describe(pendingPacket)
                         + "\n"
-                        + (undeliverable ? pending.blockReason() : "Click to deliver."));
+                        + (undeliverable ? pendingPacket.blockReason() : "Click to deliver."));
         deliver.setOnAction(_ -> {
-            if (pending.deliveries().size() == 1) {
-                model.take(pending.deliveries().getFirst().transition());
+            if (pendingPacket.deliveries().size() == 1) {
+                model.take(pendingPacket.deliveries().getFirst().transition());
             } else {
-                menus.ofPacket(pending).show(deliver, Side.BOTTOM, 0, 0);
+                menus.ofPacket(pendingPacket).show(deliver, Side.BOTTOM, 0, 0);
             }
         });
         HBox.setHgrow(deliver, Priority.ALWAYS);
         var drop =
                 Buttons.icon(
                         Feather.X,
-                        "Drop " + HostMenus.describe(pending),
-                        () -> model.drop(pending.packet()));
+                        "Drop " + HostMenus.describe(pendingPacket),
+                        () -> model.drop(pendingPacket.packet()));
         drop.getStyleClass().add("packet-drop");
         Panes.show(drop, model.allowsSteps());
         var chip = new HBox(deliver, drop);
         chip.setAlignment(Pos.CENTER_LEFT);
         chip.getStyleClass().add("packet-chip");
         chip.pseudoClassStateChanged(PseudoClass.getPseudoClass("waiting"), undeliverable);
-        chip.setOnContextMenuRequested(_ -> menus.ofPacket(pending).show(chip, Side.BOTTOM, 0, 0));
+        chip.setOnContextMenuRequested(
+                _ -> menus.ofPacket(pendingPacket).show(chip, Side.BOTTOM, 0, 0));
         return chip;
     }
 }

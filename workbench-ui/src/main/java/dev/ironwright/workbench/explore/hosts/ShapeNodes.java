@@ -22,7 +22,7 @@ record ShapeNodes(PictureColours colours) {
     }
 
     Region node(Shape shape) {
-        var parts =
+        var childNodes =
                 shape.parts().stream()
                         .filter(it -> it.form() != Shape.Form.NOTHING)
                         .map(this::node)
@@ -31,8 +31,8 @@ record ShapeNodes(PictureColours colours) {
                 switch (shape.form()) {
                     case NOTHING -> new Region();
                     case TEXT, BOX, CIRCLE -> new Label(shape.label());
-                    case ROW -> new FlowPane(4, 3, parts);
-                    case COLUMN -> new VBox(4, parts);
+                    case ROW -> new FlowPane(4, 3, childNodes);
+                    case COLUMN -> new VBox(4, childNodes);
                 };
         node.setMinWidth(0);
         node.getStyleClass().add("shape-" + shape.form().name().toLowerCase(Locale.ROOT));

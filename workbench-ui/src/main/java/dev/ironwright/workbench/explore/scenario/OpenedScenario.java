@@ -26,9 +26,9 @@ public record OpenedScenario(
     }
 
     /// Replays a changed scenario against the same model.
-    OpenedScenario withScenario(Scenario changed) {
+    OpenedScenario withScenario(Scenario newScenario) {
         return new OpenedScenario(
-                changed, subject, model, initial, model.exploration(false).replay(changed));
+                newScenario, subject, model, initial, model.exploration(false).replay(newScenario));
     }
 
     /// Returns the number of visible steps, or -1 if even the initial state is hidden.

@@ -92,8 +92,8 @@ public final class QuestionPane extends VBox {
         if (question.isEmpty()) {
             return;
         }
-        var opened = model.openedProperty().get().orElseThrow();
-        var questions = opened.replayed().questions();
+        var openedScenario = model.openedProperty().get().orElseThrow();
+        var questions = openedScenario.replayed().questions();
         number.setText(
                 "Question %d of %d"
                         .formatted(questions.indexOf(question.get()) + 1, questions.size()));
@@ -101,8 +101,8 @@ public final class QuestionPane extends VBox {
                 "After these steps, what is %s?".formatted(question.get().line().place()));
         var lines = new ArrayList<Node>();
         var notes = new ArrayList<String>();
-        int step = TraceTree.number(Math.max(opened.visibleSteps(), 0));
-        for (var line : opened.hiddenLines()) {
+        int step = TraceTree.number(Math.max(openedScenario.visibleSteps(), 0));
+        for (var line : openedScenario.hiddenLines()) {
             if (line.equals(question.get().line())) {
                 break;
             }

@@ -2,10 +2,10 @@ package dev.ironwright.workbench.explore.scenario;
 
 import dev.ironwright.invariants.scenario.AnswerGrade;
 import dev.ironwright.invariants.scenario.Line;
-import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioException;
+import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.services.Threads;
 
@@ -29,7 +29,7 @@ public final class ScenarioQuestions {
     private final Threads threads;
     private final Consumer<OpenedScenario> onCorrectAnswer;
     private final Map<ExplorationTree, OpenedScenario> scenariosByTree = new HashMap<>();
-    private final ReadOnlyObjectWrapper<Optional<OpenedScenario>> opened =
+    private final ReadOnlyObjectWrapper<Optional<OpenedScenario>> openedScenario =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyStringWrapper feedback = new ReadOnlyStringWrapper("");
 
@@ -40,7 +40,7 @@ public final class ScenarioQuestions {
     }
 
     public ReadOnlyObjectProperty<Optional<OpenedScenario>> openedProperty() {
-        return opened.getReadOnlyProperty();
+        return openedScenario.getReadOnlyProperty();
     }
 
     /// The feedback on the last answer, or an empty string.
@@ -50,7 +50,7 @@ public final class ScenarioQuestions {
 
     /// Returns the open question, if any.
     public Optional<ReplayResult.Question> question() {
-        return opened.get().flatMap(it -> it.replayed().next());
+        return openedScenario.get().flatMap(it -> it.replayed().next());
     }
 
     /// Starts asking the questions of a scenario.
@@ -58,18 +58,18 @@ public final class ScenarioQuestions {
     /// @param tree the scenario's tree, or empty while its initial state is hidden
     public void start(OpenedScenario scenario, Optional<ExplorationTree> tree) {
         tree.ifPresent(it -> scenariosByTree.put(it, scenario));
-        opened.set(Optional.of(scenario));
+        openedScenario.set(Optional.of(scenario));
     }
 
     /// Resumes the questions of an exploration that the user returns to.
     public void enter(ExplorationTree tree) {
         feedback.set("");
-        opened.set(Optional.ofNullable(scenariosByTree.get(tree)));
+        openedScenario.set(Optional.ofNullable(scenariosByTree.get(tree)));
     }
 
     public void leave() {
         feedback.set("");
-        opened.set(Optional.empty());
+        openedScenario.set(Optional.empty());
     }
 
     /// Returns the lines of an exploration's scenario that open questions still hide.
@@ -83,19 +83,19 @@ public final class ScenarioQuestions {
     ///
     /// @param value the answer, in scenario syntax
     public void answer(String value) {
-        var current = opened.get();
+        var current = openedScenario.get();
         var question = question();
         if (question.isEmpty() || value.isBlank()) {
             return;
         }
         try {
-            var changed =
+            var answeredScenario =
                     withAnswer(current.orElseThrow().scenario(), question.get().line(), value);
             threads.submit(
-                    () -> current.get().withScenario(changed),
-                    replayed -> {
-                        if (opened.get().equals(current)) {
-                            gradeAnswer(replayed, value);
+                    () -> current.get().withScenario(answeredScenario),
+                    replayedScenario -> {
+                        if (openedScenario.get().equals(current)) {
+                            gradeAnswer(replayedScenario, value);
                         }
                     },
                     thrown -> feedback.set(String.valueOf(thrown.getMessage())));
@@ -106,15 +106,16 @@ public final class ScenarioQuestions {
 
     /// Fills in the correct answer, for a presenter.
     public void revealAnswer() {
-        var current = opened.get();
+        var current = openedScenario.get();
         question()
                 .ifPresent(question ->
                         threads.submit(
                                 () ->
-                                        new ScenarioReplayer(current.orElseThrow().subject().instance())
+                                        new ScenarioReplayer(
+                                                        current.orElseThrow().subject().instance())
                                                 .solution(current.get().scenario(), question),
                                 solution -> {
-                                    if (opened.get().equals(current)) {
+                                    if (openedScenario.get().equals(current)) {
                                         solution.ifPresentOrElse(
                                                 this::answer,
                                                 () ->
@@ -127,7 +128,7 @@ public final class ScenarioQuestions {
 
     /// Returns the last question that was answered, with its answer.
     public Optional<ReplayResult.Question> lastAnswered() {
-        return opened.get().stream()
+        return openedScenario.get().stream()
                 .flatMap(it ->
                         it.replayed().questions().stream()
                                 .takeWhile(each -> each.answer() == AnswerGrade.RIGHT))
@@ -142,13 +143,13 @@ public final class ScenarioQuestions {
                         .toList());
     }
 
-    private void gradeAnswer(OpenedScenario replayed, String value) {
-        var next = replayed.replayed().next();
+    private void gradeAnswer(OpenedScenario replayedScenario, String value) {
+        var next = replayedScenario.replayed().next();
         if (next.filter(it -> it.answer() == AnswerGrade.WRONG).isPresent()) {
             feedback.set(value.strip() + " is incorrect.");
             return;
         }
-        onCorrectAnswer.accept(replayed);
+        onCorrectAnswer.accept(replayedScenario);
         feedback.set(CORRECT);
     }
 }

@@ -21,60 +21,67 @@ import java.util.stream.Collectors;
 
 /// Builds the exploration tree of a scenario, including the comments that [TreeWriter] adds. Runs model code.
 public final class TreeReader {
-    private final OpenedScenario opened;
+    private final OpenedScenario openedScenario;
     private final ExplorationTree tree;
     private final Set<ExplorationNode> added = new HashSet<>();
     private Optional<ExplorationNode> savedPosition = Optional.empty();
 
-    private TreeReader(OpenedScenario opened, ExplorationTree tree) {
-        this.opened = opened;
+    private TreeReader(OpenedScenario openedScenario, ExplorationTree tree) {
+        this.openedScenario = openedScenario;
         this.tree = tree;
     }
 
     /// Returns empty if the initial state is hidden by a question, or does not exist.
-    public static Optional<ExplorationTree> read(OpenedScenario opened) {
-        return opened.replayed()
+    public static Optional<ExplorationTree> read(OpenedScenario openedScenario) {
+        return openedScenario
+                .replayed()
                 .trace()
-                .map(trace -> new TreeReader(opened, new ExplorationTree(trace.initial())).read());
+                .map(trace ->
+                        new TreeReader(openedScenario, new ExplorationTree(trace.initial()))
+                                .read());
     }
 
     /// Adds the states that an answer has unlocked to a tree. Runs no model code.
-    public static void extend(OpenedScenario opened, ExplorationTree tree) {
-        var reader = new TreeReader(opened, tree);
+    public static void extend(OpenedScenario openedScenario, ExplorationTree tree) {
+        var reader = new TreeReader(openedScenario, tree);
         reader.added.addAll(tree.nodes());
         reader.addMainPath();
     }
 
     private List<ExplorationNode> addMainPath() {
         return addPath(
-                opened,
-                opened.scenario().lines().stream()
+                openedScenario,
+                openedScenario.scenario().lines().stream()
                         .takeWhile(line -> sharedStateCount(line).isEmpty())
                         .toList());
     }
 
     private ExplorationTree read() {
-        var lines = opened.scenario().lines();
-        var main = addMainPath();
-        var previous = opened.scenario();
-        for (int i = 0; i < lines.size() && opened.replayed().next().isEmpty(); i++) {
-            var shared = sharedStateCount(lines.get(i));
-            if (shared.isPresent()) {
+        var lines = openedScenario.scenario().lines();
+        var mainPath = addMainPath();
+        var previous = openedScenario.scenario();
+        for (int i = 0; i < lines.size() && openedScenario.replayed().next().isEmpty(); i++) {
+            var commonStateCount = sharedStateCount(lines.get(i));
+            if (commonStateCount.isPresent()) {
                 previous =
-                        branchScenario(previous, shared.get(), lines.subList(i + 1, lines.size()));
-                var replayed = opened.withScenario(previous);
-                var nodes = addPath(replayed, previous.lines());
-                replayed.replayed()
+                        branchScenario(
+                                previous,
+                                commonStateCount.get(),
+                                lines.subList(i + 1, lines.size()));
+                var replayedBranch = openedScenario.withScenario(previous);
+                var nodes = addPath(replayedBranch, previous.lines());
+                replayedBranch
+                        .replayed()
                         .stop()
                         .ifPresent(stop ->
-                                (nodes.isEmpty() ? main.getFirst() : nodes.getLast())
+                                (nodes.isEmpty() ? mainPath.getFirst() : nodes.getLast())
                                         .addDroppedBranch(
                                                 "%s is no longer possible: %s"
                                                         .formatted(stop.line(), stop.why())));
             }
         }
-        tree.moveTo(main.getLast());
-        tree.moveTo(savedPosition.orElse(main.getFirst()));
+        tree.moveTo(mainPath.getLast());
+        tree.moveTo(savedPosition.orElse(mainPath.getFirst()));
         return tree;
     }
 
@@ -90,20 +97,22 @@ public final class TreeReader {
                 .map(it -> Integer.valueOf(it.substring("branch ".length())));
     }
 
-    /// Returns the scenario of a saved branch: the steps that it shares with the previous
-    /// path, followed by its own lines.
-    private static Scenario branchScenario(Scenario previous, int shared, List<Line> following) {
+    /// Rebuilds the full scenario of a saved branch of the exploration tree. The file stores
+    /// only the steps after the branching point, so the earlier steps are copied from
+    /// `previous`.
+    private static Scenario branchScenario(
+            Scenario previous, int commonStateCount, List<Line> remainingLines) {
         var text = new StringBuilder(previous.withLines(List.of()).text()).append('\n');
         int states = 1;
         for (var line : previous.lines()) {
-            if (shared > 0 && line instanceof Line.Start
-                    || states < shared
+            if (commonStateCount > 0 && line instanceof Line.Start
+                    || states < commonStateCount
                             && (line instanceof Line.Play || line instanceof Line.Lift)) {
                 text.append(line).append('\n');
                 states += line instanceof Line.Play ? 1 : 0;
             }
         }
-        following.stream()
+        remainingLines.stream()
                 .map(Line::toString)
                 .takeWhile(it -> it.startsWith(TreeWriter.BRANCH_LINE))
                 .forEach(it ->
@@ -116,13 +125,13 @@ public final class TreeReader {
         return Scenario.parse(previous.name() + " (saved branch)", text.toString());
     }
 
-    /// Adds a replayed path to the tree, applies its notes and directives, and returns its
-    /// nodes.
+    /// Adds a replayed path to the exploration tree, and returns its nodes. Also restores the
+    /// saved notes, selected state and injected faults along the path.
     private List<ExplorationNode> addPath(OpenedScenario path, List<Line> lines) {
         if (path.replayed().trace().isEmpty()) {
             return List.of();
         }
-        var existing = Set.copyOf(added);
+        var existingNodes = Set.copyOf(added);
         var nodes =
                 tree.addTrace(
                         path.replayed().trace().get(),
@@ -140,7 +149,7 @@ public final class TreeReader {
             if (nodeDirectives.remove("here")) {
                 savedPosition = Optional.of(node);
             }
-            if (!existing.contains(node)) {
+            if (!existingNodes.contains(node)) {
                 node.setInterventions(
                         nodeDirectives.isEmpty()
                                 ? node.inheritedInterventions()

@@ -43,19 +43,24 @@ public final class TreeWriter {
     public TreeWriter(ExplorationSession session) {
         this.session = session;
         var tree = session.tree();
-        var main = Set.copyOf(tree.path());
-        var mainLast = Comparator.<ExplorationNode, Boolean>comparing(main::contains);
-        var pending = new ArrayDeque<>(tree.roots().reversed().stream().sorted(mainLast).toList());
+        var mainPathNodes = Set.copyOf(tree.path());
+        var mainPathLastOrder =
+                Comparator.<ExplorationNode, Boolean>comparing(mainPathNodes::contains);
+        var unvisitedNodes =
+                new ArrayDeque<>(
+                        tree.roots().reversed().stream().sorted(mainPathLastOrder).toList());
         paths.add(tree.path());
         boolean isSinglePath = true;
-        while (!pending.isEmpty()) {
-            var node = pending.removeLast();
-            node.children().reversed().stream().sorted(mainLast).forEach(pending::addLast);
-            if (node.children().isEmpty() && !main.contains(node)) {
+        while (!unvisitedNodes.isEmpty()) {
+            var node = unvisitedNodes.removeLast();
+            node.children().reversed().stream()
+                    .sorted(mainPathLastOrder)
+                    .forEach(unvisitedNodes::addLast);
+            if (node.children().isEmpty() && !mainPathNodes.contains(node)) {
                 paths.add(node.pathFromRoot());
             }
             var directives = interventions(node);
-            isSinglePath &= directives.isEmpty() && main.contains(node);
+            isSinglePath &= directives.isEmpty() && mainPathNodes.contains(node);
             annotations.put(
                     node,
                     Stream.concat(node.annotations().stream(), directives.stream())
@@ -97,34 +102,42 @@ public final class TreeWriter {
 
     /// Builds the scenario. Runs model code.
     ///
-    /// @param hidden the lines after the current path that an open question hides
-    public Scenario scenario(String title, String description, String model, List<Line> hidden) {
+    /// @param hiddenLines the lines after the current path that an open question hides
+    public Scenario scenario(
+            String title, String description, String model, List<Line> hiddenLines) {
         var subject = session.subject();
         var start = new Trace(paths.getFirst().getFirst().state(), List.of());
         var header = Scenario.of(title, description, model, subject.instance(), start);
         var lines = lines(paths.getFirst(), 0);
-        lines.addAll(hidden);
+        lines.addAll(hiddenLines);
         for (int i = 1; i < paths.size(); i++) {
             var previous = Set.copyOf(paths.get(i - 1));
-            int shared = (int) paths.get(i).stream().takeWhile(previous::contains).count();
-            lines.add(directive("branch " + shared));
-            lines(paths.get(i), shared).stream()
+            int commonStateCount =
+                    (int) paths.get(i).stream().takeWhile(previous::contains).count();
+            lines.add(directive("branch " + commonStateCount));
+            lines(paths.get(i), commonStateCount).stream()
                     .flatMap(line -> line.toString().lines())
                     .forEach(text -> lines.add(new Line.Blank(0, BRANCH_LINE + " " + text)));
         }
         return header.withLines(lines);
     }
 
-    /// Returns the scenario lines for a path, omitting its first `skipped` states.
-    private List<Line> lines(List<ExplorationNode> path, int skipped) {
+    /// Converts a path of the exploration tree to lines of a scenario file, omitting the first
+    /// `skippedStates` states.
+    private List<Line> lines(List<ExplorationNode> path, int skippedStates) {
         var subject = session.subject();
         var lines = new ArrayList<Line>();
         var assertedClaims = new HashSet<String>();
-        var steps = steps(path, Math.max(1, skipped)).iterator();
-        for (var node : path.subList(skipped, path.size())) {
+        var steps = stepLines(path, Math.max(1, skippedStates)).iterator();
+        for (var node : path.subList(skippedStates, path.size())) {
             if (node.parent().isEmpty()) {
                 lines.addAll(
-                        Scenario.of("", "", subject.spec(), subject.instance(), node.trace())
+                        Scenario.of(
+                                        "",
+                                        "",
+                                        subject.modelNameOrPath(),
+                                        subject.instance(),
+                                        node.trace())
                                 .lines());
             } else {
                 if (node.outOfBounds() && !node.parent().get().outOfBounds()) {
@@ -133,14 +146,14 @@ public final class TreeWriter {
                 lines.add(steps.next());
             }
             lines.addAll(annotations(node));
-            lines.addAll(violations(node, assertedClaims));
+            lines.addAll(violationAssertions(node, assertedClaims));
         }
         return lines;
     }
 
-    /// Returns a scenario line for the step into each node of the path, starting at index
-    /// `from`.
-    private List<Line> steps(List<ExplorationNode> path, int from) {
+    /// Converts the steps of a path to lines of a scenario file, starting with the step that
+    /// leads to the node at index `from`.
+    private List<Line> stepLines(List<ExplorationNode> path, int from) {
         var lines = new ArrayList<Line>();
         for (boolean outOfBounds : List.of(false, true)) {
             var nodes =
@@ -158,7 +171,7 @@ public final class TreeWriter {
 
     /// Returns a `violates` assertion for each claim that is first violated at this node.
     /// Replaying the scenario would fail without these assertions.
-    private List<Line> violations(ExplorationNode node, Set<String> assertedClaims) {
+    private List<Line> violationAssertions(ExplorationNode node, Set<String> assertedClaims) {
         for (var line : annotations(node)) {
             if (line instanceof Line.Check(var _, Assertion.Violates(var claim))) {
                 assertedClaims.add(claim);

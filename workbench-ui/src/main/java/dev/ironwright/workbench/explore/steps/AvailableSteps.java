@@ -27,7 +27,7 @@ public final class AvailableSteps {
     private final ExploredModel model;
     private final Position position;
     private final List<Offer> offers = new ArrayList<>();
-    private final Map<Offer, String> withheld = new LinkedHashMap<>();
+    private final Map<Offer, String> blockReasonByStep = new LinkedHashMap<>();
 
     /// A packet to show between the hosts.
     ///
@@ -43,7 +43,8 @@ public final class AvailableSteps {
         for (var offer : successors) {
             blockReason(offer, unblockedEffects)
                     .ifPresentOrElse(
-                            reason -> withheld.put(offer, reason), () -> offers.add(offer));
+                            reason -> blockReasonByStep.put(offer, reason),
+                            () -> offers.add(offer));
         }
     }
 
@@ -55,12 +56,12 @@ public final class AvailableSteps {
         if (step instanceof Step.Environmental) {
             return Optional.empty();
         }
-        var stopped =
+        var stoppedHost =
                 position.interventions().stopped().stream()
                         .filter(host -> involvesHost(offer, host))
                         .findFirst();
-        if (stopped.isPresent()) {
-            return Optional.of(stopped.get() + " is stopped");
+        if (stoppedHost.isPresent()) {
+            return Optional.of(stoppedHost.get() + " is stopped");
         }
         var blocked =
                 position.state().network().stream()
@@ -73,7 +74,8 @@ public final class AvailableSteps {
                         .findFirst();
         // An action over an inbox may not need the packets that are blocked.
         return blocked.filter(_ ->
-                offer.received().isPresent() || !unblockedEffects.get().contains(effect(offer)));
+                offer.received().isPresent()
+                        || !unblockedEffects.get().contains(outcomeKey(offer)));
     }
 
     private boolean involvesHost(Offer offer, HostId host) {
@@ -85,26 +87,27 @@ public final class AvailableSteps {
                         .equals(offer.transition().after().hosts().get(index));
     }
 
-    /// Returns the effects of the steps that are enabled without the blocked packets.
+    /// Returns the outcomes of all steps that would still be enabled if the packets that the
+    /// user has blocked were removed from the network.
     private Set<Object> effectsWithoutBlockedPackets() {
         var state = position.state();
-        var unblocked =
+        var unblockedPackets =
                 state.network().stream()
                         .filter(it -> position.interventions().blockReason(it).isEmpty())
                         .toList();
         var filteredState =
                 new GlobalState(
                         state.hosts(),
-                        unblocked,
+                        unblockedPackets,
                         state.shared(),
                         state.ghost(),
                         state.environment());
         return model.successors(filteredState, position.outOfBounds()).stream()
-                .map(AvailableSteps::effect)
+                .map(AvailableSteps::outcomeKey)
                 .collect(Collectors.toSet());
     }
 
-    private static Object effect(Offer offer) {
+    private static Object outcomeKey(Offer offer) {
         return List.of(offer.transition().step(), offer.transition().after().hosts());
     }
 
@@ -129,9 +132,9 @@ public final class AvailableSteps {
     /// Returns the actions that the user withholds, followed by those that the model disables.
     public List<Disabled> disabled() {
         var disabled = new ArrayList<Disabled>();
-        withheld.forEach((offer, reason) ->
+        blockReasonByStep.forEach((offer, reason) ->
                 ExploredModel.asDisabled(offer, reason).ifPresent(disabled::add));
-        var enabled = Stream.concat(offers.stream(), withheld.keySet().stream()).toList();
+        var enabled = Stream.concat(offers.stream(), blockReasonByStep.keySet().stream()).toList();
         disabled.addAll(model.disabled(position.state(), position.outOfBounds(), enabled));
         return disabled;
     }
@@ -141,7 +144,9 @@ public final class AvailableSteps {
     public List<PendingPacket> inFlight() {
         var effectiveOffers = effectiveOffers().toList();
         var blocked =
-                withheld.keySet().stream().filter(it -> it.changes(position.state())).toList();
+                blockReasonByStep.keySet().stream()
+                        .filter(it -> it.changes(position.state()))
+                        .toList();
         var pendingPackets = new ArrayList<PendingPacket>();
         for (var packet : position.unreceived()) {
             var blockReason = position.interventions().blockReason(packet);
@@ -153,13 +158,13 @@ public final class AvailableSteps {
                     blocked.stream()
                             .filter(it -> it.reads(packet, instance()))
                             .findFirst()
-                            .map(withheld::get);
-            boolean relevant =
+                            .map(blockReasonByStep::get);
+            boolean shouldList =
                     !deliveries.isEmpty()
                             || withheldReason.isPresent()
                             || position.lastSent().contains(packet)
                             || instance().setup().network().consumes();
-            if (relevant && !position.interventions().dropped().contains(packet)) {
+            if (shouldList && !position.interventions().dropped().contains(packet)) {
                 var reason =
                         blockReason
                                 .or(() -> withheldReason)

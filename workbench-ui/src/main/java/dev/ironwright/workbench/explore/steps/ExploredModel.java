@@ -27,16 +27,18 @@ public final class ExploredModel {
     /// Searches beyond the checked bounds rarely end, so they stop after this many states.
     private static final long MAX_STATES_OUT_OF_BOUNDS = 1_000_000;
 
-    private final Instance checked;
+    private final Instance boundedInstance;
     private final Exploration withinBounds;
-    private final Supplier<Instance> lifted;
+    private final Supplier<Instance> enlargedInstance;
     private final Supplier<Exploration> beyondBounds;
 
-    public ExploredModel(Services.Explore opener, Instance checked, Plan plan) {
-        this.checked = checked;
-        withinBounds = opener.explore(checked, plan);
-        lifted = Suppliers.memoize(() -> LiftedBounds.of(checked));
-        beyondBounds = Suppliers.memoize(() -> opener.explore(lifted.get(), withStateLimit(plan)));
+    public ExploredModel(Services.Explore explorationFactory, Instance boundedInstance, Plan plan) {
+        this.boundedInstance = boundedInstance;
+        withinBounds = explorationFactory.explore(boundedInstance, plan);
+        enlargedInstance = Suppliers.memoize(() -> LiftedBounds.of(boundedInstance));
+        beyondBounds =
+                Suppliers.memoize(() ->
+                        explorationFactory.explore(enlargedInstance.get(), withStateLimit(plan)));
     }
 
     /// Returns the plan for a search that starts beyond the checked bounds.
@@ -45,7 +47,7 @@ public final class ExploredModel {
     }
 
     public Instance instance(boolean outOfBounds) {
-        return outOfBounds ? lifted.get() : checked;
+        return outOfBounds ? enlargedInstance.get() : boundedInstance;
     }
 
     public Exploration exploration(boolean outOfBounds) {
@@ -61,7 +63,7 @@ public final class ExploredModel {
         exploration(outOfBounds)
                 .successors(state)
                 .forEach(it -> offers.add(new Offer(it, outOfBounds)));
-        if (!outOfBounds && lifted.get() != checked) {
+        if (!outOfBounds && enlargedInstance.get() != boundedInstance) {
             var knownKeys =
                     offers.stream().map(it -> stepKey(it.transition())).collect(Collectors.toSet());
             liftedSuccessors(state).stream()
@@ -71,8 +73,9 @@ public final class ExploredModel {
         return offers;
     }
 
-    /// Returns the successors under lifted bounds, or none if computing them fails. An error
-    /// outside the checked bounds must not end an exploration within them.
+    /// Returns the successors of a state under enlarged bounds, or an empty list if the model
+    /// fails there. Such a failure must not stop the user from exploring within the normal
+    /// bounds.
     private List<Trace.Transition> liftedSuccessors(GlobalState state) {
         try {
             return beyondBounds.get().successors(state);
@@ -81,13 +84,14 @@ public final class ExploredModel {
         }
     }
 
-    /// Returns a key that matches a step between the checked and lifted instances. It omits
-    /// the resulting state if the bounds differ, because that state may then differ too.
+    /// Returns a value that identifies a step, so that the same step is recognized under both
+    /// the normal and the enlarged bounds. If these bounds differ, the successor state is not
+    /// included, because it may depend on them.
     private List<Object> stepKey(Trace.Transition transition) {
-        var calls = Calls.of(checked);
+        var calls = Calls.of(boundedInstance);
         var after = transition.after();
         var result =
-                lifted.get().bounds().equals(checked.bounds())
+                enlargedInstance.get().bounds().equals(boundedInstance.bounds())
                         ? List.of(after.hosts(), after.shared())
                         : List.of();
         return switch (transition.step()) {
@@ -100,7 +104,7 @@ public final class ExploredModel {
 
     /// Returns the disabled actions, except those that the offers enable by leaving the bounds.
     List<Disabled> disabled(GlobalState state, boolean outOfBounds, List<Offer> offers) {
-        var calls = Calls.of(checked);
+        var calls = Calls.of(boundedInstance);
         var enabled =
                 offers.stream()
                         .filter(it -> it.outOfBounds() && !outOfBounds)

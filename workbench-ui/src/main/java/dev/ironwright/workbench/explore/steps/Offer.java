@@ -48,9 +48,9 @@ public record Offer(Trace.Transition transition, boolean outOfBounds) {
 
     /// Returns what causes the actions of a class.
     public static Trigger trigger(Class<?> action) {
-        var declared = action.getAnnotation(Triggered.class);
-        if (declared != null) {
-            return declared.value();
+        var triggerAnnotation = action.getAnnotation(Triggered.class);
+        if (triggerAnnotation != null) {
+            return triggerAnnotation.value();
         }
         if (Receive.class.isAssignableFrom(action) || ReadInbox.class.isAssignableFrom(action)) {
             return Trigger.AUTOMATIC;

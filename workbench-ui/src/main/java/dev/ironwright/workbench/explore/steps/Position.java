@@ -30,15 +30,15 @@ public record Position(
             boolean outOfBounds,
             boolean confinedToBounds,
             Interventions interventions) {
-        var initial = trace.initial().network().stream().distinct().toList();
+        var initialPackets = trace.initial().network().stream().distinct().toList();
         var position =
                 new Position(
                         trace.initial(),
                         outOfBounds,
                         confinedToBounds,
                         Interventions.NONE,
-                        initial,
-                        initial);
+                        initialPackets,
+                        initialPackets);
         for (var transition : trace.transitions()) {
             position = position.after(new Offer(transition, outOfBounds), instance);
         }

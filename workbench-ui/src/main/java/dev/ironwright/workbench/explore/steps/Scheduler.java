@@ -54,15 +54,16 @@ public interface Scheduler {
     /// Takes the automatic steps: first the hosts' own, then deliveries in the order of sending. It
     /// never returns to an earlier state.
     static Scheduler untilQuiet() {
-        var seen = new HashSet<Object>();
+        var visitedStates = new HashSet<Object>();
         return availableSteps -> {
-            seen.add(Offer.observable(availableSteps.position().state()));
+            visitedStates.add(Offer.observable(availableSteps.position().state()));
             return Stream.concat(
                             availableSteps.effectiveOffers().filter(it -> it.received().isEmpty()),
                             availableSteps.inFlight().stream()
                                     .flatMap(it -> it.deliveries().stream()))
                     .filter(it -> it.trigger() == Trigger.AUTOMATIC)
-                    .filter(it -> !seen.contains(Offer.observable(it.transition().after())))
+                    .filter(it ->
+                            !visitedStates.contains(Offer.observable(it.transition().after())))
                     .findFirst();
         };
     }
@@ -84,9 +85,9 @@ public interface Scheduler {
     /// Delivers the packets that are in flight at the start, but not those sent in response.
     static Scheduler deliverAll(AvailableSteps start) {
         var packets = new ArrayList<Packet<?>>();
-        for (var pending : start.inFlight()) {
+        for (var pendingPacket : start.inFlight()) {
             start.position().state().network().stream()
-                    .filter(pending.packet()::equals)
+                    .filter(pendingPacket.packet()::equals)
                     .forEach(packets::add);
         }
         return availableSteps -> {
@@ -114,11 +115,11 @@ public interface Scheduler {
                         steps.apply(availableSteps).stream()
                                 .filter(it -> it.trigger() != Trigger.TIMEOUT)
                                 .count();
-        var fired = new ArrayList<Offer>();
+        var firedTimeouts = new ArrayList<Offer>();
         return availableSteps -> {
-            if (!fired.isEmpty()
-                    && (fired.size() == MAX_TIMEOUTS
-                            || !fired.getLast().sent().isEmpty()
+            if (!firedTimeouts.isEmpty()
+                    && (firedTimeouts.size() == MAX_TIMEOUTS
+                            || !firedTimeouts.getLast().sent().isEmpty()
                             || countOtherSteps.applyAsLong(availableSteps)
                                     > countOtherSteps.applyAsLong(start))) {
                 return Optional.empty();
@@ -134,7 +135,7 @@ public interface Scheduler {
                                     it.trigger() == Trigger.TIMEOUT
                                             && it.host().equals(Optional.of(host)))
                             .findFirst();
-            next.ifPresent(fired::add);
+            next.ifPresent(firedTimeouts::add);
             return next;
         };
     }

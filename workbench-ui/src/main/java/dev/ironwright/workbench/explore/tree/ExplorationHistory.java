@@ -77,7 +77,8 @@ public final class ExplorationHistory {
         });
     }
 
-    /// Returns true if the most recent change is a step, and this move reverses it.
+    /// Returns true if the most recent change was a single step, and moving from `from` to
+    /// `to` takes that step back.
     private static boolean revertsLastStep(Deque<Change> changes, Location from, Location to) {
         return changes.stream()
                 .limit(1)

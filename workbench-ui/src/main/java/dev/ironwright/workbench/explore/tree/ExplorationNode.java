@@ -71,8 +71,8 @@ public final class ExplorationNode {
         return interventions;
     }
 
-    public void setInterventions(Interventions updated) {
-        interventions = updated;
+    public void setInterventions(Interventions newInterventions) {
+        interventions = newInterventions;
     }
 
     /// Returns the interventions that carry over from the previous state.
@@ -144,16 +144,16 @@ public final class ExplorationNode {
 
     /// Returns the child reached by a step, creating it if necessary.
     ExplorationNode child(Trace.Transition step, boolean leavesBounds) {
-        var existing = children.stream().filter(each -> each.isReachedBy(step)).findFirst();
-        return existing.orElseGet(() -> {
-            var created =
+        var existingChild = children.stream().filter(each -> each.isReachedBy(step)).findFirst();
+        return existingChild.orElseGet(() -> {
+            var newChild =
                     new ExplorationNode(
                             Optional.of(this),
                             Optional.of(step),
                             step.after(),
                             outOfBounds || leavesBounds);
-            children.add(created);
-            return created;
+            children.add(newChild);
+            return newChild;
         });
     }
 

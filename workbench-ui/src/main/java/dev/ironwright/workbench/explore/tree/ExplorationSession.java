@@ -25,18 +25,18 @@ public record ExplorationSession(
     /// Returns the subject of a search from the current state, with the bounds that apply there.
     public Subject searchFromCurrent(Plan plan) {
         var current = tree.current();
-        var loaded = subject.model();
+        var loadedModel = subject.model();
         var labelledModel =
                 current.outOfBounds()
                         ? new Loaded(
-                                loaded.name() + " (outside its bounds)",
-                                loaded.model(),
-                                loaded.sources(),
-                                loaded.variant(),
-                                loaded.warnings())
-                        : loaded;
+                                loadedModel.name() + " (outside its bounds)",
+                                loadedModel.model(),
+                                loadedModel.sources(),
+                                loadedModel.variant(),
+                                loadedModel.warnings())
+                        : loadedModel;
         return new Subject(
-                        subject.spec(),
+                        subject.modelNameOrPath(),
                         labelledModel,
                         model.instance(current.outOfBounds()),
                         plan,

@@ -17,8 +17,8 @@ public final class ExplorationTree {
     private final List<ExplorationNode> roots = new ArrayList<>();
     private ExplorationNode current;
 
-    public ExplorationTree(GlobalState initial) {
-        current = ExplorationNode.root(initial);
+    public ExplorationTree(GlobalState initialState) {
+        current = ExplorationNode.root(initialState);
         roots.add(current);
     }
 
@@ -113,13 +113,13 @@ public final class ExplorationTree {
     }
 
     /// Moves to an initial state, adding it as a root if necessary.
-    public void moveToRoot(GlobalState initial) {
+    public void moveToRoot(GlobalState initialState) {
         moveTo(
                 roots.stream()
-                        .filter(root -> root.state().equals(initial))
+                        .filter(root -> root.state().equals(initialState))
                         .findFirst()
                         .orElseGet(() -> {
-                            var root = ExplorationNode.root(initial);
+                            var root = ExplorationNode.root(initialState);
                             roots.add(root);
                             return root;
                         }));

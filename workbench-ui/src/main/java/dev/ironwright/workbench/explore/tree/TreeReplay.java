@@ -41,11 +41,13 @@ public final class TreeReplay {
     /// Returns the replayed tree, positioned at the old current node or its closest surviving
     /// ancestor.
     ///
-    /// @param initial the initial states of the edited model; not empty
-    public ExplorationTree replay(ExplorationTree oldTree, List<GlobalState> initial) {
-        var tree = new ExplorationTree(closestState(oldTree.roots().getFirst().state(), initial));
+    /// @param initialStates the initial states of the edited model; not empty
+    public ExplorationTree replay(ExplorationTree oldTree, List<GlobalState> initialStates) {
+        var tree =
+                new ExplorationTree(
+                        closestState(oldTree.roots().getFirst().state(), initialStates));
         for (var root : oldTree.roots()) {
-            tree.moveToRoot(closestState(root.state(), initial));
+            tree.moveToRoot(closestState(root.state(), initialStates));
             replaySubtree(root, tree.current());
         }
         var ancestors = oldTree.current().pathFromRoot().reversed().stream().map(newNodeByOld::get);
@@ -56,16 +58,16 @@ public final class TreeReplay {
     private void replaySubtree(ExplorationNode from, ExplorationNode to) {
         newNodeByOld.put(from, to);
         from.annotations().forEach(to::annotate);
-        var withheld = from.interventions();
+        var interventions = from.interventions();
         var hosts = Set.copyOf(newInstance.hosts());
-        var dropped = withheld.dropped().stream().map(Trees::of).toList();
+        var droppedPackets = interventions.dropped().stream().map(Trees::of).toList();
         to.setInterventions(
                 new Interventions(
-                        Sets.intersection(withheld.stopped(), hosts),
-                        Sets.intersection(withheld.isolated(), hosts),
+                        Sets.intersection(interventions.stopped(), hosts),
+                        Sets.intersection(interventions.isolated(), hosts),
                         Sets.filter(
                                 Set.copyOf(to.state().network()),
-                                packet -> dropped.contains(Trees.of(packet)))));
+                                packet -> droppedPackets.contains(Trees.of(packet)))));
         for (var child : from.children()) {
             var step = child.transition().orElseThrow();
             var event = TraceEvent.of(step.step(), oldInstance);
@@ -83,7 +85,7 @@ public final class TreeReplay {
     }
 
     /// Returns true if two steps have the same host, action, arguments and received packet.
-    /// Sent packets are ignored, because the edit may have changed them.
+    /// Sent packets are ignored, because an edit of the model may have changed them.
     private static boolean isSameStep(TraceEvent old, TraceEvent replayed) {
         return old
                                 instanceof
@@ -127,12 +129,14 @@ public final class TreeReplay {
 
     private String describeDroppedBranch(
             TraceEvent event, ExplorationNode parent, ExplorationNode child) {
-        long omitted = subtreeSize(child) - 1;
+        long omittedStateCount = subtreeSize(child) - 1;
         return "%s is no longer possible: %s%s"
                 .formatted(
                         event.words(),
                         whyDisabled(event, parent.state(), parent.outOfBounds()),
-                        omitted == 0 ? "" : " (later states omitted: %,d)".formatted(omitted));
+                        omittedStateCount == 0
+                                ? ""
+                                : " (later states omitted: %,d)".formatted(omittedStateCount));
     }
 
     private String whyDisabled(TraceEvent event, GlobalState state, boolean outOfBounds) {

@@ -67,8 +67,8 @@ public final class ChainsView extends StackPane {
     private static VBox card(ChainState chain) {
         var name = label(chain.chain(), "card-name");
         var box = new VBox(4, name);
-        if (!chain.tuple().isEmpty()) {
-            box.getChildren().add(label(chain.tuple(), "chain-tuple"));
+        if (!chain.argumentsText().isEmpty()) {
+            box.getChildren().add(label(chain.argumentsText(), "chain-tuple"));
         }
         switch (chain.position()) {
             case ChainPosition.Outside() -> {
@@ -76,12 +76,12 @@ public final class ChainsView extends StackPane {
                         .add(label("No link of the chain applies to this state.", "quiet"));
                 box.getStyleClass().addAll("card", "card-same");
             }
-            case ChainPosition.InLink(int currentLink, var _, var helpfulStep) -> {
-                addLinks(box, chain.links(), currentLink, helpfulStepDetails(helpfulStep));
+            case ChainPosition.InLink(int currentStage, var _, var helpfulStep) -> {
+                addStages(box, chain.stageNames(), currentStage, helpfulStepDetails(helpfulStep));
                 box.getStyleClass().addAll("card", "card-changed");
             }
             case ChainPosition.Reached() -> {
-                addLinks(box, chain.links(), chain.links().size(), new VBox());
+                addStages(box, chain.stageNames(), chain.stageNames().size(), new VBox());
                 box.getChildren()
                         .add(iconRow(Feather.FLAG, "icon-good", "Target reached.", "chain-now"));
                 box.getStyleClass().addAll("card", "card-same");
@@ -90,16 +90,17 @@ public final class ChainsView extends StackPane {
         return box;
     }
 
-    /// Adds a row for each link of a proof chain, marked as passed, current or remaining.
+    /// Adds a row for each stage of a liveness proof chain, marked as completed, current or
+    /// still to come.
     ///
-    /// @param currentDetails the node to show below the current link
-    private static void addLinks(
-            VBox box, List<String> links, int currentLink, Node currentDetails) {
-        for (int i = 0; i < links.size(); i++) {
-            var name = (i + 1) + "  " + links.get(i);
-            if (i < currentLink) {
+    /// @param currentDetails the node to show below the current stage
+    private static void addStages(
+            VBox box, List<String> stageNames, int currentStage, Node currentDetails) {
+        for (int i = 0; i < stageNames.size(); i++) {
+            var name = (i + 1) + "  " + stageNames.get(i);
+            if (i < currentStage) {
                 box.getChildren().add(iconRow(Feather.CHECK, "icon-good", name, "chain-past"));
-            } else if (i == currentLink) {
+            } else if (i == currentStage) {
                 box.getChildren().add(iconRow(Feather.ARROW_RIGHT, "icon-here", name, "chain-now"));
                 box.getChildren().add(currentDetails);
             } else {
@@ -137,12 +138,12 @@ public final class ChainsView extends StackPane {
     }
 
     private static HBox iconRow(Feather icon, String iconClass, String text, String styleClass) {
-        var holder = new StackPane(Icons.of(icon, iconClass));
-        holder.setMinSize(16, 16);
-        holder.setMaxHeight(USE_PREF_SIZE);
+        var iconBox = new StackPane(Icons.of(icon, iconClass));
+        iconBox.setMinSize(16, 16);
+        iconBox.setMaxHeight(USE_PREF_SIZE);
         var label = label(text, styleClass);
         HBox.setHgrow(label, Priority.ALWAYS);
-        return new HBox(6, holder, label);
+        return new HBox(6, iconBox, label);
     }
 
     private static Label label(String text, String styleClass) {

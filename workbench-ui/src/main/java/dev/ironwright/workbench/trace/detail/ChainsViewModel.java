@@ -22,9 +22,9 @@ public final class ChainsViewModel {
 
     /// The selected state's position in one instance of a proof chain.
     ///
-    /// @param tuple the chain's arguments, formatted for display
+    /// @param argumentsText the chain's arguments, formatted for display
     public record ChainState(
-            String chain, String tuple, List<String> links, ChainPosition position) {}
+            String chain, String argumentsText, List<String> stageNames, ChainPosition position) {}
 
     /// The status or result of evaluating the proof chains.
     public sealed interface Status {
@@ -45,7 +45,7 @@ public final class ChainsViewModel {
     private final ReadOnlyObjectWrapper<Status> status =
             new ReadOnlyObjectWrapper<>(new Status.Empty(true));
     private Optional<Request> request = Optional.empty();
-    private boolean started;
+    private boolean evaluationStarted;
     private List<ChainHistory> histories = List.of();
     private int selected;
     private boolean visible;
@@ -90,16 +90,16 @@ public final class ChainsViewModel {
 
     private void reset() {
         request = Optional.empty();
-        started = false;
+        evaluationStarted = false;
         job.discard();
         histories = List.of();
     }
 
     private void evaluateIfVisible() {
-        if (!visible || request.isEmpty() || started) {
+        if (!visible || request.isEmpty() || evaluationStarted) {
             return;
         }
-        started = true;
+        evaluationStarted = true;
         var query = request.get();
         job.start(
                 () -> new ChainProgress(query.instance()).along(query.states()),

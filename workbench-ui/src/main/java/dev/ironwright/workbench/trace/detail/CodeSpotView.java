@@ -28,7 +28,7 @@ public final class CodeSpotView extends VBox {
     private final StackPane body = new StackPane();
 
     /// Created on first use, because creating an editor would slow down startup.
-    private @Nullable CodeBox code;
+    private @Nullable CodeBox editor;
 
     /// Covers the editor when there is no code. The editor stays in the scene, because its
     /// lines would otherwise be styled before the theme's colours can be resolved.
@@ -37,11 +37,11 @@ public final class CodeSpotView extends VBox {
     private final PauseTransition debounce;
 
     private final String title;
-    private @Nullable CodeSpot currentSpot;
+    private @Nullable CodeSpot currentLocation;
 
     /// @param delay the debounce time in milliseconds. Code is slow to render, so fast
     /// navigation should not wait for it, nor for two panes at once.
-    public CodeSpotView(String title, ObservableValue<CodeSpot> spot, int delay) {
+    public CodeSpotView(String title, ObservableValue<CodeSpot> codeLocation, int delay) {
         this.title = title;
         debounce = new PauseTransition(Duration.millis(delay));
         getStyleClass().add("code-spot");
@@ -52,17 +52,17 @@ public final class CodeSpotView extends VBox {
         body.getChildren().setAll(placeholder);
         VBox.setVgrow(body, Priority.ALWAYS);
         getChildren().addAll(header, body);
-        debounce.setOnFinished(_ -> show(spot.getValue()));
-        spot.subscribe(_ -> debounce.playFromStart());
+        debounce.setOnFinished(_ -> show(codeLocation.getValue()));
+        codeLocation.subscribe(_ -> debounce.playFromStart());
     }
 
-    private void show(CodeSpot spot) {
-        if (spot.equals(currentSpot)) {
+    private void show(CodeSpot codeLocation) {
+        if (codeLocation.equals(currentLocation)) {
             return;
         }
-        currentSpot = spot;
-        placeholder.setVisible(spot instanceof CodeSpot.Unavailable);
-        switch (spot) {
+        currentLocation = codeLocation;
+        placeholder.setVisible(codeLocation instanceof CodeSpot.Unavailable);
+        switch (codeLocation) {
             case CodeSpot.Found(var name, var span) -> {
                 file.setText(shortName(span.file()) + " · " + name);
                 show(span);
@@ -70,24 +70,24 @@ public final class CodeSpotView extends VBox {
             case CodeSpot.Unavailable(var reason) -> {
                 file.setText("");
                 placeholder.getChildren().setAll(new EmptyPane(Feather.CODE, title, reason));
-                if (code != null) {
-                    code.setVisible(false);
+                if (editor != null) {
+                    editor.setVisible(false);
                 }
             }
         }
     }
 
     private void show(Span span) {
-        if (code == null) {
-            code = new CodeBox();
-            code.area().setEditable(false);
-            body.getChildren().addFirst(code);
+        if (editor == null) {
+            editor = new CodeBox();
+            editor.area().setEditable(false);
+            body.getChildren().addFirst(editor);
         }
-        code.setVisible(true);
-        code.show(span.file().text());
+        editor.setVisible(true);
+        editor.show(span.file().text());
         // Scroll first, because marking lines invalidates the visible range.
-        code.reveal(span.firstLine(), span.lastLine());
-        code.markLines(
+        editor.reveal(span.firstLine(), span.lastLine());
+        editor.markLines(
                 List.of(new CodeBox.Lines(span.firstLine(), span.lastLine(), "current-line")));
     }
 

@@ -24,9 +24,9 @@ public final class CodeViewModel {
     private final Services.CodeGenerator generator;
     private final BackgroundJob<Void> job;
     private final ReadOnlyObjectWrapper<CodeSpot> model = new ReadOnlyObjectWrapper<>(NO_SELECTION);
-    private final ReadOnlyObjectWrapper<CodeSpot> generated =
+    private final ReadOnlyObjectWrapper<CodeSpot> generatedCodeLocation =
             new ReadOnlyObjectWrapper<>(NO_SELECTION);
-    private Optional<Loaded> loaded = Optional.empty();
+    private Optional<Loaded> loadedModel = Optional.empty();
     private Optional<Implementation> implementation = Optional.empty();
     private Optional<String> generationError = Optional.empty();
     private Optional<Step> selected = Optional.empty();
@@ -43,37 +43,37 @@ public final class CodeViewModel {
 
     /// The same action in the generated implementation.
     public ReadOnlyObjectProperty<CodeSpot> generatedProperty() {
-        return generated.getReadOnlyProperty();
+        return generatedCodeLocation.getReadOnlyProperty();
     }
 
     /// Shows the code of this step; without one, the code of the initial state.
-    public void show(Loaded subject, Optional<Step> step) {
+    public void show(Loaded checkedModel, Optional<Step> step) {
         selected = step;
-        if (loaded.filter(subject::equals).isEmpty()) {
-            loaded = Optional.of(subject);
+        if (loadedModel.filter(checkedModel::equals).isEmpty()) {
+            loadedModel = Optional.of(checkedModel);
             implementation = Optional.empty();
             generationError = Optional.empty();
-            generate(subject);
+            generate(checkedModel);
         }
-        model.set(modelSpot(subject, step));
-        generated.set(generatedSpot());
+        model.set(locateInModel(checkedModel, step));
+        generatedCodeLocation.set(locateInGeneratedCode());
     }
 
     public void clear() {
         model.set(NO_SELECTION);
-        generated.set(NO_SELECTION);
+        generatedCodeLocation.set(NO_SELECTION);
     }
 
-    private void generate(Loaded subject) {
+    private void generate(Loaded checkedModel) {
         job.start(
-                () -> generator.generate(subject),
+                () -> generator.generate(checkedModel),
                 code -> {
                     implementation = Optional.of(code);
-                    generated.set(generatedSpot());
+                    generatedCodeLocation.set(locateInGeneratedCode());
                 },
                 thrown -> {
                     generationError = Optional.of(reason(thrown));
-                    generated.set(generatedSpot());
+                    generatedCodeLocation.set(locateInGeneratedCode());
                 });
     }
 
@@ -82,23 +82,27 @@ public final class CodeViewModel {
                 + (thrown.getMessage() == null ? thrown.toString() : thrown.getMessage());
     }
 
-    private static CodeSpot modelSpot(Loaded subject, Optional<Step> step) {
-        var type = subject.model().type();
+    private static CodeSpot locateInModel(Loaded checkedModel, Optional<Step> step) {
+        var type = checkedModel.model().type();
         return switch (step.orElse(null)) {
-            case null -> spot("setup", subject.sources().locate(Mistake.Site.of(type, "setup")));
-            case Step.Taken(_, var action, _, _) -> locateAction(subject, action);
-            case Step.Shared(var action) -> locateAction(subject, action);
+            case null ->
+                    codeLocation(
+                            "setup", checkedModel.sources().locate(Mistake.Site.of(type, "setup")));
+            case Step.Taken(_, var action, _, _) -> locateAction(checkedModel, action);
+            case Step.Shared(var action) -> locateAction(checkedModel, action);
             case Step.Drop _ ->
                     new CodeSpot.Unavailable("The network lost a packet; no model code runs.");
             case Step.Environmental environmental -> environmentStep(environmental, "model code");
         };
     }
 
-    private static CodeSpot locateAction(Loaded subject, Action<?> action) {
-        return spot(action.getClass().getSimpleName(), subject.sources().locate(action.getClass()));
+    private static CodeSpot locateAction(Loaded checkedModel, Action<?> action) {
+        return codeLocation(
+                action.getClass().getSimpleName(),
+                checkedModel.sources().locate(action.getClass()));
     }
 
-    private static CodeSpot spot(String name, Optional<Span> span) {
+    private static CodeSpot codeLocation(String name, Optional<Span> span) {
         return span.<CodeSpot>map(lines -> new CodeSpot.Found(name, lines))
                 .orElseGet(() ->
                         new CodeSpot.Unavailable(
@@ -107,7 +111,7 @@ public final class CodeViewModel {
                                         .formatted(name)));
     }
 
-    private CodeSpot generatedSpot() {
+    private CodeSpot locateInGeneratedCode() {
         return switch (selected.orElse(null)) {
             case null ->
                     new CodeSpot.Unavailable("Select a step to see the method that implements it.");

@@ -112,7 +112,8 @@ public final class StateView extends VBox {
         }
     }
 
-    /// Scrolls to the first changed card, unless it is already visible.
+    /// Scrolls to the first host or other state panel that the selected step changed, unless
+    /// it is already visible.
     private void revealChangedCard() {
         cards.getChildren().stream()
                 .filter(card -> card.getStyleClass().contains("card-changed"))
@@ -171,7 +172,8 @@ public final class StateView extends VBox {
         return lines;
     }
 
-    /// Returns true if both fields are unchanged nested elements at the same depth.
+    /// Returns true if both fields are unchanged, and are nested at the same depth below the
+    /// top level.
     private static boolean areUnchangedSiblings(Field first, Field next) {
         return first.depth() > 0
                 && next.depth() == first.depth()
@@ -179,44 +181,46 @@ public final class StateView extends VBox {
                 && next.kind() == Field.Kind.SAME;
     }
 
-    /// Adds a line for each field. The middle of a long run is replaced by a link that expands
-    /// it.
-    private void addLines(StateCard card, List<Field> fields, VBox into) {
+    /// Adds a line for each field. If there are many, shows only the first and last few, with
+    /// a link between them that reveals the rest.
+    private void addLines(StateCard card, List<Field> fields, VBox container) {
         int hiddenAmount = fields.size() - 2 * EDGE_LINES;
         if (hiddenAmount < EDGE_LINES) {
-            fields.forEach(field -> into.getChildren().add(line(card, field)));
+            fields.forEach(field -> container.getChildren().add(line(card, field)));
             return;
         }
-        fields.subList(0, EDGE_LINES).forEach(field -> into.getChildren().add(line(card, field)));
-        var more = new Hyperlink("%,d more".formatted(hiddenAmount));
-        more.getStyleClass().add("field-more");
-        var moreRow = new TextFlow(more);
-        moreRow.setPadding(indented(fields.getFirst()));
-        more.setOnAction(_ -> {
-            int index = into.getChildren().indexOf(moreRow);
-            into.getChildren().remove(moreRow);
-            into.getChildren()
+        fields.subList(0, EDGE_LINES)
+                .forEach(field -> container.getChildren().add(line(card, field)));
+        var expandLink = new Hyperlink("%,d more".formatted(hiddenAmount));
+        expandLink.getStyleClass().add("field-more");
+        var moreRow = new TextFlow(expandLink);
+        moreRow.setPadding(indentPadding(fields.getFirst()));
+        expandLink.setOnAction(_ -> {
+            int index = container.getChildren().indexOf(moreRow);
+            container.getChildren().remove(moreRow);
+            container
+                    .getChildren()
                     .addAll(
                             index,
                             fields.subList(EDGE_LINES, EDGE_LINES + hiddenAmount).stream()
                                     .map(field -> line(card, field))
                                     .toList());
         });
-        into.getChildren().add(moreRow);
+        container.getChildren().add(moreRow);
         fields.subList(EDGE_LINES + hiddenAmount, fields.size())
-                .forEach(field -> into.getChildren().add(line(card, field)));
+                .forEach(field -> container.getChildren().add(line(card, field)));
     }
 
-    private static Insets indented(Field field) {
+    private static Insets indentPadding(Field field) {
         return new Insets(1, 6, 1, 6 + 14.0 * field.depth());
     }
 
-    /// Creates the wrapping line that shows a field's name, old value and new value.
+    /// Creates a line of text that shows a field's name, old value and new value.
     private TextFlow line(StateCard card, Field field) {
         var flow = new TextFlow();
         var kind = "field-" + field.kind().name().toLowerCase(Locale.ROOT);
         flow.getStyleClass().addAll("field", kind);
-        flow.setPadding(indented(field));
+        flow.setPadding(indentPadding(field));
         var marker =
                 switch (field.kind()) {
                     case ADDED -> "+ ";
@@ -261,13 +265,13 @@ public final class StateView extends VBox {
             return;
         }
         var start = text(value.substring(0, TRUNCATED_LENGTH) + "… ", "field-value");
-        var more = new Hyperlink("%,d more".formatted(value.length() - TRUNCATED_LENGTH));
-        more.getStyleClass().add("field-more");
-        more.setOnAction(_ -> {
+        var expandLink = new Hyperlink("%,d more".formatted(value.length() - TRUNCATED_LENGTH));
+        expandLink.getStyleClass().add("field-more");
+        expandLink.setOnAction(_ -> {
             start.setText(value);
-            flow.getChildren().remove(more);
+            flow.getChildren().remove(expandLink);
         });
-        flow.getChildren().addAll(start, more);
+        flow.getChildren().addAll(start, expandLink);
     }
 
     private static String truncate(String text) {

@@ -65,7 +65,7 @@ public final class WhyNotViewModel {
     private final ObjectBinding<List<Row>> rows =
             Bindings.createObjectBinding(this::filteredRows, status, filter);
     private Optional<Request> request = Optional.empty();
-    private boolean started;
+    private boolean evaluationStarted;
     private boolean visible;
 
     public WhyNotViewModel(Services.DisabledActions whyNot, Threads threads) {
@@ -100,16 +100,16 @@ public final class WhyNotViewModel {
 
     public void clear() {
         request = Optional.empty();
-        started = false;
+        evaluationStarted = false;
         job.discard();
         status.set(new Status.Idle());
     }
 
     private void evaluateIfVisible() {
-        if (!visible || request.isEmpty() || started) {
+        if (!visible || request.isEmpty() || evaluationStarted) {
             return;
         }
-        started = true;
+        evaluationStarted = true;
         var query = request.get();
         status.set(new Status.Waiting());
         job.start(
@@ -129,9 +129,9 @@ public final class WhyNotViewModel {
         if (!(status.get() instanceof Status.Result(var allRows))) {
             return List.of();
         }
-        var words = filter.get().toLowerCase(Locale.ROOT).strip().split("\\s+");
+        var searchTerms = filter.get().toLowerCase(Locale.ROOT).strip().split("\\s+");
         return allRows.stream()
-                .filter(row -> List.of(words).stream().allMatch(row::matches))
+                .filter(row -> List.of(searchTerms).stream().allMatch(row::matches))
                 .toList();
     }
 }

@@ -28,23 +28,23 @@ public final class Divergence {
         var states = left.trace().states();
         var otherStates = right.trace().states();
         var divergence = new Divergence();
-        int shorter = Math.min(steps.size(), others.size());
-        for (int i = 0; i < shorter; i++) {
+        int commonLength = Math.min(steps.size(), others.size());
+        for (int i = 0; i < commonLength; i++) {
             if (!steps.get(i).equals(others.get(i))
-                    || divergence.differ(states.get(i), otherStates.get(i))) {
+                    || divergence.statesDiffer(states.get(i), otherStates.get(i))) {
                 return OptionalInt.of(i);
             }
         }
-        return steps.size() == others.size() ? OptionalInt.empty() : OptionalInt.of(shorter);
+        return steps.size() == others.size() ? OptionalInt.empty() : OptionalInt.of(commonLength);
     }
 
-    private boolean differ(GlobalState left, GlobalState right) {
+    private boolean statesDiffer(GlobalState left, GlobalState right) {
         var values = values(left);
         var others = values(right);
         return !values.keySet().equals(others.keySet())
                 || values.entrySet().stream()
                         .anyMatch(each ->
-                                differ(
+                                statesDiffer(
                                         each.getKey(),
                                         each.getValue(),
                                         Objects.requireNonNull(others.get(each.getKey()))));
@@ -57,12 +57,13 @@ public final class Divergence {
         return values;
     }
 
-    /// Returns true if one host's state, or the shared state, differs between the traces.
-    /// Skips the comparison if neither value has changed since the previous step.
-    private boolean differ(String owner, Object left, Object right) {
+    /// Returns true if the state of `owner` (a host, or the shared state) differs between the
+    /// two traces. Returns false at once if both values are the same as in the previous step,
+    /// where they were already compared.
+    private boolean statesDiffer(String owner, Object left, Object right) {
         var before = previousLeft.put(owner, left);
-        var beforeOther = previousRight.put(owner, right);
-        return !(left.equals(before) && right.equals(beforeOther))
+        var previousRightValue = previousRight.put(owner, right);
+        return !(left.equals(before) && right.equals(previousRightValue))
                 && !left.equals(right)
                 && !equalInCommonFields(left, right);
     }

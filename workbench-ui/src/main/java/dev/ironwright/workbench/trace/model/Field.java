@@ -34,12 +34,14 @@ public record Field(int depth, String name, String value, Optional<String> befor
     /// The lines of a state, compared with the state before.
     public static List<Field> compare(Optional<Object> before, Object after) {
         var lines = new ArrayList<Field>();
-        boolean plain = after instanceof Record record && Trees.isPlain(record);
-        var old = before.filter(it -> !plain || it.getClass() == after.getClass()).orElse(after);
-        var diff = new ValueDiff("", "", Trees.of(old), Trees.of(after));
-        var parts = diff.parts();
-        boolean expand = plain && (diff.unchanged() || !parts.isEmpty());
-        (expand ? parts : List.of(diff)).forEach(part -> add(0, part, lines));
+        boolean isPlainRecord = after instanceof Record record && Trees.isPlain(record);
+        var oldValue =
+                before.filter(it -> !isPlainRecord || it.getClass() == after.getClass())
+                        .orElse(after);
+        var diff = new ValueDiff("", "", Trees.of(oldValue), Trees.of(after));
+        var childDiffs = diff.parts();
+        boolean expand = isPlainRecord && (diff.unchanged() || !childDiffs.isEmpty());
+        (expand ? childDiffs : List.of(diff)).forEach(part -> add(0, part, lines));
         return lines;
     }
 
@@ -51,23 +53,24 @@ public record Field(int depth, String name, String value, Optional<String> befor
             lines.add(new Field(depth, diff.name(), text, Optional.empty(), kind));
             return;
         }
-        var old =
+        var oldValue =
                 diff.unchanged() ? Optional.<String>empty() : Optional.of(ValueText.shown(before));
-        var kind = old.isEmpty() ? Kind.SAME : Kind.CHANGED;
+        var kind = oldValue.isEmpty() ? Kind.SAME : Kind.CHANGED;
         boolean setElement = depth > 0 && diff.name().isEmpty();
-        boolean unordered =
+        boolean isUnordered =
                 diff.content() instanceof Tree.Group || diff.content() instanceof Tree.Table;
         boolean expand =
-                old.isEmpty()
+                oldValue.isEmpty()
                         ? text.length() > MAX_INLINE_UNCHANGED && !setElement
-                        : unordered
-                                || Math.max(text.length(), old.get().length()) > MAX_INLINE_CHANGED;
-        var parts = expand && !diff.hasOwnText() ? diff.parts() : List.<ValueDiff>of();
+                        : isUnordered
+                                || Math.max(text.length(), oldValue.get().length())
+                                        > MAX_INLINE_CHANGED;
+        var childDiffs = expand && !diff.hasOwnText() ? diff.parts() : List.<ValueDiff>of();
         lines.add(
-                parts.isEmpty()
-                        ? new Field(depth, diff.name(), text, old, kind)
+                childDiffs.isEmpty()
+                        ? new Field(depth, diff.name(), text, oldValue, kind)
                         : new Field(depth, diff.name(), "", Optional.empty(), kind));
-        parts.forEach(part -> add(depth + 1, part, lines));
+        childDiffs.forEach(part -> add(depth + 1, part, lines));
     }
 
     /// True when anything changed.

@@ -16,19 +16,19 @@ public record PacketLine(String source, String destination, String message, Fiel
     /// Returns a state's packets: those that the step sent, those it consumed, then the
     /// others.
     public static List<PacketLine> of(Optional<GlobalState> before, GlobalState after) {
-        var added = new ArrayList<Packet<?>>(after.network());
-        var removed = new ArrayList<Packet<?>>(before.orElse(after).network());
-        var same = new ArrayList<Packet<?>>();
+        var addedPackets = new ArrayList<Packet<?>>(after.network());
+        var removedPackets = new ArrayList<Packet<?>>(before.orElse(after).network());
+        var unchangedPackets = new ArrayList<Packet<?>>();
         for (var packet : before.orElse(after).network()) {
-            if (added.remove(packet)) {
-                removed.remove(packet);
-                same.add(packet);
+            if (addedPackets.remove(packet)) {
+                removedPackets.remove(packet);
+                unchangedPackets.add(packet);
             }
         }
         var lines = new ArrayList<PacketLine>();
-        added.forEach(packet -> lines.add(line(packet, Field.Kind.ADDED)));
-        removed.forEach(packet -> lines.add(line(packet, Field.Kind.REMOVED)));
-        same.forEach(packet -> lines.add(line(packet, Field.Kind.SAME)));
+        addedPackets.forEach(packet -> lines.add(line(packet, Field.Kind.ADDED)));
+        removedPackets.forEach(packet -> lines.add(line(packet, Field.Kind.REMOVED)));
+        unchangedPackets.forEach(packet -> lines.add(line(packet, Field.Kind.SAME)));
         return lines;
     }
 

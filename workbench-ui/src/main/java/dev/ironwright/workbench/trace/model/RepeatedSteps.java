@@ -40,7 +40,8 @@ public record RepeatedSteps(int first, int last, List<String> actions) {
         return runs;
     }
 
-    /// Returns the period whose repetitions cover the most steps, starting at index `from`.
+    /// Finds the block of steps, starting at `from`, whose consecutive repetitions cover the
+    /// most steps. Returns the length of that block.
     private static int bestPeriod(List<String> names, int from) {
         int best = 1;
         for (int period = 2; period <= MAX_PERIOD; period++) {
@@ -51,8 +52,8 @@ public record RepeatedSteps(int first, int last, List<String> actions) {
         return best;
     }
 
-    /// Returns the number of steps that complete repetitions of this period cover, starting at
-    /// `from`.
+    /// Returns how many steps, starting at `from`, consist of whole repetitions of the first
+    /// `period` steps.
     private static int repeatedLength(List<String> names, int from, int period) {
         int to = from + period;
         while (to < names.size() - 1 && names.get(to).equals(names.get(to - period))) {

@@ -39,12 +39,12 @@ public record StateCard(String name, int role, List<Field> fields) {
         var cards = new ArrayList<StateCard>();
         var roles = after.hosts().stream().map(host -> host.id().role()).distinct().toList();
         for (var host : after.hosts()) {
-            var old = before.flatMap(state -> stateOf(host.id(), state));
+            var previousState = before.flatMap(state -> stateOf(host.id(), state));
             cards.add(
                     new StateCard(
                             host.id().toString(),
                             roles.indexOf(host.id().role()),
-                            Field.compare(old, host.state())));
+                            Field.compare(previousState, host.state())));
         }
         after.shared()
                 .ifPresent(value ->

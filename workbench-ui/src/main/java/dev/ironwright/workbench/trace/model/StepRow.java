@@ -77,28 +77,28 @@ public record StepRow(
         return rows.stream().map(row -> row.inLoop(cycleStart, last)).toList();
     }
 
-    public StepRow withTitle(String other) {
-        return new StepRow(index, other, host, role, detail, ending, inCycle);
+    public StepRow withTitle(String newTitle) {
+        return new StepRow(index, newTitle, host, role, detail, ending, inCycle);
     }
 
     private StepRow inLoop(int cycleStart, int last) {
         if (index <= cycleStart) {
             return this;
         }
-        var repeating = new StepRow(index, title, host, role, detail, ending, true);
+        var cycleRow = new StepRow(index, title, host, role, detail, ending, true);
         if (index == last) {
-            return repeating.withNote(
+            return cycleRow.withNote(
                     "↻ back to state "
                             + TraceTree.number(cycleStart)
                             + ", repeating from step "
                             + TraceTree.number(cycleStart + 1));
         }
-        return index == cycleStart + 1 ? repeating.withNote("↻ start of the cycle") : repeating;
+        return index == cycleStart + 1 ? cycleRow.withNote("↻ start of the cycle") : cycleRow;
     }
 
     private StepRow withNote(String note) {
-        var extended = detail.isEmpty() ? note : detail + "\n" + note;
-        return new StepRow(index, title, host, role, extended, ending, inCycle);
+        var detailWithNote = detail.isEmpty() ? note : detail + "\n" + note;
+        return new StepRow(index, title, host, role, detailWithNote, ending, inCycle);
     }
 
     private static StepRow row(
@@ -116,7 +116,7 @@ public record StepRow(
                     new StepRow(
                             index,
                             calls.text(action),
-                            sharedName(trace),
+                            sharedActionHostLabel(trace),
                             roles(trace).size(),
                             "",
                             ending);
@@ -129,8 +129,9 @@ public record StepRow(
         };
     }
 
-    /// Returns the host label for shared actions, which is empty if the model has no hosts.
-    private static String sharedName(Trace trace) {
+    /// Returns the text of the host column for an action that belongs to no host: "shared", or
+    /// an empty string if the model has no hosts at all.
+    private static String sharedActionHostLabel(Trace trace) {
         return trace.initial().hosts().isEmpty() ? "" : "shared";
     }
 
@@ -140,17 +141,17 @@ public record StepRow(
 
     /// Returns one line for each message that a step received or sent.
     public static String detail(Optional<Packet<?>> received, List<Packet<?>> sent) {
-        var parts = new ArrayList<String>();
+        var phrases = new ArrayList<String>();
         received.ifPresent(packet ->
-                parts.add("← " + packet.source() + "  " + ValueText.call(packet.message())));
+                phrases.add("← " + packet.source() + "  " + ValueText.call(packet.message())));
         sent.stream()
                 .collect(
                         Collectors.groupingBy(
                                 packet -> ValueText.call(packet.message()),
                                 LinkedHashMap::new,
                                 Collectors.mapping(Packet::destination, Collectors.toList())))
-                .forEach((message, to) -> parts.add("→ " + formatHosts(to) + "  " + message));
-        return String.join("\n", parts);
+                .forEach((message, to) -> phrases.add("→ " + formatHosts(to) + "  " + message));
+        return String.join("\n", phrases);
     }
 
     /// Formats hosts grouped by role, such as `acceptor0,1,2 learner0`.

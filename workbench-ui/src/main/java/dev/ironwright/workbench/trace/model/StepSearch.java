@@ -24,8 +24,8 @@ public final class StepSearch {
 
     /// The steps in which each of these words occurs: in the action, the host, a packet, or the name of a
     /// field that changes. All of them when there are no words.
-    public List<StepRow> matching(String words) {
-        var query = words.toLowerCase(Locale.ROOT).strip();
+    public List<StepRow> matching(String searchText) {
+        var query = searchText.toLowerCase(Locale.ROOT).strip();
         if (query.isEmpty()) {
             return rows;
         }

@@ -55,17 +55,17 @@ public final class WatchList {
 
     /// Adds an expression unless it is present, and selects it.
     public void add(String expression) {
-        var stripped = expression.strip();
-        if (!stripped.isEmpty()) {
-            if (!has(stripped)) {
+        var trimmedExpression = expression.strip();
+        if (!trimmedExpression.isEmpty()) {
+            if (!has(trimmedExpression)) {
                 watches.set(
                         Stream.concat(
                                         watches.get().stream(),
-                                        Stream.of(WatchedExpression.of(stripped)))
+                                        Stream.of(WatchedExpression.of(trimmedExpression)))
                                 .toList());
-                evaluate(stripped);
+                evaluate(trimmedExpression);
             }
-            select(stripped);
+            select(trimmedExpression);
         }
     }
 
@@ -93,8 +93,8 @@ public final class WatchList {
     }
 
     /// Evaluates all expressions in these states, in the background.
-    public void evaluateAll(Loaded loaded, List<GlobalState> traceStates) {
-        model = Optional.of(loaded);
+    public void evaluateAll(Loaded loadedModel, List<GlobalState> traceStates) {
+        model = Optional.of(loadedModel);
         states = traceStates;
         watches.set(
                 watches.get().stream().map(it -> WatchedExpression.of(it.expression())).toList());
@@ -104,13 +104,16 @@ public final class WatchList {
     private void evaluate(String expression) {
         var traceStates = states;
         model.filter(_ -> !traceStates.isEmpty())
-                .ifPresent(loaded ->
+                .ifPresent(loadedModel ->
                         threads.submit(
-                                () -> WatchedExpression.evaluate(expression, loaded, traceStates),
+                                () ->
+                                        WatchedExpression.evaluate(
+                                                expression, loadedModel, traceStates),
                                 result -> storeResult(result, traceStates)));
     }
 
-    /// Stores an expression's values, unless it has been removed or the trace has changed.
+    /// Stores the computed values of a watch expression. Discards them if the watch was
+    /// removed or another trace was opened meanwhile.
     @SuppressWarnings("ReferenceEquality")
     private void storeResult(WatchedExpression result, List<GlobalState> traceStates) {
         if (traceStates == states && has(result.expression())) {

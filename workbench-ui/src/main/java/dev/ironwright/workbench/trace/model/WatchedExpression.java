@@ -63,8 +63,9 @@ public record WatchedExpression(String expression, List<String> values, String p
     /// Evaluates an expression in each state. May compile it, so call this in the background.
     static WatchedExpression evaluate(String expression, Loaded model, List<GlobalState> states) {
         try {
-            var code = fieldAccessor(expression, states.getFirst());
-            var value = code.isPresent() ? code.get() : compile(expression, model, states);
+            var evaluator = fieldAccessor(expression, states.getFirst());
+            var value =
+                    evaluator.isPresent() ? evaluator.get() : compile(expression, model, states);
             return new WatchedExpression(expression, texts(value, states), "");
         } catch (LoadException e) {
             return new WatchedExpression(expression, List.of(), String.valueOf(e.getMessage()));
@@ -99,8 +100,8 @@ public record WatchedExpression(String expression, List<String> values, String p
         return thrown.getMessage() == null ? "" : ": " + thrown.getMessage();
     }
 
-    /// Returns a reflective accessor if the expression has the form `variable.field`, which
-    /// avoids compiling it.
+    /// Returns a function that reads the field by reflection, if the expression has the form
+    /// `variable.field`. Such expressions then need not be compiled.
     private static Optional<Function<GlobalState, @Nullable Object>> fieldAccessor(
             String expression, GlobalState first) {
         var names = expression.split("\\.", -1);
@@ -123,8 +124,8 @@ public record WatchedExpression(String expression, List<String> values, String p
             String expression, Loaded model, List<GlobalState> states) {
         var types = new LinkedHashMap<String, String>();
         variables(states.getFirst()).forEach((name, value) -> types.put(name, type(name, value)));
-        var code = StateExpression.compile(model, expression, types);
-        return state -> code.valueOf(List.copyOf(variables(state).values()));
+        var evaluator = StateExpression.compile(model, expression, types);
+        return state -> evaluator.valueOf(List.copyOf(variables(state).values()));
     }
 
     private static String type(String name, Object value) {

@@ -22,48 +22,50 @@ public final class CondensedSequence {
 
     /// Returns the diagram that is displayed for a trace.
     public static VisibleSequence of(TraceSelection trace) {
-        var full = trace.sequenceProperty().get();
-        var visible = of(full, trace.hiddenHosts(), trace.foldedProperty().get());
-        boolean showsLastStep = visible.row(full.rows().size() - 1) >= 0;
+        var fullSequence = trace.sequenceProperty().get();
+        var visible = of(fullSequence, trace.hiddenHosts(), trace.foldedProperty().get());
+        boolean showsLastStep = visible.row(fullSequence.rows().size() - 1) >= 0;
         return visible.withFailing(trace.failingProperty().get() && showsLastStep);
     }
 
-    /// @param hidden the names of lanes
-    static VisibleSequence of(Sequence full, Set<String> hidden, List<RepeatedSteps> folded) {
-        if (folded.isEmpty() && full.lanes().stream().noneMatch(it -> hidden.contains(it.name()))) {
-            return VisibleSequence.of(full);
+    /// @param hiddenHosts the names of lanes
+    static VisibleSequence of(
+            Sequence fullSequence, Set<String> hiddenHosts, List<RepeatedSteps> folded) {
+        if (folded.isEmpty()
+                && fullSequence.lanes().stream().noneMatch(it -> hiddenHosts.contains(it.name()))) {
+            return VisibleSequence.of(fullSequence);
         }
-        return new Selection(full, hidden, folded).condensed();
+        return new Selection(fullSequence, hiddenHosts, folded).condensed();
     }
 
     /// Selects and renumbers the visible lanes and rows of a sequence diagram.
     private static final class Selection {
 
-        private final Sequence full;
+        private final Sequence fullSequence;
         private final List<RepeatedSteps> folded;
         private final int[] lanes;
         private final int[] rows;
         private final List<Row> visibleRows = new ArrayList<>();
         private final ImmutableIntArray.Builder steps = ImmutableIntArray.builder();
 
-        Selection(Sequence full, Set<String> hidden, List<RepeatedSteps> folded) {
-            this.full = full;
+        Selection(Sequence fullSequence, Set<String> hiddenHosts, List<RepeatedSteps> folded) {
+            this.fullSequence = fullSequence;
             this.folded = folded;
-            lanes = new int[full.lanes().size()];
+            lanes = new int[fullSequence.lanes().size()];
             int lane = 0;
             for (int i = 0; i < lanes.length; i++) {
-                lanes[i] = hidden.contains(full.lanes().get(i).name()) ? -1 : lane++;
+                lanes[i] = hiddenHosts.contains(fullSequence.lanes().get(i).name()) ? -1 : lane++;
             }
-            rows = new int[full.rows().size() + 1];
+            rows = new int[fullSequence.rows().size() + 1];
             numberRows();
         }
 
-        /// Assigns one row to each collapsed run and to each other step, skipping those whose
-        /// hosts are all hidden.
+        /// Assigns diagram rows to the steps. A collapsed group of repeated steps shares one
+        /// row, and steps of hidden hosts get none.
         private void numberRows() {
             var next = folded.iterator();
             var repetition = next.hasNext() ? next.next() : null;
-            for (var row : full.rows()) {
+            for (var row : fullSequence.rows()) {
                 int step = row.index();
                 rows[step] = visibleRows.size();
                 if (repetition != null && repetition.contains(step)) {
@@ -75,18 +77,18 @@ public final class CondensedSequence {
                     add(step, row.lane(), row.title());
                 }
             }
-            rows[full.rows().size()] = visibleRows.size();
+            rows[fullSequence.rows().size()] = visibleRows.size();
         }
 
         private boolean isHidden(int lane) {
             return lane >= 0 && lanes[lane] < 0;
         }
 
-        /// Adds the row of a collapsed run, in its host's lane if only one host takes its
-        /// steps.
+        /// Adds one diagram row for a collapsed group of repeated steps. If a single host
+        /// takes all these steps, the row is drawn in that host's lane.
         private void add(RepeatedSteps repetition) {
             var hosts =
-                    full.rows().subList(repetition.first(), repetition.last() + 1).stream()
+                    fullSequence.rows().subList(repetition.first(), repetition.last() + 1).stream()
                             .map(Row::lane)
                             .distinct()
                             .toList();
@@ -107,11 +109,11 @@ public final class CondensedSequence {
             var visibleLanes =
                     IntStream.range(0, lanes.length)
                             .filter(i -> lanes[i] >= 0)
-                            .mapToObj(full.lanes()::get)
+                            .mapToObj(fullSequence.lanes()::get)
                             .toList();
             var loop =
-                    full.loop().isPresent()
-                            ? OptionalInt.of(rows[full.loop().getAsInt()])
+                    fullSequence.loop().isPresent()
+                            ? OptionalInt.of(rows[fullSequence.loop().getAsInt()])
                             : OptionalInt.empty();
             return new VisibleSequence(
                     new Sequence(visibleLanes, visibleRows, arrows(), specificationRows(), loop),
@@ -120,7 +122,7 @@ public final class CondensedSequence {
         }
 
         private List<Arrow> arrows() {
-            return full.arrows().stream()
+            return fullSequence.arrows().stream()
                     .filter(it -> lanes[it.from()] >= 0 && lanes[it.to()] >= 0)
                     .filter(it -> !isInsideFold(it))
                     .map(it ->
@@ -134,8 +136,9 @@ public final class CondensedSequence {
                     .toList();
         }
 
-        /// Returns true if a packet is sent in a collapsed run, and either ends in the same
-        /// run or is still in flight at the end of the trace.
+        /// Returns true if a packet's arrow is hidden by a collapsed group of steps. That is
+        /// the case if the packet is sent within the group, and either its arrow also ends
+        /// there or it stays in flight until the trace ends.
         private boolean isInsideFold(Arrow arrow) {
             return folded.stream()
                     .anyMatch(it ->
@@ -145,7 +148,7 @@ public final class CondensedSequence {
         }
 
         private List<Row> specificationRows() {
-            return full.beside().stream()
+            return fullSequence.beside().stream()
                     .filter(row -> lanes[row.lane()] >= 0)
                     .filter(row -> folded.stream().noneMatch(it -> it.contains(row.index())))
                     .filter(row -> isShown(row.index()))

@@ -22,10 +22,10 @@ import java.util.List;
 /// A menu that shows or hides individual hosts in a sequence diagram.
 final class HostsMenu extends MenuButton {
 
-    private final ObservableSet<String> hidden;
+    private final ObservableSet<String> hiddenHosts;
 
-    HostsMenu(ObservableValue<Sequence> sequence, ObservableSet<String> hidden) {
-        this.hidden = hidden;
+    HostsMenu(ObservableValue<Sequence> sequence, ObservableSet<String> hiddenHosts) {
+        this.hiddenHosts = hiddenHosts;
         setId("shown-hosts");
         getStyleClass()
                 .addAll(Styles.BUTTON_ICON, Styles.FLAT, "tweak-no-arrow", "no-arrow", "icon-menu");
@@ -33,34 +33,34 @@ final class HostsMenu extends MenuButton {
         accessibleTextProperty().bind(getTooltip().textProperty());
         var lanes = sequence.map(Sequence::lanes);
         lanes.subscribe(this::rebuildItems);
-        hidden.addListener((SetChangeListener<String>) _ -> rebuildItems(lanes.getValue()));
+        hiddenHosts.addListener((SetChangeListener<String>) _ -> rebuildItems(lanes.getValue()));
     }
 
     private void rebuildItems(List<Lane> lanes) {
-        var missing = lanes.stream().map(Lane::name).filter(hidden::contains).toList();
-        setGraphic(Icons.of(missing.isEmpty() ? Feather.EYE : Feather.EYE_OFF));
+        var hiddenLaneNames = lanes.stream().map(Lane::name).filter(hiddenHosts::contains).toList();
+        setGraphic(Icons.of(hiddenLaneNames.isEmpty() ? Feather.EYE : Feather.EYE_OFF));
         getTooltip()
                 .setText(
                         "Show or hide hosts"
-                                + (missing.isEmpty()
+                                + (hiddenLaneNames.isEmpty()
                                         ? ""
-                                        : "; hidden: " + String.join(", ", missing)));
+                                        : "; hidden: " + String.join(", ", hiddenLaneNames)));
         getItems().setAll(lanes.stream().map(lane -> item(lane.name())).toList());
         var showAll = new MenuItem("Show all");
-        showAll.setDisable(missing.isEmpty());
-        showAll.setOnAction(_ -> hidden.clear());
+        showAll.setDisable(hiddenLaneNames.isEmpty());
+        showAll.setOnAction(_ -> hiddenHosts.clear());
         getItems().addAll(new SeparatorMenuItem(), showAll);
     }
 
     private CheckMenuItem item(String host) {
         var item = new CheckMenuItem(host);
         item.setMnemonicParsing(false);
-        item.setSelected(!hidden.contains(host));
+        item.setSelected(!hiddenHosts.contains(host));
         item.setOnAction(_ -> {
             if (item.isSelected()) {
-                hidden.remove(host);
+                hiddenHosts.remove(host);
             } else {
-                hidden.add(host);
+                hiddenHosts.add(host);
             }
         });
         return item;

@@ -30,8 +30,8 @@ public final class SequenceView extends Region {
     private final TraceSelection model;
     private final ObservableValue<Palette> palette;
     private final SharpCanvas canvas = new SharpCanvas();
-    private final ScrollBar vertical = scrollBar(Orientation.VERTICAL);
-    private final ScrollBar horizontal = scrollBar(Orientation.HORIZONTAL);
+    private final ScrollBar verticalScrollBar = scrollBar(Orientation.VERTICAL);
+    private final ScrollBar horizontalScrollBar = scrollBar(Orientation.HORIZONTAL);
     private final Tooltip tip = new Tooltip();
     private Viewport viewport = Viewport.empty();
     private boolean contentChanged = true;
@@ -42,7 +42,7 @@ public final class SequenceView extends Region {
         this.model = model;
         this.palette = palette;
         getStyleClass().add("sequence");
-        getChildren().addAll(canvas, vertical, horizontal);
+        getChildren().addAll(canvas, verticalScrollBar, horizontalScrollBar);
         setMinSize(0, 0);
         tip.setWrapText(true);
         tip.setMaxWidth(520);
@@ -50,11 +50,12 @@ public final class SequenceView extends Region {
         canvas.setOnMouseMoved(this::onMouseMoved);
         canvas.setOnMouseExited(_ -> Tooltip.uninstall(canvas, tip));
         setOnScroll(this::onScroll);
-        vertical.valueProperty()
-                .subscribe(y -> setViewport(viewport.scrolled(viewport.x(), y.doubleValue())));
-        horizontal
+        verticalScrollBar
                 .valueProperty()
-                .subscribe(x -> setViewport(viewport.scrolled(x.doubleValue(), viewport.y())));
+                .subscribe(y -> setViewport(viewport.scrolledTo(viewport.x(), y.doubleValue())));
+        horizontalScrollBar
+                .valueProperty()
+                .subscribe(x -> setViewport(viewport.scrolledTo(x.doubleValue(), viewport.y())));
         model.sequenceProperty().subscribe(_ -> invalidate());
         model.foldedProperty().subscribe(_ -> invalidate());
         model.failingProperty().subscribe(_ -> invalidate());
@@ -69,15 +70,15 @@ public final class SequenceView extends Region {
     }
 
     private void zoomIn() {
-        setViewport(scrolledToSelection(viewport.zoomed(viewport.zoom() * 1.2)));
+        setViewport(scrolledToSelection(viewport.withZoom(viewport.zoom() * 1.2)));
     }
 
     private void zoomOut() {
-        setViewport(scrolledToSelection(viewport.zoomed(viewport.zoom() / 1.2)));
+        setViewport(scrolledToSelection(viewport.withZoom(viewport.zoom() / 1.2)));
     }
 
     private void fit() {
-        setViewport(viewport.fitted());
+        setViewport(viewport.zoomedToFit());
     }
 
     /// Creates the buttons that hide hosts and change the zoom.
@@ -106,7 +107,8 @@ public final class SequenceView extends Region {
         return model.hiddenHosts();
     }
 
-    /// Defers the layout to the next pulse, since several properties usually change together.
+    /// Schedules a new layout for the next frame, so that several property changes cause only
+    /// one.
     private void invalidate() {
         contentChanged = true;
         requestLayout();
@@ -139,10 +141,11 @@ public final class SequenceView extends Region {
 
     private void onScroll(ScrollEvent event) {
         if (event.isControlDown()) {
-            setViewport(viewport.zoomed(viewport.zoom() * (event.getDeltaY() > 0 ? 1.1 : 1 / 1.1)));
+            setViewport(
+                    viewport.withZoom(viewport.zoom() * (event.getDeltaY() > 0 ? 1.1 : 1 / 1.1)));
         } else {
             setViewport(
-                    viewport.scrolled(
+                    viewport.scrolledTo(
                             viewport.x() - event.getDeltaX() / viewport.zoom(),
                             viewport.y() - event.getDeltaY() / viewport.zoom()));
         }
@@ -153,8 +156,8 @@ public final class SequenceView extends Region {
         if (!updatingScrollBars) {
             updatingScrollBars = true; // Updating the scroll bars calls this method again.
             viewport = next;
-            update(vertical, next.maxY(), next.area().getHeight(), next.y());
-            update(horizontal, next.maxX(), next.area().getWidth(), next.x());
+            update(verticalScrollBar, next.maxY(), next.area().getHeight(), next.y());
+            update(horizontalScrollBar, next.maxX(), next.area().getWidth(), next.x());
             updatingScrollBars = false;
             requestLayout();
         }
@@ -169,18 +172,18 @@ public final class SequenceView extends Region {
     }
 
     private void paint() {
-        var g = canvas.graphics();
-        g.clearRect(0, 0, getWidth(), getHeight());
-        g.save();
-        g.scale(viewport.zoom(), viewport.zoom());
+        var graphics = canvas.graphics();
+        graphics.clearRect(0, 0, getWidth(), getHeight());
+        graphics.save();
+        graphics.scale(viewport.zoom(), viewport.zoom());
         new SequenceDrawing(
                         viewport.layout(),
                         palette.getValue().isDark() ? PictureColours.DARK : PictureColours.LIGHT,
                         viewport.area(),
                         content().row(model.selectedProperty().get()),
                         divergence())
-                .on(new CanvasPen(g));
-        g.restore();
+                .on(new CanvasPen(graphics));
+        graphics.restore();
     }
 
     private int divergence() {
@@ -204,12 +207,12 @@ public final class SequenceView extends Region {
         }
         canvas.setLogicalSize(getWidth(), getHeight());
         double header = SequenceLayout.HEADER * viewport.zoom();
-        vertical.resizeRelocate(
+        verticalScrollBar.resizeRelocate(
                 getWidth() - Viewport.SCROLL_BAR_SIZE,
                 header,
                 Viewport.SCROLL_BAR_SIZE,
                 getHeight() - header);
-        horizontal.resizeRelocate(
+        horizontalScrollBar.resizeRelocate(
                 0,
                 getHeight() - Viewport.SCROLL_BAR_SIZE,
                 getWidth() - Viewport.SCROLL_BAR_SIZE,

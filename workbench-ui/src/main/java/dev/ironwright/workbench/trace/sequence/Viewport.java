@@ -46,16 +46,17 @@ record Viewport(
 
     Viewport withContent(VisibleSequence content, double newWidth, double newHeight) {
         return content.equals(layout.content()) && newWidth == width
-                ? new Viewport(layout, width, newHeight, zoom, x, y).scrolled(x, y)
-                : laidOut(content, newWidth, newHeight, zoom);
+                ? new Viewport(layout, width, newHeight, zoom, x, y).scrolledTo(x, y)
+                : withNewLayout(content, newWidth, newHeight, zoom);
     }
 
-    Viewport zoomed(double factor) {
-        return laidOut(layout.content(), width, height, Math.clamp(factor, MIN_ZOOM, MAX_ZOOM));
+    Viewport withZoom(double factor) {
+        return withNewLayout(
+                layout.content(), width, height, Math.clamp(factor, MIN_ZOOM, MAX_ZOOM));
     }
 
     /// Lays the diagram out again, keeping the same row at the top.
-    private Viewport laidOut(
+    private Viewport withNewLayout(
             VisibleSequence content, double newWidth, double newHeight, double newZoom) {
         var next = SequenceLayout.fitting(content, (newWidth - SCROLL_BAR_SIZE) / newZoom);
         int row = layout.rowNear(y);
@@ -63,10 +64,10 @@ record Viewport(
                 row < 0 || row >= next.bands().size()
                         ? 0
                         : y - layout.bands().get(row).top() + next.bands().get(row).top();
-        return new Viewport(next, newWidth, newHeight, newZoom, 0, 0).scrolled(x, top);
+        return new Viewport(next, newWidth, newHeight, newZoom, 0, 0).scrolledTo(x, top);
     }
 
-    Viewport scrolled(double newX, double newY) {
+    Viewport scrolledTo(double newX, double newY) {
         return new Viewport(
                 layout,
                 width,
@@ -77,14 +78,14 @@ record Viewport(
     }
 
     /// Zooms out from the normal size until the whole diagram is visible, or as far as possible.
-    Viewport fitted() {
-        var fitted = zoomed(1);
-        while ((fitted.maxY() > 0 || fitted.maxX() > 0.5) && fitted.zoom > MIN_ZOOM) {
+    Viewport zoomedToFit() {
+        var candidate = withZoom(1);
+        while ((candidate.maxY() > 0 || candidate.maxX() > 0.5) && candidate.zoom > MIN_ZOOM) {
             // Zooming out also unwraps text, so the diagram shrinks faster than the zoom factor.
-            double needed = height / (HEADER + fitted.layout.height());
-            fitted = zoomed(Math.min(0.93 * fitted.zoom, 2 * needed));
+            double requiredZoom = height / (HEADER + candidate.layout.height());
+            candidate = withZoom(Math.min(0.93 * candidate.zoom, 2 * requiredZoom));
         }
-        return fitted.scrolled(0, 0);
+        return candidate.scrolledTo(0, 0);
     }
 
     /// Scrolls as little as possible to show a row, giving priority to its title.
@@ -100,7 +101,7 @@ record Viewport(
         top = Math.min(top, band.top() - context);
         top = Math.max(top, band.box().getMaxY() - area.getHeight());
         double left = Math.max(x, band.box().getMaxX() + 2 * SCROLL_BAR_SIZE - area.getWidth());
-        return scrolled(
+        return scrolledTo(
                 Math.min(left, band.box().getMinX() - layout.gutter() - 3 * SCROLL_BAR_SIZE), top);
     }
 

@@ -28,7 +28,7 @@ class ExplorationTreeTest {
     }
 
     @Test
-    void differentStepCreatesABranchAndKeepsTheOldOne() {
+    void takingADifferentStepAddsABranchAndKeepsTheOldBranch() {
         takeAllSteps();
         var end = tree.current();
         tree.moveTo(tree.path().get(1));

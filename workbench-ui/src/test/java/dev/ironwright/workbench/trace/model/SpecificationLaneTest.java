@@ -48,7 +48,7 @@ class SpecificationLaneTest {
     }
 
     @Test
-    void cardsShowTheAbstractStateAndTheAllowedAlternative() {
+    void refinementViolationShowsTheAbstractStateAndTheStepAllowedInstead() {
         assertEquals(List.of(Optional.empty(), Optional.of("0")), List.of(before(1), before(2)));
         var last = lane.cards(4);
         assertEquals(

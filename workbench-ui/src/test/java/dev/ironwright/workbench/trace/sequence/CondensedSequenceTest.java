@@ -96,7 +96,7 @@ class CondensedSequenceTest {
     }
 
     @Test
-    void collapsedStepsOfOneHostAppearInItsLaneUnlessItIsHidden() {
+    void collapsedStepsAppearInTheirHostsLaneUnlessThatHostIsHidden() {
         var beats = List.of(new RepeatedSteps(2, 11, List.of("Beat")));
         var rows = new ArrayList<Row>();
         fullSequence()

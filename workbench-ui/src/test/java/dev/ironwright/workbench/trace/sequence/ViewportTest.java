@@ -47,7 +47,7 @@ class ViewportTest {
     @Test
     void clickMapsToTheCorrectRowAtAnyZoom() {
         for (double zoom : new double[] {0.5, 1, 2}) {
-            var viewport = viewport(3, 100).zoomed(zoom).scrolledToRow(50);
+            var viewport = viewport(3, 100).withZoom(zoom).scrolledToRow(50);
             double y = (box(viewport, 50).getCenterY() - viewport.y() + HEADER) * zoom;
             assertEquals(50, viewport.rowAt(y));
             assertEquals(-1, viewport.rowAt(HEADER * zoom - 1));
@@ -77,15 +77,15 @@ class ViewportTest {
     @Test
     void scrollingIsClampedToTheDiagram() {
         var viewport = viewport(3, 100);
-        assertEquals(0, viewport.scrolled(-50, -50).y());
-        assertEquals(viewport.maxY(), viewport.scrolled(0, 1e9).y());
+        assertEquals(0, viewport.scrolledTo(-50, -50).y());
+        assertEquals(viewport.maxY(), viewport.scrolledTo(0, 1e9).y());
         assertEquals(0, viewport.maxX(), 1e-6);
         assertTrue(viewport(40, 2).maxX() > 1000);
     }
 
     @Test
     void zoomToFitShowsAShortTraceWithoutScrolling() {
-        assertEquals(0, viewport(3, 12).fitted().maxY());
-        assertEquals(1, viewport(3, 2).fitted().zoom());
+        assertEquals(0, viewport(3, 12).zoomedToFit().maxY());
+        assertEquals(1, viewport(3, 2).zoomedToFit().zoom());
     }
 }
