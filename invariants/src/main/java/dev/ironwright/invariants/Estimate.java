@@ -76,13 +76,13 @@ public record Estimate(
                         .withSymmetry(Plan.Symmetry.OFF)
                         .withPartialOrder(Plan.PartialOrder.OFF);
         var factors = new StateCountFactors(tables);
-        var counting = new Counting(Monitors.of(tables), factors);
+        var countingMonitor = new Counting(Monitors.of(tables), factors);
         var report =
                 UnboundedFields.addForecast(
-                        Explorer.explore(tables, counting, countingPlan, control, listener));
-        if (report.verdict() instanceof Verdict.Failed(var mistake, var _)
-                && mistake.kind() == Mistake.Kind.NO_INITIAL_STATE) {
-            throw mistake.asException();
+                        Explorer.explore(tables, countingMonitor, countingPlan, control, listener));
+        if (report.verdict() instanceof Verdict.Failed(var modelError, var _)
+                && modelError.kind() == Mistake.Kind.NO_INITIAL_STATE) {
+            throw modelError.asException();
         }
         return new Estimate(
                 report.census(),

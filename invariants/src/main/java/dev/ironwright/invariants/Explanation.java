@@ -24,7 +24,7 @@ final class Explanation {
     /// @param candidates the possible witnesses, if the claim is existential
     static Why of(Claim claim, List<?> candidates) {
         return switch (claim) {
-            case InParts parts -> new Why.ByParts(verdicts(parts.parts()));
+            case InParts parts -> new Why.ByParts(evaluateConjuncts(parts.parts()));
             case Witnessed<?> witnessed -> explainWitness(witnessed, candidates);
             case Linearizable linearizable ->
                     explainNonLinearizable(
@@ -35,28 +35,32 @@ final class Explanation {
         };
     }
 
-    private static List<Why.PartVerdict> verdicts(List<Part> parts) {
+    private static List<Why.PartVerdict> evaluateConjuncts(List<Part> parts) {
         var verdicts = new ArrayList<Why.PartVerdict>();
         boolean earlierPartsHold = true;
-        for (var part : parts) {
-            var answer = earlierPartsHold ? evaluatePart(part) : evaluateGuardedPart(part);
-            earlierPartsHold &= answer != Why.Answer.FALSE;
-            verdicts.add(new Why.PartVerdict(part.name(), answer));
+        for (var conjunct : parts) {
+            var conjunctResult =
+                    earlierPartsHold
+                            ? evaluateConjunct(conjunct)
+                            : evaluateGuardedConjunct(conjunct);
+            earlierPartsHold &= conjunctResult != Why.Answer.FALSE;
+            verdicts.add(new Why.PartVerdict(conjunct.name(), conjunctResult));
         }
         return List.copyOf(verdicts);
     }
 
-    private static Why.Answer evaluatePart(Part part) {
-        if (!part.applies()) {
+    private static Why.Answer evaluateConjunct(Part conjunct) {
+        if (!conjunct.applies()) {
             return Why.Answer.SAYS_NOTHING;
         }
-        return part.conclusion().getAsBoolean() ? Why.Answer.TRUE : Why.Answer.FALSE;
+        return conjunct.conclusion().getAsBoolean() ? Why.Answer.TRUE : Why.Answer.FALSE;
     }
 
-    /// Evaluates a conjunct that may throw because an earlier one, which guards it, is false.
-    private static Why.Answer evaluateGuardedPart(Part part) {
+    /// Evaluates a conjunct that follows a false one. The false conjunct may be its guard, so
+    /// an exception is reported as "not evaluated" rather than as an error.
+    private static Why.Answer evaluateGuardedConjunct(Part conjunct) {
         try {
-            return evaluatePart(part);
+            return evaluateConjunct(conjunct);
         } catch (RuntimeException | AssertionError _) {
             return Why.Answer.NOT_ASKED;
         }
@@ -64,47 +68,49 @@ final class Explanation {
 
     @SuppressWarnings({"unchecked", "rawtypes"})
     private static Why explainWitness(Witnessed claim, List<?> candidates) {
-        var chosen = (Optional<Object>) claim.witness(candidates);
-        for (var other : candidates) {
-            boolean isSelectable = claim.witness(List.of(other)).equals(Optional.of(other));
-            if (isSelectable && claim.accepts(other)) {
-                return new Why.WrongWitness(chosen, other);
+        var chosenWitness = (Optional<Object>) claim.witness(candidates);
+        for (var candidate : candidates) {
+            boolean isSelectable = claim.witness(List.of(candidate)).equals(Optional.of(candidate));
+            if (isSelectable && claim.accepts(candidate)) {
+                return new Why.WrongWitness(chosenWitness, candidate);
             }
         }
-        return new Why.NoWitness(chosen, candidates.size());
+        return new Why.NoWitness(chosenWitness, candidates.size());
     }
 
     private static Why explainNonLinearizable(History history, Linearization linearization) {
         var events = history.events();
-        var explained = History.of(history.clients().size());
+        var linearizablePrefix = History.of(history.clients().size());
         var order = List.<Linearization.Execution>of();
-        int count = 0;
+        int prefixLength = 0;
         for (var event : events) {
-            var extended =
+            var extendedPrefix =
                     switch (event) {
                         case History.Event.Invoked(int client, var call) ->
-                                explained.invoked(client, call);
+                                linearizablePrefix.invoked(client, call);
                         case History.Event.Returned(int client, var _, var result) ->
-                                explained.returned(client, result);
+                                linearizablePrefix.returned(client, result);
                     };
-            var linearized = linearization.order(extended);
-            if (linearized.isEmpty()) {
+            var sequentialOrder = linearization.order(extendedPrefix);
+            if (sequentialOrder.isEmpty()) {
                 break;
             }
-            explained = extended;
-            order = linearized.get();
-            count++;
+            linearizablePrefix = extendedPrefix;
+            order = sequentialOrder.get();
+            prefixLength++;
         }
-        if (count == events.size()) {
+        if (prefixLength == events.size()) {
             return new Why.Plainly();
         }
         return new Why.NoOrder(
                 history.clients().size(),
                 events,
-                count,
+                prefixLength,
                 order,
                 stateAfter(linearization.specification(), order),
-                sortedByText(linearization.results(explained, events.get(count).client())));
+                sortedByText(
+                        linearization.results(
+                                linearizablePrefix, events.get(prefixLength).client())));
     }
 
     /// Sorts the results by their printed form, so that the output is deterministic.

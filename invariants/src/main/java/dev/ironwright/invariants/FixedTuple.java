@@ -35,26 +35,26 @@ public final class FixedTuple {
 
         /// Evaluates one instance of the claim's record.
         ///
-        /// @param present whether all packets of the tuple are in flight
+        /// @param packetsInFlight whether all packets of the tuple are in flight
         /// @return a non-negative result
-        int answer(Claim claim, boolean present);
+        int answer(Claim claim, boolean packetsInFlight);
     }
 
     private final Tables tables;
     private final ClaimEvaluator evaluator;
-    private final List<Part> parts;
+    private final List<Part> bindings;
     private final List<ObservedPart> observedParts = new ArrayList<>();
     private final Asked evaluation;
     private final PairMap prefixIds = new PairMap();
     private final PairMap cachedResults = new PairMap();
 
-    FixedTuple(Tables tables, ClaimEvaluator evaluator, List<Part> parts, Asked evaluation) {
+    FixedTuple(Tables tables, ClaimEvaluator evaluator, List<Part> bindings, Asked evaluation) {
         this.tables = tables;
         this.evaluator = evaluator;
-        this.parts = List.copyOf(parts);
+        this.bindings = List.copyOf(bindings);
         this.evaluation = evaluation;
-        for (var part : parts) {
-            switch (part) {
+        for (var binding : bindings) {
+            switch (binding) {
                 case Part.Value _ -> {}
                 case Part.Observed(var observed) -> observedParts.add(observed);
                 case Part.InFlight(var observed, int _) -> observedParts.add(observed);
@@ -71,15 +71,15 @@ public final class FixedTuple {
         for (var observed : observedParts) {
             prefixId = extendPrefix(prefixId, observed.view(state, state));
         }
-        int cached = cachedResults.get(prefixId, 0);
-        return cached != PairMap.ABSENT ? cached : evaluateAndCache(prefixId, state);
+        int cachedValue = cachedResults.get(prefixId, 0);
+        return cachedValue != PairMap.ABSENT ? cachedValue : evaluateAndCache(prefixId, state);
     }
 
     private int evaluateAndCache(int prefixId, int[] state) {
         synchronized (tables) {
-            int cached = cachedResults.get(prefixId, 0);
-            if (cached != PairMap.ABSENT) {
-                return cached;
+            int cachedValue = cachedResults.get(prefixId, 0);
+            if (cachedValue != PairMap.ABSENT) {
+                return cachedValue;
             }
             int result = evaluate(state);
             cachedResults.put(prefixId, 0, result);
@@ -90,32 +90,32 @@ public final class FixedTuple {
     private int evaluate(int[] state) {
         synchronized (tables) {
             var claim = at(state);
-            boolean present = allPacketsInFlight(state);
-            return evaluator.invoke(claim, "", () -> evaluation.answer(claim, present));
+            boolean packetsInFlight = allPacketsInFlight(state);
+            return evaluator.invoke(claim, "", () -> evaluation.answer(claim, packetsInFlight));
         }
     }
 
-    private int extendPrefix(int prefixId, int view) {
-        int cached = prefixIds.get(prefixId, view);
-        if (cached != PairMap.ABSENT) {
-            return cached;
+    private int extendPrefix(int prefixId, int contentId) {
+        int cachedValue = prefixIds.get(prefixId, contentId);
+        if (cachedValue != PairMap.ABSENT) {
+            return cachedValue;
         }
         synchronized (tables) {
-            cached = prefixIds.get(prefixId, view);
-            if (cached == PairMap.ABSENT) {
-                cached = prefixIds.size() + 1;
-                prefixIds.put(prefixId, view, cached);
+            cachedValue = prefixIds.get(prefixId, contentId);
+            if (cachedValue == PairMap.ABSENT) {
+                cachedValue = prefixIds.size() + 1;
+                prefixIds.put(prefixId, contentId, cachedValue);
             }
-            return cached;
+            return cachedValue;
         }
     }
 
     /// Instantiates the claim's record with the values of a state.
     public Claim at(int[] state) {
         var values = new ArrayList<Object>();
-        for (var part : parts) {
+        for (var binding : bindings) {
             values.add(
-                    switch (part) {
+                    switch (binding) {
                         case Part.Value(var value) -> value;
                         case Part.Observed(var observed) ->
                                 observed.value(observed.view(state, state));
@@ -126,8 +126,8 @@ public final class FixedTuple {
     }
 
     private boolean allPacketsInFlight(int[] state) {
-        for (var part : parts) {
-            if (part instanceof Part.InFlight(var observed, int element)
+        for (var binding : bindings) {
+            if (binding instanceof Part.InFlight(var observed, int element)
                     && !observed.elements(observed.view(state, state)).contains(element)) {
                 return false;
             }

@@ -31,8 +31,8 @@ public final class FixedTuples {
     /// Returns one tuple for each combination of hosts, values and packets that were ever sent.
     /// Call this after the search, when all packets are known.
     ///
-    /// @param asked supplies the evaluation function of each tuple
-    public List<FixedTuple> of(ClaimType type, Supplier<Asked> asked) {
+    /// @param evaluationFactory supplies the evaluation function of each tuple
+    public List<FixedTuple> of(ClaimType type, Supplier<Asked> evaluationFactory) {
         synchronized (tables) {
             var evaluator = new ClaimEvaluator(tables, type);
             var ranges = new ArrayList<List<Part>>();
@@ -40,7 +40,8 @@ public final class FixedTuples {
                 ranges.add(bindings(evaluator, component, ranges.size()));
             }
             return Lists.cartesianProduct(ranges).stream()
-                    .map(parts -> new FixedTuple(tables, evaluator, parts, asked.get()))
+                    .map(bindingList ->
+                            new FixedTuple(tables, evaluator, bindingList, evaluationFactory.get()))
                     .toList();
         }
     }
@@ -56,12 +57,12 @@ public final class FixedTuples {
     }
 
     private List<Part> packetBindings(Component component, Class<?> message) {
-        var parts = new LinkedHashSet<Part>();
+        var bindingList = new LinkedHashSet<Part>();
         for (var part : observedParts.of(component)) {
             ((ObservedPart.Packets) part)
                     .everSent(message)
-                    .forEach(element -> parts.add(new Part.InFlight(part, element)));
+                    .forEach(element -> bindingList.add(new Part.InFlight(part, element)));
         }
-        return List.copyOf(parts);
+        return List.copyOf(bindingList);
     }
 }

@@ -29,10 +29,10 @@ public record Growth(
     /// Measures the growth for every numeric bound greater than 1. Each search gets a fifth of
     /// the plan's time limit, and all searches together get about twice that limit.
     ///
-    /// @param whole the estimate for the current bounds
+    /// @param currentEstimate the estimate for the current bounds
     public static List<Growth> all(
             Instance instance,
-            Estimate whole,
+            Estimate currentEstimate,
             Plan plan,
             Control control,
             Progress.Listener listener) {
@@ -48,10 +48,14 @@ public record Growth(
                                 of(
                                         name,
                                         number.longValue(),
-                                        whole,
-                                        other ->
+                                        currentEstimate,
+                                        otherValue ->
                                                 estimate(
-                                                        instance, name, other, shortPlan, control,
+                                                        instance,
+                                                        name,
+                                                        otherValue,
+                                                        shortPlan,
+                                                        control,
                                                         listener),
                                         () ->
                                                 control.stopped()
@@ -71,8 +75,8 @@ public record Growth(
             Control control,
             Progress.Listener listener) {
         try {
-            var other = instance.with(bound, String.valueOf(value));
-            return Optional.of(Estimate.of(other, plan, control, listener));
+            var changedInstance = instance.with(bound, String.valueOf(value));
+            return Optional.of(Estimate.of(changedInstance, plan, control, listener));
         } catch (IllegalArgumentException | MistakeException _) {
             return Optional.empty();
         }
@@ -80,32 +84,35 @@ public record Growth(
 
     /// Measures the growth for one bound, lowering it until the searches are exhaustive.
     ///
-    /// @param whole the estimate for the current value
+    /// @param currentEstimate the estimate for the current value
     /// @param estimateWith computes the estimate for another value; empty if the value is invalid
     /// @param isOutOfTime returns true when the time budget is exhausted
     public static Growth of(
             String bound,
             long value,
-            Estimate whole,
+            Estimate currentEstimate,
             LongFunction<Optional<Estimate>> estimateWith,
             BooleanSupplier isOutOfTime) {
-        var complete = new ArrayList<Double>();
+        var exactCounts = new ArrayList<Double>();
         long to = value;
-        for (long candidate = value; candidate >= 1 && complete.size() < 3; candidate--) {
-            var found = candidate == value ? Optional.of(whole) : estimateWith.apply(candidate);
-            if (found.filter(Estimate::complete).isPresent()) {
-                to = complete.isEmpty() ? candidate : to;
-                complete.add(found.get().states());
-            } else if (!complete.isEmpty()
+        for (long candidate = value; candidate >= 1 && exactCounts.size() < 3; candidate--) {
+            var candidateEstimate =
+                    candidate == value
+                            ? Optional.of(currentEstimate)
+                            : estimateWith.apply(candidate);
+            if (candidateEstimate.filter(Estimate::complete).isPresent()) {
+                to = exactCounts.isEmpty() ? candidate : to;
+                exactCounts.add(candidateEstimate.get().states());
+            } else if (!exactCounts.isEmpty()
                     || value - candidate == MAX_REDUCTION
                     || isOutOfTime.getAsBoolean()) {
                 break;
             }
         }
-        if (complete.size() < 2) {
+        if (exactCounts.size() < 2) {
             return new Growth(bound, value, value, OptionalDouble.empty(), OptionalDouble.empty());
         }
-        double factor = complete.get(0) / complete.get(1);
+        double factor = exactCounts.get(0) / exactCounts.get(1);
         return new Growth(
                 bound,
                 value,
@@ -113,22 +120,25 @@ public record Growth(
                 OptionalDouble.of(factor),
                 to == value
                         ? OptionalDouble.empty()
-                        : extrapolate(complete, value - to, whole.census().distinct()));
+                        : extrapolate(
+                                exactCounts, value - to, currentEstimate.census().distinct()));
     }
 
-    /// Extrapolates the logarithms of the last three counts quadratically. Returns empty if the
-    /// result is below the number of states already visited.
-    private static OptionalDouble extrapolate(List<Double> latestCounts, long steps, long found) {
+    /// Predicts the state count for a larger bound from the counts for three smaller ones, by
+    /// fitting a parabola to their logarithms. Returns empty if there are fewer than three
+    /// counts, or if the prediction is less than the number of states already visited.
+    private static OptionalDouble extrapolate(
+            List<Double> latestCounts, long boundIncrease, long visitedStates) {
         if (latestCounts.size() < 3) {
             return OptionalDouble.empty();
         }
         double factor = latestCounts.get(0) / latestCounts.get(1);
         double acceleration = factor / (latestCounts.get(1) / latestCounts.get(2));
         double states = latestCounts.get(0);
-        for (long i = 0; i < steps; i++) {
+        for (long i = 0; i < boundIncrease; i++) {
             factor *= acceleration;
             states *= factor;
         }
-        return states < found ? OptionalDouble.empty() : OptionalDouble.of(states);
+        return states < visitedStates ? OptionalDouble.empty() : OptionalDouble.of(states);
     }
 }

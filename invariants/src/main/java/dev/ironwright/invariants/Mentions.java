@@ -27,12 +27,12 @@ import java.util.stream.Stream;
 /// claim: comparing two records reads all of their fields.
 public final class Mentions {
 
-    private final Set<String> seen = new HashSet<>();
-    private final ArrayDeque<Member> pending = new ArrayDeque<>();
-    private final ClassIndex index;
+    private final Set<String> referencedMembers = new HashSet<>();
+    private final ArrayDeque<Member> membersToScan = new ArrayDeque<>();
+    private final ClassIndex classIndex;
 
     private Mentions(Class<?> protocol) {
-        index = new ClassIndex(protocol);
+        classIndex = new ClassIndex(protocol);
     }
 
     private record Member(String owner, String name) {}
@@ -47,13 +47,15 @@ public final class Mentions {
 
     /// Returns true if the scanned code calls a constructor of this type.
     public boolean make(Class<?> type) {
-        return seen.contains(ClassFiles.internalName(type) + ".<init>");
+        return referencedMembers.contains(ClassFiles.internalName(type) + ".<init>");
     }
 
     /// Returns true if the scanned code references a method or record component of this type.
     public boolean read(Class<?> type) {
         return Arrays.stream(type.getDeclaredMethods())
-                .anyMatch(it -> seen.contains(ClassFiles.internalName(type) + "." + it.getName()));
+                .anyMatch(it ->
+                        referencedMembers.contains(
+                                ClassFiles.internalName(type) + "." + it.getName()));
     }
 
     /// Returns the names that no claim references, as `Host.field`, `Message packets` or
@@ -64,44 +66,46 @@ public final class Mentions {
             mentions.addAllMethods(ClassFiles.internalName(claim.record()));
         }
         mentions.scanPending();
-        return mentions.index.hasMissingClassFiles()
+        return mentions.classIndex.hasMissingClassFiles()
                 ? Optional.empty()
                 : Optional.of(mentions.unmentionedNames(instance));
     }
 
     private List<String> unmentionedNames(Instance instance) {
-        var missing = new LinkedHashSet<String>();
+        var unmentionedNames = new LinkedHashSet<String>();
         for (int host = 0; host < instance.hosts().size(); host++) {
-            addUnmentionedFields(instance.role(host).state(), missing);
+            addUnmentionedFields(instance.role(host).state(), unmentionedNames);
         }
-        instance.setup().shared().forEach(value -> addUnmentionedFields(value.getClass(), missing));
+        instance.setup()
+                .shared()
+                .forEach(value -> addUnmentionedFields(value.getClass(), unmentionedNames));
         instance.setup()
                 .ghost()
-                .ifPresent(value -> addUnmentionedFields(value.getClass(), missing));
-        addUnmentionedMessages(instance, missing);
-        addUnmentionedFields(instance.bounds().getClass(), "Bounds", missing);
-        return List.copyOf(missing);
+                .ifPresent(value -> addUnmentionedFields(value.getClass(), unmentionedNames));
+        addUnmentionedMessages(instance, unmentionedNames);
+        addUnmentionedFields(instance.bounds().getClass(), "Bounds", unmentionedNames);
+        return List.copyOf(unmentionedNames);
     }
 
-    private void addUnmentionedFields(Class<?> type, Set<String> missing) {
-        addUnmentionedFields(type, type.getSimpleName(), missing);
+    private void addUnmentionedFields(Class<?> type, Set<String> unmentionedNames) {
+        addUnmentionedFields(type, type.getSimpleName(), unmentionedNames);
     }
 
-    private void addUnmentionedFields(Class<?> type, String name, Set<String> missing) {
+    private void addUnmentionedFields(Class<?> type, String name, Set<String> unmentionedNames) {
         var owner = ClassFiles.internalName(type);
         var components = type.getRecordComponents();
         for (int i = 0; components != null && i < components.length; i++) {
             if (name.equals("Bounds") && components[i].getType().isRecord()) {
-                addUnmentionedFields(components[i].getType(), name, missing);
-            } else if (!seen.contains(owner + "." + components[i].getName())) {
-                missing.add(name + "." + components[i].getName());
+                addUnmentionedFields(components[i].getType(), name, unmentionedNames);
+            } else if (!referencedMembers.contains(owner + "." + components[i].getName())) {
+                unmentionedNames.add(name + "." + components[i].getName());
             }
         }
     }
 
-    /// Adds the message types that no claim quantifies over.
-    private static void addUnmentionedMessages(Instance instance, Set<String> missing) {
-        var quantified =
+    /// Adds to the set the name of each message type that no claim quantifies over.
+    private static void addUnmentionedMessages(Instance instance, Set<String> unmentionedNames) {
+        var quantifiedMessageTypes =
                 instance.model().claims().stream()
                         .flatMap(claim ->
                                 Stream.concat(
@@ -112,8 +116,9 @@ public final class Mentions {
                 .flatMap(action -> action.message().stream())
                 .flatMap(Mentions::concreteTypes)
                 .filter(message ->
-                        quantified.stream().noneMatch(it -> it.isAssignableFrom(message)))
-                .forEach(message -> missing.add(message.getSimpleName() + " packets"));
+                        quantifiedMessageTypes.stream()
+                                .noneMatch(it -> it.isAssignableFrom(message)))
+                .forEach(message -> unmentionedNames.add(message.getSimpleName() + " packets"));
     }
 
     private static Stream<Class<?>> concreteTypes(Class<?> message) {
@@ -133,26 +138,28 @@ public final class Mentions {
     }
 
     private void addAllMethods(String owner) {
-        index.classFile(owner)
+        classIndex
+                .classFile(owner)
                 .ifPresent(model ->
                         model.methods()
                                 .forEach(m -> addMember(owner, m.methodName().stringValue())));
     }
 
     private void addMember(String owner, String name) {
-        if (index.isModelClass(owner) && seen.add(owner + "." + name)) {
-            pending.add(new Member(owner, name));
+        if (classIndex.isModelClass(owner) && referencedMembers.add(owner + "." + name)) {
+            membersToScan.add(new Member(owner, name));
         }
     }
 
     private void scanPending() {
-        while (!pending.isEmpty()) {
-            var next = pending.removeFirst();
-            index.classFile(next.owner).ifPresent(model -> scanMethods(model, next));
+        while (!membersToScan.isEmpty()) {
+            var next = membersToScan.removeFirst();
+            classIndex.classFile(next.owner).ifPresent(model -> scanMethods(model, next));
         }
     }
 
-    /// Adds the members that the methods with this name use. Overloads are not distinguished.
+    /// Scans the bytecode of a method, and queues each method and field that it references.
+    /// All overloads of the method are scanned.
     private void scanMethods(ClassModel model, Member member) {
         for (var method : model.methods()) {
             if (!method.methodName().stringValue().equals(member.name)) {
@@ -171,14 +178,15 @@ public final class Mentions {
                                                     field.owner().asInternalName(),
                                                     field.name().stringValue());
                                     case InvokeDynamicInstruction lambda ->
-                                            lambda.bootstrapArgs().forEach(this::addHandle);
+                                            lambda.bootstrapArgs()
+                                                    .forEach(this::addMethodHandleTarget);
                                     default -> {}
                                 }
                             }));
         }
     }
 
-    private void addHandle(ConstantDesc argument) {
+    private void addMethodHandleTarget(ConstantDesc argument) {
         if (argument instanceof DirectMethodHandleDesc handle) {
             addMember(ClassFiles.internalName(handle.owner()), handle.methodName());
         }

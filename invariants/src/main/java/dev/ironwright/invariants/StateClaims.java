@@ -46,22 +46,24 @@ public final class StateClaims {
 
     /// Returns the first invariant, in name order, that the state violates.
     public Optional<Violation> violation(GlobalState state) {
-        var ids = values.idsOf(state);
-        return asViolation(claims.stateViolation(Arrival.at(ids)), ids, ids);
+        var stateVector = values.idsOf(state);
+        return asViolation(
+                claims.stateViolation(Arrival.at(stateVector)), stateVector, stateVector);
     }
 
     /// Returns the first violated invariant, with a time limit for evaluating all of them.
     ///
     /// @throws SlowClaimException if the limit is exceeded
     public Optional<Violation> violation(GlobalState state, Duration timeout) {
-        var ids = values.idsOf(state);
-        return asViolation(claims.stateViolation(Arrival.at(ids), timeout), ids, ids);
+        var stateVector = values.idsOf(state);
+        return asViolation(
+                claims.stateViolation(Arrival.at(stateVector), timeout), stateVector, stateVector);
     }
 
     /// Returns the first invariant or refinement that an initial state violates.
     public Optional<Violation> initialViolation(GlobalState state) {
-        var ids = values.idsOf(state);
-        return asViolation(claims.violation(Arrival.at(ids)), ids, ids);
+        var stateVector = values.idsOf(state);
+        return asViolation(claims.violation(Arrival.at(stateVector)), stateVector, stateVector);
     }
 
     /// Returns the first step invariant or refinement, in name order, that the step violates.
@@ -75,43 +77,45 @@ public final class StateClaims {
     /// last step. For a trace without steps, the initial conditions of refinements are checked
     /// instead.
     public List<Violation> violations(Trace trace) {
-        var last = values.idsOf(trace.last());
+        var lastState = values.idsOf(trace.last());
         if (trace.transitions().isEmpty()) {
             return asViolations(
                     IntStream.concat(
-                            claims.violatedInvariants(last),
-                            claims.initialRefinementViolations(last)),
-                    last,
-                    last);
+                            claims.violatedInvariants(lastState),
+                            claims.initialRefinementViolations(lastState)),
+                    lastState,
+                    lastState);
         }
         var before = values.idsOf(trace.states().get(trace.length() - 2));
-        var broken = claims.violatedStepClaims(Arrival.of(before, last));
+        var violatedClaims = claims.violatedStepClaims(Arrival.of(before, lastState));
         return asViolations(
-                IntStream.concat(claims.violatedInvariants(last), broken), before, last);
+                IntStream.concat(claims.violatedInvariants(lastState), violatedClaims),
+                before,
+                lastState);
     }
 
     /// Returns the same claims as [#violations], each with its failing tuples and their
     /// diagnoses.
     public List<BrokenClaim> broken(Trace trace) {
-        var last = values.idsOf(trace.last());
+        var lastState = values.idsOf(trace.last());
         boolean hasNoSteps = trace.transitions().isEmpty();
-        var before = hasNoSteps ? last : values.idsOf(trace.states().get(trace.length() - 2));
+        var before = hasNoSteps ? lastState : values.idsOf(trace.states().get(trace.length() - 2));
         var stepViolations =
                 hasNoSteps
-                        ? claims.initialRefinementViolations(last)
-                        : claims.violatedStepClaims(Arrival.of(before, last));
-        return IntStream.concat(claims.violatedInvariants(last), stepViolations)
-                .mapToObj(claim -> diagnose(claim, claims.failures(claim, before, last)))
+                        ? claims.initialRefinementViolations(lastState)
+                        : claims.violatedStepClaims(Arrival.of(before, lastState));
+        return IntStream.concat(claims.violatedInvariants(lastState), stepViolations)
+                .mapToObj(claim -> diagnose(claim, claims.failures(claim, before, lastState)))
                 .toList();
     }
 
-    private BrokenClaim diagnose(int claim, List<FalseTuple> all) {
-        var listed =
-                all.stream()
+    private BrokenClaim diagnose(int claim, List<FalseTuple> failingTuples) {
+        var listedTuples =
+                failingTuples.stream()
                         .limit(BrokenClaim.LISTED)
                         .map(each -> new FailingTuple(each.claim(), diagnoseTuple(claim, each)))
                         .toList();
-        return new BrokenClaim(name(claim), listed, all.size());
+        return new BrokenClaim(claimName(claim), listedTuples, failingTuples.size());
     }
 
     private Why diagnoseTuple(int claim, FalseTuple tuple) {
@@ -122,12 +126,13 @@ public final class StateClaims {
                 () -> Explanation.of(tuple.claim(), tuple.candidates()));
     }
 
-    private String name(int claim) {
+    private String claimName(int claim) {
         return tables.instance().model().claims().get(claim).name();
     }
 
-    private List<Violation> asViolations(IntStream broken, int[] before, int[] after) {
-        return broken.mapToObj(claim -> asViolation(claim, before, after))
+    private List<Violation> asViolations(IntStream violatedClaims, int[] before, int[] after) {
+        return violatedClaims
+                .mapToObj(claim -> asViolation(claim, before, after))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -146,7 +151,7 @@ public final class StateClaims {
         if (claim == Monitor.NONE) {
             return Optional.empty();
         }
-        return Optional.of(new Violation(name(claim), claims.failure(claim, before, after)));
+        return Optional.of(new Violation(claimName(claim), claims.failure(claim, before, after)));
     }
 
     /// Maps a trace whose last step violates the named refinement to the specification's states
@@ -167,7 +172,7 @@ public final class StateClaims {
         var arrival = Arrival.at(values.idsOf(state));
         return claims.constraints().stream()
                 .filter(constraint -> claims.breaks(constraint, arrival))
-                .map(this::name)
+                .map(this::claimName)
                 .toList();
     }
 

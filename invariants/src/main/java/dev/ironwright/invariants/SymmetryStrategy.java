@@ -82,32 +82,33 @@ final class SymmetryStrategy {
                                             .formatted(plan.many())
                                     + " Use --symmetry on to force it."));
         }
-        var reduced = search(plan.withSymmetry(Plan.Symmetry.ON));
-        var later =
-                asymmetry(reduced)
-                        .map(mistake ->
+        var reducedReport = search(plan.withSymmetry(Plan.Symmetry.ON));
+        var laterReport =
+                asymmetryError(reducedReport)
+                        .map(modelError ->
                                 searchUnreduced(
-                                        "The declared symmetry is wrong: " + mistake.what()))
-                        .orElse(reduced);
-        return deeperReport(firstReport, later);
+                                        "The declared symmetry is wrong: " + modelError.what()))
+                        .orElse(reducedReport);
+        return deeperReport(firstReport, laterReport);
     }
 
-    /// Returns the report of the restarted search, unless that search stopped at a smaller
-    /// depth than the first one.
-    private static Report deeperReport(Report first, Report later) {
-        if (later.verdict() instanceof Verdict.HoldsWithin(var limit, int depth, var _)
-                && first.verdict()
-                        instanceof Verdict.HoldsWithin(var _, int firstDepth, var unreached)
+    /// Chooses which of two searches to report. The later search is preferred, unless both
+    /// stopped at a limit and the first one reached a greater depth.
+    private static Report deeperReport(Report earlierReport, Report laterReport) {
+        if (laterReport.verdict() instanceof Verdict.HoldsWithin(var limit, int depth, var _)
+                && earlierReport.verdict()
+                        instanceof Verdict.HoldsWithin(var _, int firstDepth, var unreachedGoals)
                 && depth < firstDepth) {
-            var why =
-                    later.symmetry().reduced()
+            var reason =
+                    laterReport.symmetry().reduced()
                             ? "The search with symmetry reduction stopped at a smaller"
                                     + " depth, so the unreduced search is reported."
-                            : later.symmetry().why();
-            return first.withVerdict(new Verdict.HoldsWithin(limit, firstDepth, unreached))
-                    .withSymmetry(new SymmetryUse(false, why));
+                            : laterReport.symmetry().why();
+            return earlierReport
+                    .withVerdict(new Verdict.HoldsWithin(limit, firstDepth, unreachedGoals))
+                    .withSymmetry(new SymmetryUse(false, reason));
         }
-        return later;
+        return laterReport;
     }
 
     private static boolean reachedStateLimit(Report report) {
@@ -115,36 +116,37 @@ final class SymmetryStrategy {
                 && limit == Verdict.Limit.STATES;
     }
 
-    private static Optional<Mistake> asymmetry(Report report) {
-        return report.verdict() instanceof Verdict.Failed(var mistake, var _)
-                        && mistake.kind() == Mistake.Kind.NOT_SYMMETRIC
-                ? Optional.of(mistake)
+    private static Optional<Mistake> asymmetryError(Report report) {
+        return report.verdict() instanceof Verdict.Failed(var modelError, var _)
+                        && modelError.kind() == Mistake.Kind.NOT_SYMMETRIC
+                ? Optional.of(modelError)
                 : Optional.empty();
     }
 
-    private Report searchUnreduced(String why) {
+    private Report searchUnreduced(String reason) {
         return search(plan.withSymmetry(Plan.Symmetry.OFF))
-                .withSymmetry(new SymmetryUse(false, why));
+                .withSymmetry(new SymmetryUse(false, reason));
     }
 
     private Report searchReduced() {
         var report = search(plan.withSymmetry(Plan.Symmetry.ON));
-        return asymmetry(report).isEmpty()
+        return asymmetryError(report).isEmpty()
                 ? report
                 : report.withSymmetry(new SymmetryUse(false, "The declared symmetry is wrong."));
     }
 
-    private Report search(Plan attempt) {
-        var remaining = plan.maxTime().minusNanos(System.nanoTime() - startNanos);
+    private Report search(Plan searchPlan) {
+        var remainingTime = plan.maxTime().minusNanos(System.nanoTime() - startNanos);
         var timedPlan =
-                attempt.withMaxTime(remaining.toMillis() < 1 ? Duration.ofMillis(1) : remaining);
+                searchPlan.withMaxTime(
+                        remainingTime.toMillis() < 1 ? Duration.ofMillis(1) : remainingTime);
         var tables = new Tables(instance, plan.optimizations());
         return Explorer.explore(
                 tables, new Claims(tables), timedPlan, control, this::forwardProgress);
     }
 
-    /// Forwards a progress event to the listener, unless it marks the end of an individual
-    /// search.
+    /// Forwards a progress event to the listener. End-of-search events are dropped, because
+    /// one check may run several searches but must report its end only once.
     private void forwardProgress(Progress progress) {
         if (!(progress instanceof Progress.Ended)) {
             listener.on(progress);

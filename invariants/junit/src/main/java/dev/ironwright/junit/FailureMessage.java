@@ -26,8 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Builds the assertion message of a failed check: the verdict, the counterexample and the path
 /// of the trace file. The verdict comes first because test reports often show only one line.
 ///
-/// @param spec the model's command-line name, including its variant
-record FailureMessage(String spec, Loaded loaded, Report report) {
+/// @param modelName the model's command-line name, including its variant
+record FailureMessage(String modelName, Loaded loaded, Report report) {
 
     private static final Path FOLDER = Path.of("target", "ironwright");
 
@@ -45,7 +45,7 @@ record FailureMessage(String spec, Loaded loaded, Report report) {
         }
         lines.add("");
         var bounds = ModelWords.settings(ModelWords.bounds(report.instance()));
-        lines.add(spec + (bounds.isEmpty() ? "" : "  " + bounds));
+        lines.add(modelName + (bounds.isEmpty() ? "" : "  " + bounds));
         lines.add("");
         lines.addAll(DocumentText.PLAIN.lines(Counterexamples.of(report, loaded.sources())));
         lines.addAll(saveTrace());
@@ -54,11 +54,11 @@ record FailureMessage(String spec, Loaded loaded, Report report) {
 
     /// Writes the counterexample to a file, and returns the lines that give its location.
     private List<String> saveTrace() {
-        return ItfTrace.counterexample(spec, loaded, report.instance(), report.verdict())
+        return ItfTrace.counterexample(modelName, loaded, report.instance(), report.verdict())
                 .map(trace -> {
-                    var file = file();
+                    var file = nextTraceFile();
                     try {
-                        return new SavedTrace(spec, trace).write(file);
+                        return new SavedTrace(modelName, trace).write(file);
                     } catch (IOException e) {
                         return List.of(
                                 "The trace could not be written to %s: %s"
@@ -68,7 +68,7 @@ record FailureMessage(String spec, Loaded loaded, Report report) {
                 .orElse(List.of());
     }
 
-    private Path file() {
+    private Path nextTraceFile() {
         var name = (loaded.name() + "-" + Expectation.found(report.verdict())).replace(':', '-');
         int number = TRACES_WRITTEN.merge(name, 1, Integer::sum);
         return FOLDER.resolve(name + (number == 1 ? "" : "-" + number) + ".itf.json");
@@ -82,10 +82,10 @@ record FailureMessage(String spec, Loaded loaded, Report report) {
                 lines.add(String.valueOf(load.getMessage()));
                 load.diagnostics().stream().map(Diagnostic::render).forEach(lines::add);
             }
-            case MistakeException mistake -> {
-                lines.add("The protocol cannot be checked: " + mistake.mistake().what());
+            case MistakeException modelError -> {
+                lines.add("The protocol cannot be checked: " + modelError.mistake().what());
                 var text = new MistakeText(protocol.sources(), AnsiStyle.NONE);
-                Loader.mistakes(mistake).forEach(each -> lines.addAll(text.lines(each)));
+                Loader.mistakes(modelError).forEach(each -> lines.addAll(text.lines(each)));
             }
             default -> lines.add(String.valueOf(thrown.getMessage()));
         }

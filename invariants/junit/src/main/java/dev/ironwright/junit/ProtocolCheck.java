@@ -60,7 +60,7 @@ public final class ProtocolCheck {
 
     private final ProtocolClass protocol;
     private final Map<String, String> settings = new LinkedHashMap<>();
-    private Optional<Protocol<?>> object = Optional.empty();
+    private Optional<Protocol<?>> protocolObject = Optional.empty();
     private Optional<String> variant = Optional.empty();
     private Optional<Network> network = Optional.empty();
     private Optional<Expectation> expected = Optional.empty();
@@ -87,16 +87,17 @@ public final class ProtocolCheck {
     public static void assertReplays(Protocol<?> protocol, Path file) throws IOException {
         var scenario = Scenario.parse(file.toString(), InputFile.SCENARIO.read(file));
         var model = ProtocolClass.configured(of(protocol).load(), protocol);
-        var replayed = new ScenarioReplayer(scenario.instance(model, Map.of())).follow(scenario);
-        if (!replayed.passed()) {
-            throw new AssertionFailedError(String.join("\n", replayed.problems()));
+        var replayResult =
+                new ScenarioReplayer(scenario.instance(model, Map.of())).follow(scenario);
+        if (!replayResult.passed()) {
+            throw new AssertionFailedError(String.join("\n", replayResult.problems()));
         }
     }
 
     /// Creates a check with the default bounds. Call [#run] to execute it.
     public static ProtocolCheck of(Protocol<?> protocol) {
         var check = new ProtocolCheck(protocol.getClass());
-        check.object = Optional.of(protocol);
+        check.protocolObject = Optional.of(protocol);
         return check;
     }
 
@@ -114,12 +115,12 @@ public final class ProtocolCheck {
 
     /// Sets one bound as on the command line, such as `hosts=3`.
     public ProtocolCheck set(String setting) {
-        var parts = setting.split("=", 2);
-        if (parts.length < 2) {
+        var nameAndValue = setting.split("=", 2);
+        if (nameAndValue.length < 2) {
             throw new IllegalArgumentException(
                     "a bound must be written as name=value, such as hosts=3, but was: " + setting);
         }
-        settings.put(parts[0], parts[1]);
+        settings.put(nameAndValue[0], nameAndValue[1]);
         return this;
     }
 
@@ -138,8 +139,8 @@ public final class ProtocolCheck {
     }
 
     /// Overrides the network model of the protocol's setup.
-    public ProtocolCheck network(Network other) {
-        network = Optional.of(other);
+    public ProtocolCheck network(Network override) {
+        network = Optional.of(override);
         return this;
     }
 
@@ -150,14 +151,14 @@ public final class ProtocolCheck {
     }
 
     /// Selects the search algorithm, in place of that of the plan or the variant.
-    public ProtocolCheck search(Order other) {
-        order = Optional.of(other);
+    public ProtocolCheck search(Order override) {
+        order = Optional.of(override);
         return this;
     }
 
     /// Sets the search options, such as limits and reductions.
-    public ProtocolCheck plan(Plan other) {
-        plan = other;
+    public ProtocolCheck plan(Plan override) {
+        plan = override;
         return this;
     }
 
@@ -189,34 +190,35 @@ public final class ProtocolCheck {
                         .orElseGet(() -> Expectation.of("holds"));
         expectation.checkAgainst(instance.model());
         loaded.warnings().forEach(warning -> System.err.println(warning.render()));
-        var selected =
+        var selectedPlan =
                 order.map(plan::withOrder)
                         .orElseGet(() ->
                                 SearchOptions.of(Map.of()).forVariant(plan, loaded.variant()));
-        var report = check(instance, selected);
+        var report = check(instance, selectedPlan);
         if (!expectation.isMetBy(report.verdict())
                 && report.verdict() instanceof Verdict.Failed failed) {
-            var wrapping = protocol.afterOverflow(loaded, failed.mistake());
-            if (wrapping.isPresent()) {
-                report = check(instance(wrapping.get()), selected);
+            var modelWithWraparound = protocol.afterOverflow(loaded, failed.mistake());
+            if (modelWithWraparound.isPresent()) {
+                report = check(instance(modelWithWraparound.get()), selectedPlan);
                 if (!(report.verdict() instanceof Verdict.Failed)) {
-                    System.err.println(wrapping.get().warnings().getLast().render());
+                    System.err.println(modelWithWraparound.get().warnings().getLast().render());
                 }
             }
         }
         Warnings.of(report).forEach(it -> System.err.println("Warning: " + it.text() + "."));
         if (!expectation.isMetBy(report.verdict())) {
-            var message = new FailureMessage(spec(), loaded, report).text(expectation);
+            var message = new FailureMessage(modelName(), loaded, report).text(expectation);
             throw new AssertionFailedError(
                     message, expectation.toString(), Expectation.found(report.verdict()));
         }
         var bounds = new ModelBounds(instance).sentences();
         if (!bounds.isEmpty()) {
-            System.err.println(spec() + ": " + report.verdict().label() + "." + bounds);
+            System.err.println(modelName() + ": " + report.verdict().label() + "." + bounds);
         }
     }
 
-    /// Returns whether the error is in the model's source, rather than in the test's request.
+    /// Returns true if the exception is caused by an error in the model's source code, and
+    /// false if the test asked for a model or variant that cannot be loaded.
     private static boolean isModelError(RuntimeException thrown) {
         return !(thrown instanceof LoadException load) || !load.diagnostics().isEmpty();
     }
@@ -230,7 +232,9 @@ public final class ProtocolCheck {
         loaded.variant().ifPresent(it -> allSettings.putAll(it.settings()));
         allSettings.putAll(settings);
         var fullModel =
-                object.map(it -> ProtocolClass.configured(loaded, it)).orElseGet(loaded::model);
+                protocolObject
+                        .map(it -> ProtocolClass.configured(loaded, it))
+                        .orElseGet(loaded::model);
         var model = properties.isEmpty() ? fullModel : fullModel.claiming(properties);
         return model.within(allSettings, network);
     }
@@ -239,7 +243,7 @@ public final class ProtocolCheck {
         return Liveness.check(instance, plan, new Control(), Progress.Listener.SILENT).report();
     }
 
-    private String spec() {
+    private String modelName() {
         return protocol.spec() + variant.map(name -> ":" + name).orElse("");
     }
 }

@@ -25,29 +25,29 @@ import java.util.stream.Stream;
 /// The command line cannot rebuild every model that a test can, such as a nested class or a
 /// configured object. The replay is therefore tried here, and `--no-replay` is added if it fails.
 ///
-/// @param spec the model's command-line name, including its variant
-record SavedTrace(String spec, JsonObject trace) {
+/// @param modelName the model's command-line name, including its variant
+record SavedTrace(String modelName, JsonObject trace) {
 
     /// Writes the trace, and returns the lines for the failure message. The command has absolute
     /// paths, because a build may run in another folder than its tests.
     List<String> write(Path file) throws IOException {
-        var model = ModelPlace.in(Path.of(""), spec);
+        var model = ModelPlace.in(Path.of(""), modelName);
         var libraries = model.flatMap(this::librariesForReplay);
-        var saved = trace.deepCopy();
+        var traceToSave = trace.deepCopy();
         if (libraries.isPresent() && !libraries.get().isEmpty()) {
             var entries = new JsonArray();
             libraries.get().forEach(entry -> entries.add(entry.toString()));
-            saved.getAsJsonObject("#meta").add("classPath", entries);
+            traceToSave.getAsJsonObject("#meta").add("classPath", entries);
         }
-        var absolute = file.toAbsolutePath();
-        Files.createDirectories(absolute.getParent());
-        Files.writeString(absolute, ItfFile.sealed(saved));
+        var absolutePath = file.toAbsolutePath();
+        Files.createDirectories(absolutePath.getParent());
+        Files.writeString(absolutePath, ItfFile.sealed(traceToSave));
         var command =
                 new CommandLineBuilder("trace")
-                        .parameter(portable(absolute.toString()))
+                        .parameter(withForwardSlashes(absolutePath.toString()))
                         .parameter(
                                 libraries.isPresent()
-                                        ? portable(model.orElseThrow())
+                                        ? withForwardSlashes(model.orElseThrow())
                                         : "--no-replay");
         return List.of(
                 "The trace is in %s; %s:"
@@ -59,8 +59,8 @@ record SavedTrace(String spec, JsonObject trace) {
                 "  " + command.startingWith("ironwright"));
     }
 
-    /// Returns the class path with which the trace replays: an empty one if possible,
-    /// otherwise the test's. Returns nothing if neither works.
+    /// Finds a class path on which the command line can replay the trace. Tries an empty class
+    /// path first, then the test's own. Returns an empty `Optional` if neither works.
     private Optional<List<Path>> librariesForReplay(String model) {
         return Stream.of(List.<Path>of(), testClassPath())
                 .filter(libraries -> replays(model, libraries))
@@ -88,7 +88,7 @@ record SavedTrace(String spec, JsonObject trace) {
     }
 
     /// Converts a path to forward slashes, which every Windows shell accepts without quotes.
-    private static String portable(String path) {
+    private static String withForwardSlashes(String path) {
         return path.replace(File.separatorChar, '/');
     }
 }

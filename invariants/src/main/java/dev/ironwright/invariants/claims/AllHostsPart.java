@@ -24,17 +24,17 @@ public record AllHostsPart(Tables tables, List<Integer> hosts, PairMap pairIds, 
         int prefixId = 0;
         for (int i = 0; i < hosts.size(); i++) {
             int host = hosts.get(i);
-            int cached = pairIds.get(prefixId, state[host]);
-            prefixId = cached == PairMap.ABSENT ? internNewPair(prefixId, state[host]) : cached;
+            int cachedId = pairIds.get(prefixId, state[host]);
+            prefixId = cachedId == PairMap.ABSENT ? internNewPair(prefixId, state[host]) : cachedId;
         }
         return prefixId;
     }
 
     private int internNewPair(int prefixId, int state) {
         synchronized (tables) {
-            int cached = pairIds.get(prefixId, state);
-            if (cached != PairMap.ABSENT) {
-                return cached;
+            int cachedId = pairIds.get(prefixId, state);
+            if (cachedId != PairMap.ABSENT) {
+                return cachedId;
             }
             var prefix = views.get(prefixId);
             views.add(IntStream.concat(IntStream.of(prefix), IntStream.of(state)).toArray());
@@ -58,12 +58,12 @@ public record AllHostsPart(Tables tables, List<Integer> hosts, PairMap pairIds, 
 
     @Override
     public Object valueIn(int[] before, int[] state, SlotValues decoder) {
-        var all = new Object[hosts.size()];
-        for (int i = 0; i < all.length; i++) {
+        var hostStates = new Object[hosts.size()];
+        for (int i = 0; i < hostStates.length; i++) {
             int host = hosts.get(i);
-            all[i] = new At<>(tables.hostId(host), decoder.value(host, state[host]));
+            hostStates[i] = new At<>(tables.hostId(host), decoder.value(host, state[host]));
         }
-        return List.of(all);
+        return List.of(hostStates);
     }
 
     @Override

@@ -31,7 +31,7 @@ public final class CacheAudit {
     private static final int REPETITIONS = 8;
 
     private final boolean auditsEveryResult;
-    private long results;
+    private long resultCount;
     private long nextSample;
 
     public CacheAudit(CacheSettings settings) {
@@ -41,36 +41,38 @@ public final class CacheAudit {
 
     /// Counts a result, and returns true if it belongs to the sample.
     public boolean isDue() {
-        if (++results < nextSample) {
+        if (++resultCount < nextSample) {
             return auditsEveryResult;
         }
-        nextSample = results + MIN_GAP + results / RESULTS_PER_GAP_INCREMENT;
+        nextSample = resultCount + MIN_GAP + resultCount / RESULTS_PER_GAP_INCREMENT;
         return true;
     }
 
     /// Postpones the next sample in proportion to the number of tuples that this one
     /// evaluated.
-    public void countEvaluations(long tuples) {
-        nextSample += RESULTS_PER_EVALUATION * tuples;
+    public void countEvaluations(long evaluationCount) {
+        nextSample += RESULTS_PER_EVALUATION * evaluationCount;
     }
 
     /// Returns true if uncached evaluation gives the cached result, and false if the cache is
     /// wrong. An evaluation that throws counts as false.
     ///
-    /// @param sources the evaluators whose results were cached, with the claim to report
+    /// @param sourceEvaluators the evaluators whose results were cached, with the claim to report
     ///   first
     /// @throws MistakeException if the results differ and the model may be nondeterministic
     public static boolean agrees(
-            boolean cached, BooleanSupplier uncached, List<ClaimEvaluator> sources) {
-        if (isTrueWithoutError(uncached) == cached) {
+            boolean cachedResult,
+            BooleanSupplier uncachedEvaluation,
+            List<ClaimEvaluator> sourceEvaluators) {
+        if (isTrueWithoutError(uncachedEvaluation) == cachedResult) {
             return true;
         }
         for (int i = 0; i < REPETITIONS; i++) {
-            if (isTrueWithoutError(uncached) == cached) {
-                throw sources.getFirst().nondeterminismError();
+            if (isTrueWithoutError(uncachedEvaluation) == cachedResult) {
+                throw sourceEvaluators.getFirst().nondeterminismError();
             }
         }
-        sources.forEach(ClaimEvaluator::requireReproducible);
+        sourceEvaluators.forEach(ClaimEvaluator::requireReproducible);
         return false;
     }
 

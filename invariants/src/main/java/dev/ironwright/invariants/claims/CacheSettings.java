@@ -20,7 +20,8 @@ public record CacheSettings(
     public static final int DEFAULT_TRACKING_THRESHOLD = 1 << 10;
 
     /// The system property with which benchmarks disable caches: names separated by commas.
-    private static final String DISABLED = "ironwright.internal.disabledClaimCaches";
+    private static final String DISABLED_CACHES_PROPERTY =
+            "ironwright.internal.disabledClaimCaches";
 
     public CacheSettings {
         enabled = Sets.immutableEnumSet(enabled);
@@ -31,7 +32,9 @@ public record CacheSettings(
         var enabled =
                 mode.enabled() ? EnumSet.allOf(ClaimCache.class) : EnumSet.noneOf(ClaimCache.class);
         for (var name :
-                Splitter.on(',').omitEmptyStrings().split(System.getProperty(DISABLED, ""))) {
+                Splitter.on(',')
+                        .omitEmptyStrings()
+                        .split(System.getProperty(DISABLED_CACHES_PROPERTY, ""))) {
             enabled.remove(ClaimCache.valueOf(name));
         }
         return new CacheSettings(enabled, mode.threshold(DEFAULT_TRACKING_THRESHOLD, 2), false);

@@ -20,15 +20,15 @@ public record ChangedPart(Tables tables, int slot, PairMap pairs, List<int[]> vi
 
     @Override
     public int view(int[] before, int[] state) {
-        int cached = pairs.get(before[slot], state[slot]);
-        return cached == PairMap.ABSENT ? computeView(before[slot], state[slot]) : cached;
+        int cachedId = pairs.get(before[slot], state[slot]);
+        return cachedId == PairMap.ABSENT ? internValuePair(before[slot], state[slot]) : cachedId;
     }
 
-    private int computeView(int before, int after) {
+    private int internValuePair(int before, int after) {
         synchronized (tables) {
-            int cached = pairs.get(before, after);
-            if (cached != PairMap.ABSENT) {
-                return cached;
+            int cachedId = pairs.get(before, after);
+            if (cachedId != PairMap.ABSENT) {
+                return cachedId;
             }
             views.add(new int[] {before, after});
             pairs.put(before, after, views.size() - 1);

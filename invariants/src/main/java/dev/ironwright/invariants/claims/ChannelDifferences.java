@@ -14,31 +14,35 @@ final class ChannelDifferences {
     private final CopyOnWriteArrayList<ImmutableIntArray> differences =
             new CopyOnWriteArrayList<>();
 
-    /// Returns the ids of the packets that are in `later` but not in `earlier`.
-    ImmutableIntArray between(int earlier, int later, InboxReader reader) {
-        int index = indexByPair.get(earlier, later);
-        return index == PairMap.ABSENT ? compute(earlier, later, reader) : differences.get(index);
+    /// Returns the ids of the packets that are in `laterContentId` but not in `earlierContentId`.
+    ImmutableIntArray between(int earlierContentId, int laterContentId, InboxReader reader) {
+        int index = indexByPair.get(earlierContentId, laterContentId);
+        return index == PairMap.ABSENT
+                ? compute(earlierContentId, laterContentId, reader)
+                : differences.get(index);
     }
 
-    private ImmutableIntArray compute(int earlier, int later, InboxReader reader) {
+    private ImmutableIntArray compute(
+            int earlierContentId, int laterContentId, InboxReader reader) {
         // Read before locking this object: the reader locks the tables, which could deadlock.
-        var earlierMessages = reader.messagesOfView(earlier);
-        var added =
+        var earlierMessages = reader.messagesOfView(earlierContentId);
+        var addedPackets =
                 ImmutableIntArray.copyOf(
-                        reader.messagesOfView(later).stream()
+                        reader.messagesOfView(laterContentId).stream()
                                 .filter(message -> !earlierMessages.contains(message)));
-        store(earlier, later, added);
-        return added;
+        store(earlierContentId, laterContentId, addedPackets);
+        return addedPackets;
     }
 
-    private synchronized void store(int earlier, int later, ImmutableIntArray added) {
-        if (indexByPair.get(earlier, later) == PairMap.ABSENT) {
-            int index = differences.indexOf(added);
+    private synchronized void store(
+            int earlierContentId, int laterContentId, ImmutableIntArray addedPackets) {
+        if (indexByPair.get(earlierContentId, laterContentId) == PairMap.ABSENT) {
+            int index = differences.indexOf(addedPackets);
             if (index < 0) {
                 index = differences.size();
-                differences.add(added);
+                differences.add(addedPackets);
             }
-            indexByPair.put(earlier, later, index);
+            indexByPair.put(earlierContentId, laterContentId, index);
         }
     }
 }

@@ -45,7 +45,7 @@ public final class ClaimEvaluator {
     private final Constructor<? extends Claim> constructor;
     private final List<Integer> stateComponents;
     private final List<List<?>> domains;
-    private final String method;
+    private final String methodName;
 
     /// The values of each component; state-dependent components have none.
     private final Object[][] constantDomains;
@@ -62,7 +62,7 @@ public final class ClaimEvaluator {
     private final Linearizability linearizability = new Linearizability();
 
     /// The number of evaluations in which each named premise was true.
-    private volatile Map<String, LongAdder> premises = Map.of();
+    private volatile Map<String, LongAdder> premiseCounters = Map.of();
 
     public ClaimEvaluator(Tables tables, ClaimType type) {
         this(tables, type, domains(tables, type));
@@ -75,7 +75,7 @@ public final class ClaimEvaluator {
         this.domains = List.copyOf(domains);
         constantDomains = domains.stream().map(List::toArray).toArray(Object[][]::new);
         constructor = Records.constructor(type.record());
-        method = type.witness().isPresent() ? "witness" : "holds";
+        methodName = type.witness().isPresent() ? "witness" : "holds";
         stateComponents =
                 IntStream.range(0, type.components().size())
                         .filter(i -> type.components().get(i) instanceof Component.OfState)
@@ -116,8 +116,8 @@ public final class ClaimEvaluator {
     }
 
     private void checkDeadline() {
-        var end = deadline;
-        if (end != null && System.nanoTime() - end > 0) {
+        var deadlineNanos = deadline;
+        if (deadlineNanos != null && System.nanoTime() - deadlineNanos > 0) {
             throw new SlowClaimException(type.name());
         }
     }
@@ -160,14 +160,14 @@ public final class ClaimEvaluator {
     public @Nullable Claim firstFailure(Object[][] ranges, List<?> candidates) {
         var indexes = new int[ranges.length];
         var tuple = new Object[ranges.length];
-        var watch = tables.invoker().watch();
+        var watchdog = tables.invoker().watch();
         int count = 0;
         try {
-            for (boolean more = firstTuple(ranges, tuple);
-                    more;
-                    more = nextTuple(ranges, indexes, tuple)) {
+            for (boolean hasTuple = firstTuple(ranges, tuple);
+                    hasTuple;
+                    hasTuple = nextTuple(ranges, indexes, tuple)) {
                 checkDeadline();
-                watch.enter(type.record(), method);
+                watchdog.enter(type.record(), methodName);
                 var claim = construct(tuple);
                 count++;
                 boolean fails = failsOrThrowsModelError(claim, candidates);
@@ -185,12 +185,13 @@ public final class ClaimEvaluator {
             }
             return null;
         } finally {
-            watch.leave();
+            watchdog.leave();
             evaluationCount.add(count);
         }
     }
 
-    /// Fills in the first tuple. Returns false if there is none.
+    /// Sets each element of `tuple` to the first value of its range. Returns false if any
+    /// range is empty.
     private static boolean firstTuple(Object[][] ranges, Object[] tuple) {
         for (int i = 0; i < ranges.length; i++) {
             if (ranges[i].length == 0) {
@@ -201,7 +202,8 @@ public final class ClaimEvaluator {
         return true;
     }
 
-    /// Advances to the next tuple in lexicographic order. Returns false after the last.
+    /// Advances `tuple` to the next combination of values from the ranges, in lexicographic
+    /// order. Returns false if it was already the last combination.
     private static boolean nextTuple(Object[][] ranges, int[] indexes, Object[] tuple) {
         for (int i = ranges.length - 1; i >= 0; i--) {
             if (ranges[i].length > 1) {
@@ -216,20 +218,22 @@ public final class ClaimEvaluator {
     }
 
     /// Reports every tuple that violates the claim.
-    public void failures(List<List<?>> values, List<?> candidates, Consumer<FalseTuple> into) {
-        failures(ranges(values), candidates, into);
+    public void failures(
+            List<List<?>> values, List<?> candidates, Consumer<FalseTuple> failureConsumer) {
+        failures(ranges(values), candidates, failureConsumer);
     }
 
-    public void failures(Object[][] ranges, List<?> candidates, Consumer<FalseTuple> into) {
+    public void failures(
+            Object[][] ranges, List<?> candidates, Consumer<FalseTuple> failureConsumer) {
         var indexes = new int[ranges.length];
         var tuple = new Object[ranges.length];
-        for (boolean more = firstTuple(ranges, tuple);
-                more;
-                more = nextTuple(ranges, indexes, tuple)) {
+        for (boolean hasTuple = firstTuple(ranges, tuple);
+                hasTuple;
+                hasTuple = nextTuple(ranges, indexes, tuple)) {
             var claim = instantiate(tuple);
             evaluationCount.increment();
             if (fails(claim, candidates)) {
-                into.accept(new FalseTuple(claim, candidates));
+                failureConsumer.accept(new FalseTuple(claim, candidates));
             }
         }
     }
@@ -252,19 +256,19 @@ public final class ClaimEvaluator {
     /// Returns the number of evaluations in which each named premise was true.
     public Map<String, Long> premises() {
         var counts = new LinkedHashMap<String, Long>();
-        premises.forEach((name, count) -> counts.put(name, count.sum()));
+        premiseCounters.forEach((name, count) -> counts.put(name, count.sum()));
         return counts;
     }
 
     private LongAdder premiseCounter(String name) {
-        var counter = premises.get(name);
-        return counter != null ? counter : newPremise(name);
+        var counter = premiseCounters.get(name);
+        return counter != null ? counter : addPremiseCounter(name);
     }
 
-    private synchronized LongAdder newPremise(String name) {
-        var more = new LinkedHashMap<>(premises);
-        var count = more.computeIfAbsent(name, _ -> new LongAdder());
-        premises = more;
+    private synchronized LongAdder addPremiseCounter(String name) {
+        var updatedCounters = new LinkedHashMap<>(premiseCounters);
+        var count = updatedCounters.computeIfAbsent(name, _ -> new LongAdder());
+        premiseCounters = updatedCounters;
         return count;
     }
 
@@ -311,13 +315,13 @@ public final class ClaimEvaluator {
     }
 
     /// Runs a method of the claim, converting exceptions into model errors.
-    public <T> T invoke(Claim claim, String method, Supplier<T> code) {
+    public <T> T invoke(Claim claim, String methodName, Supplier<T> code) {
         return tables.invoker()
                 .invoke(
                         type.record(),
-                        method,
+                        methodName,
                         code,
-                        thrown -> exceptionAsModelError(claim.toString(), method, thrown));
+                        thrown -> exceptionAsModelError(claim.toString(), methodName, thrown));
     }
 
     /// Instantiates the claim's record from one value per component.
@@ -326,12 +330,12 @@ public final class ClaimEvaluator {
     }
 
     private Claim instantiate(Object[] tuple) {
-        var watch = tables.invoker().watch();
-        watch.enter(type.record(), type.name());
+        var watchdog = tables.invoker().watch();
+        watchdog.enter(type.record(), type.name());
         try {
             return construct(tuple);
         } finally {
-            watch.leave();
+            watchdog.leave();
         }
     }
 
@@ -347,12 +351,12 @@ public final class ClaimEvaluator {
     }
 
     boolean fails(Claim claim, List<?> candidates) {
-        var watch = tables.invoker().watch();
-        watch.enter(type.record(), method);
+        var watchdog = tables.invoker().watch();
+        watchdog.enter(type.record(), methodName);
         try {
             return failsOrThrowsModelError(claim, candidates);
         } finally {
-            watch.leave();
+            watchdog.leave();
         }
     }
 
@@ -362,13 +366,13 @@ public final class ClaimEvaluator {
         } catch (MistakeException e) {
             throw e;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
-            throw new MistakeException(exceptionAsModelError(claim.toString(), method, e), e);
+            throw new MistakeException(exceptionAsModelError(claim.toString(), methodName, e), e);
         }
     }
 
     private boolean callPredicate(Claim claim, List<?> candidates) {
         return switch (claim) {
-            case InParts c -> !allPartsHold(c.parts());
+            case InParts c -> !allConjunctsHold(c.parts());
             case Linearizable c -> !linearizability.isLinearizable(c);
             case Invariant c -> !c.holds();
             case StepInvariant c -> !c.holds();
@@ -388,15 +392,15 @@ public final class ClaimEvaluator {
         };
     }
 
-    /// Returns true if all parts of a conjunction hold, like [Conjunction#holds], and counts
-    /// how often each premise is true.
-    private boolean allPartsHold(List<Part> parts) {
-        for (var part : parts) {
-            boolean applies = part.applies();
-            if (part.premise().isPresent()) {
-                premiseCounter(part.name()).add(applies ? 1 : 0);
+    /// Returns true if every conjunct holds, like [Conjunction#holds]. For a conjunct that is
+    /// an implication, also counts how often its premise is true.
+    private boolean allConjunctsHold(List<Part> conjuncts) {
+        for (var conjunct : conjuncts) {
+            boolean applies = conjunct.applies();
+            if (conjunct.premise().isPresent()) {
+                premiseCounter(conjunct.name()).add(applies ? 1 : 0);
             }
-            if (applies && !part.conclusion().getAsBoolean()) {
+            if (applies && !conjunct.conclusion().getAsBoolean()) {
                 return false;
             }
         }
@@ -426,7 +430,7 @@ public final class ClaimEvaluator {
                 || candidates.contains(witness);
     }
 
-    private Mistake exceptionAsModelError(String claim, String method, Throwable thrown) {
+    private Mistake exceptionAsModelError(String claim, String methodName, Throwable thrown) {
         int line = 0;
         for (var frame : thrown.getStackTrace()) {
             if (frame.getClassName().equals(type.record().getName())) {
@@ -436,7 +440,11 @@ public final class ClaimEvaluator {
         }
         var site =
                 new Mistake.Site(
-                        type.record().getName(), method, line, Optional.empty(), Optional.empty());
+                        type.record().getName(),
+                        methodName,
+                        line,
+                        Optional.empty(),
+                        Optional.empty());
         return new Mistake(
                 Mistake.Kind.CLAIM_THREW,
                 site,

@@ -25,14 +25,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 public final class ClaimSymmetryCheck implements Runnable {
 
     /// The maximum number of tuples to check beyond those that the search evaluated.
-    private static final int MAX_EXTRA = 20_000;
+    private static final int MAX_EXTRA_CHECKS = 20_000;
 
     private final ClaimEvaluator evaluator;
     private final List<Exchange> exchanges;
-    private final Queue<Evaluation> evaluated = new ConcurrentLinkedQueue<>();
+    private final Queue<Evaluation> pendingEvaluations = new ConcurrentLinkedQueue<>();
     private final Queue<Evaluation> images = new ArrayDeque<>();
     private final Set<Tuple> queuedTuples = new HashSet<>();
-    private final Set<Tuple> compared = new HashSet<>();
+    private final Set<Tuple> checkedTuples = new HashSet<>();
     private int extraChecks;
 
     private record Tuple(Claim claim, List<?> candidates) {}
@@ -45,25 +45,26 @@ public final class ClaimSymmetryCheck implements Runnable {
     /// Starts recording the evaluations of a claim.
     public static ClaimSymmetryCheck of(ClaimEvaluator evaluator, List<Exchange> exchanges) {
         var symmetryCheck = new ClaimSymmetryCheck(evaluator, exchanges);
-        evaluator.onEvaluation(symmetryCheck.evaluated::add);
+        evaluator.onEvaluation(symmetryCheck.pendingEvaluations::add);
         return symmetryCheck;
     }
 
     @Override
     public void run() {
-        if (compared.isEmpty()) {
+        if (checkedTuples.isEmpty()) {
             checkDomains();
         }
-        for (var next = evaluated.poll(); next != null; next = evaluated.poll()) {
+        for (var next = pendingEvaluations.poll(); next != null; next = pendingEvaluations.poll()) {
             checkEvaluation(next);
         }
-        while (!images.isEmpty() && extraChecks < MAX_EXTRA) {
+        while (!images.isEmpty() && extraChecks < MAX_EXTRA_CHECKS) {
             extraChecks++;
             checkEvaluation(images.remove());
         }
     }
 
-    /// Checks that each parameter's domain is closed under the symmetry.
+    /// Checks that the domain of each claim parameter is closed under the symmetry: swapping
+    /// interchangeable hosts or values must yield another value of the domain.
     private void checkDomains() {
         for (var domain : evaluator.domains()) {
             for (var value : domain) {
@@ -84,7 +85,7 @@ public final class ClaimSymmetryCheck implements Runnable {
     }
 
     private void checkEvaluation(Evaluation evaluation) {
-        if (!compared.add(new Tuple(evaluation.claim(), evaluation.candidates()))) {
+        if (!checkedTuples.add(new Tuple(evaluation.claim(), evaluation.candidates()))) {
             return;
         }
         for (var exchange : exchanges) {
@@ -110,15 +111,16 @@ public final class ClaimSymmetryCheck implements Runnable {
         }
     }
 
-    /// Permutes the witness candidates and restores their canonical order.
+    /// Applies a symmetry permutation to the possible witnesses (hosts or packets) of an
+    /// existential claim, and returns them in canonical order.
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private static List<?> candidates(List<?> all, Images images) {
-        if (all.isEmpty()) {
-            return all;
+    private static List<?> candidates(List<?> witnesses, Images images) {
+        if (witnesses.isEmpty()) {
+            return witnesses;
         }
-        return all.getFirst() instanceof At<?>
-                ? ((Hosts<?>) images.of(new Hosts(all))).all()
-                : ((Packets<?>) images.of(new Packets(all))).all();
+        return witnesses.getFirst() instanceof At<?>
+                ? ((Hosts<?>) images.of(new Hosts(witnesses))).all()
+                : ((Packets<?>) images.of(new Packets(witnesses))).all();
     }
 
     private static String describe(Evaluation evaluation) {

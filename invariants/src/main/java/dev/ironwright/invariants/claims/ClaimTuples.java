@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class ClaimTuples {
 
     private final Tables tables;
-    private final ObservedParts registry;
+    private final ObservedParts observedParts;
     private final PreparedClaim claim;
     private final @Nullable ObservedPart candidates;
     private volatile Ranges ranges = new Ranges(-1, new ObservedPart[0][]);
@@ -30,9 +30,9 @@ public final class ClaimTuples {
     @SuppressWarnings("ArrayRecordComponent")
     private record Ranges(int channelKinds, ObservedPart[][] parts) {}
 
-    public ClaimTuples(Tables tables, ObservedParts registry, PreparedClaim claim) {
+    public ClaimTuples(Tables tables, ObservedParts observedParts, PreparedClaim claim) {
         this.tables = tables;
-        this.registry = registry;
+        this.observedParts = observedParts;
         this.claim = claim;
         candidates = claim.candidates().orElse(null);
     }
@@ -46,9 +46,12 @@ public final class ClaimTuples {
     }
 
     /// Reports every failing tuple.
-    public void failures(int[] before, int[] state, Consumer<FalseTuple> into) {
+    public void failures(int[] before, int[] state, Consumer<FalseTuple> failureConsumer) {
         claim.evaluator()
-                .failures(values(before, state, tables), candidates(before, state, tables), into);
+                .failures(
+                        values(before, state, tables),
+                        candidates(before, state, tables),
+                        failureConsumer);
     }
 
     private List<?> candidates(int[] before, int[] state, SlotValues decoder) {
@@ -119,14 +122,15 @@ public final class ClaimTuples {
         return values;
     }
 
-    /// Returns the packets that a `Packet` component ranges over, in a state that stores one
-    /// bit for each packet instead of an id for each channel.
+    /// Returns the in-flight packets that have the message type of one of the claim's
+    /// quantified variables. Requires a state whose network is encoded as a bit set, with one
+    /// bit per packet.
     private Object[] packetsInBitForm(int component, int[] state) {
         var messageType = ((Component.Packets) claim.type().components().get(component)).message();
-        var inFlight = new PacketSet();
-        tables.packetBits().load(state, inFlight);
-        return IntStream.range(0, Long.SIZE * inFlight.words())
-                .filter(number -> (inFlight.word(number / Long.SIZE) >>> number & 1) != 0)
+        var packetsInFlight = new PacketSet();
+        tables.packetBits().load(state, packetsInFlight);
+        return IntStream.range(0, Long.SIZE * packetsInFlight.words())
+                .filter(number -> (packetsInFlight.word(number / Long.SIZE) >>> number & 1) != 0)
                 .mapToObj(tables.packetNumbers()::packet)
                 .filter(packet -> messageType.isInstance(packet.message()))
                 .toArray();
@@ -134,15 +138,15 @@ public final class ClaimTuples {
 
     private ObservedPart[][] parts() {
         var current = ranges;
-        return current.channelKinds == tables.kinds() ? current.parts : findParts();
+        return current.channelKinds == tables.kinds() ? current.parts : recomputeRanges();
     }
 
-    private ObservedPart[][] findParts() {
+    private ObservedPart[][] recomputeRanges() {
         synchronized (tables) {
             var components = claim.type().components();
             var parts = new ObservedPart[components.size()][];
             for (int i : claim.evaluator().stateComponents()) {
-                parts[i] = registry.of(components.get(i)).toArray(ObservedPart[]::new);
+                parts[i] = observedParts.of(components.get(i)).toArray(ObservedPart[]::new);
             }
             ranges = new Ranges(tables.kinds(), parts);
             return parts;

@@ -17,20 +17,20 @@ final class EvaluationLog {
     private static final int CAPACITY = 1 << 12;
 
     private final List<Entry> entries = new ArrayList<>();
-    private volatile boolean full;
+    private volatile boolean isFull;
 
     private record Entry(List<Object> tuple, Predicate<Claim> hasSameResult) {}
 
     /// @param hasSameResult repeats the evaluation, and compares the result with the first
     ///   one
     void add(Object[] tuple, Predicate<Claim> hasSameResult) {
-        if (full) {
+        if (isFull) {
             return;
         }
         var values = Arrays.stream(tuple).map(EvaluationLog::withoutRecording).toList();
         synchronized (this) {
             entries.add(new Entry(values, hasSameResult));
-            full = entries.size() >= CAPACITY;
+            isFull = entries.size() >= CAPACITY;
         }
     }
 
@@ -43,13 +43,13 @@ final class EvaluationLog {
 
     /// Returns true if every evaluation so far was logged, and gives the same result again.
     boolean isReproducible(Function<Object[], Claim> instantiate) {
-        List<Entry> logged;
+        List<Entry> loggedEntries;
         synchronized (this) {
-            logged = List.copyOf(entries);
+            loggedEntries = List.copyOf(entries);
         }
         try {
-            return !full
-                    && logged.stream()
+            return !isFull
+                    && loggedEntries.stream()
                             .allMatch(it ->
                                     it.hasSameResult.test(instantiate.apply(it.tuple.toArray())));
         } catch (MistakeException _) {

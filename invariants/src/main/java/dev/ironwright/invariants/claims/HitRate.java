@@ -12,20 +12,20 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class HitRate {
 
     /// The number of misses in a sample. The first sample starts after as many.
-    private static final int SAMPLE = 1 << 13;
+    private static final int MISSES_PER_SAMPLE = 1 << 13;
 
     /// A low rate lasts for this many times more uses than there have been misses.
-    private static final int EXPIRY = 128;
+    private static final int BYPASSES_PER_MISS = 128;
 
     /// While the rate is low, one use in this many is counted.
-    private static final int COUNTED_ONE_IN = 256;
+    private static final int BYPASS_SAMPLING_INTERVAL = 256;
 
-    private final int sample;
+    private final int missesPerSample;
     private final int minLookupsPerMiss;
-    private final int countedOneIn;
-    private final int expiry;
-    private volatile boolean counting;
-    private volatile boolean low;
+    private final int bypassSamplingInterval;
+    private final int bypassesPerMiss;
+    private volatile boolean isCountingLookups;
+    private volatile boolean isRateLow;
     private long misses;
     private long nextSample;
     private long bypassesLeft;
@@ -34,15 +34,15 @@ public final class HitRate {
     private long lookups;
 
     public HitRate(Optimizations mode, int minLookupsPerMiss) {
-        sample = mode.threshold(SAMPLE, 8);
-        countedOneIn = mode.isEager() ? 1 : COUNTED_ONE_IN;
-        expiry = mode.isEager() ? 4 : EXPIRY;
-        nextSample = sample;
+        missesPerSample = mode.threshold(MISSES_PER_SAMPLE, 8);
+        bypassSamplingInterval = mode.isEager() ? 1 : BYPASS_SAMPLING_INTERVAL;
+        bypassesPerMiss = mode.isEager() ? 4 : BYPASSES_PER_MISS;
+        nextSample = missesPerSample;
         this.minLookupsPerMiss = minLookupsPerMiss;
     }
 
     public void countLookup() {
-        if (counting) {
+        if (isCountingLookups) {
             lookups++;
         }
     }
@@ -51,25 +51,25 @@ public final class HitRate {
         misses++;
         if (misses == nextSample) {
             lookups = 0;
-            counting = true;
-        } else if (misses == nextSample + sample) {
-            counting = false;
+            isCountingLookups = true;
+        } else if (misses == nextSample + missesPerSample) {
+            isCountingLookups = false;
             nextSample = 2 * misses;
-            bypassesLeft = expiry * misses;
-            low = lookups < (long) minLookupsPerMiss * sample;
+            bypassesLeft = bypassesPerMiss * misses;
+            isRateLow = lookups < (long) minLookupsPerMiss * missesPerSample;
         }
     }
 
     /// Returns true if the cache should be bypassed this time.
     public boolean isLow() {
-        if (low && ThreadLocalRandom.current().nextInt(countedOneIn) == 0) {
+        if (isRateLow && ThreadLocalRandom.current().nextInt(bypassSamplingInterval) == 0) {
             countBypasses();
         }
-        return low;
+        return isRateLow;
     }
 
     private synchronized void countBypasses() {
-        bypassesLeft -= countedOneIn;
-        low &= bypassesLeft > 0;
+        bypassesLeft -= bypassSamplingInterval;
+        isRateLow &= bypassesLeft > 0;
     }
 }

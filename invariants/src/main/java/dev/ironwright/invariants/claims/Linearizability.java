@@ -46,31 +46,31 @@ public final class Linearizability {
     }
 
     private Set<Configuration> configurationsOf(Key key) {
-        var found = configurationsByHistory.get(key);
-        if (found == null) {
-            found = compute(key);
-            configurationsByHistory.put(key, found);
+        var configurations = configurationsByHistory.get(key);
+        if (configurations == null) {
+            configurations = computeConfigurations(key);
+            configurationsByHistory.put(key, configurations);
         }
-        return found;
+        return configurations;
     }
 
-    private Set<Configuration> compute(Key key) {
-        var last = key.history.last();
-        if (last.isEmpty()) {
+    private Set<Configuration> computeConfigurations(Key key) {
+        var lastEvent = key.history.last();
+        if (lastEvent.isEmpty()) {
             return Set.of(initial(key));
         }
-        var before = configurationsOf(key.withoutLastEvent());
-        return switch (last.get()) {
+        var previousConfigs = configurationsOf(key.withoutLastEvent());
+        return switch (lastEvent.get()) {
             case Event.Invoked(int client, var _) ->
-                    before.stream()
+                    previousConfigs.stream()
                             .map(config -> afterInvocation(config, client))
                             .collect(ImmutableSet.toImmutableSet());
             case Event.Returned(int client, var _, History.Abandoned _) ->
-                    before.stream()
+                    previousConfigs.stream()
                             .map(config -> afterResponse(config, client))
                             .collect(ImmutableSet.toImmutableSet());
             case Event.Returned(int client, var _, var result) ->
-                    closure(key.withoutLastEvent(), before).stream()
+                    closure(key.withoutLastEvent(), previousConfigs).stream()
                             .filter(config -> config.results.get(client).contains(result))
                             .map(config -> afterResponse(config, client))
                             .collect(ImmutableSet.toImmutableSet());
@@ -101,20 +101,20 @@ public final class Linearizability {
                 withElement(config.results, client, Set.of()));
     }
 
-    /// Returns the given configurations and all that are reachable from them by executing
-    /// further operations.
+    /// Returns all configurations of the sequential specification that are reachable from the
+    /// given ones by executing zero or more client operations.
     private static Set<Configuration> closure(Key key, Set<Configuration> configs) {
-        var all = new LinkedHashSet<>(configs);
+        var reachableConfigs = new LinkedHashSet<>(configs);
         var pending = new ArrayDeque<>(configs);
         while (!pending.isEmpty()) {
             var config = pending.remove();
             for (var next : successors(key, config)) {
-                if (all.add(next)) {
+                if (reachableConfigs.add(next)) {
                     pending.add(next);
                 }
             }
         }
-        return all;
+        return reachableConfigs;
     }
 
     private static List<Configuration> successors(Key key, Configuration config) {
@@ -156,8 +156,8 @@ public final class Linearizability {
     }
 
     private static <T> List<T> withElement(List<T> list, int index, T value) {
-        var changed = new ArrayList<>(list);
-        changed.set(index, value);
-        return List.copyOf(changed);
+        var updatedList = new ArrayList<>(list);
+        updatedList.set(index, value);
+        return List.copyOf(updatedList);
     }
 }

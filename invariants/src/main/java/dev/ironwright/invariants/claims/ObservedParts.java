@@ -25,7 +25,7 @@ public final class ObservedParts {
     private final Map<Class<?>, InboxReader> readers = new HashMap<>();
     private final Map<Class<?>, Map<Channel, ObservedPart>> partsByChannel = new HashMap<>();
     private final Map<Class<?>, List<ObservedPart>> partsByMessageType = new HashMap<>();
-    private int channelKinds;
+    private int knownChannelKinds;
     private final Function<ClaimType, Abstraction> abstractions;
     private final Map<Component, ObservedPart> candidates = new HashMap<>();
 
@@ -47,41 +47,43 @@ public final class ObservedParts {
         }
     }
 
-    /// Returns the cached parts for a component that does not range over single packets.
-    /// Avoids `computeIfAbsent`, because creating an abstraction calls this method
-    /// recursively.
+    /// Returns the parts of the state (such as hosts) that a quantified variable ranges over,
+    /// and caches them. Not for packet variables, whose range grows during the search.
+    ///
+    /// Does not use `computeIfAbsent`, because this method can be called recursively.
     private List<ObservedPart> fixedParts(Component component) {
-        var cached = partsByComponent.get(component);
-        if (cached == null) {
-            cached = createFixedParts(component);
-            partsByComponent.put(component, cached);
+        var cachedParts = partsByComponent.get(component);
+        if (cachedParts == null) {
+            cachedParts = createFixedParts(component);
+            partsByComponent.put(component, cachedParts);
         }
-        return cached;
+        return cachedParts;
     }
 
     private List<ObservedPart> packetParts(Class<?> message) {
-        if (channelKinds != tables.kinds()) {
-            channelKinds = tables.kinds();
+        if (knownChannelKinds != tables.kinds()) {
+            knownChannelKinds = tables.kinds();
             partsByMessageType.clear();
         }
-        var cached = partsByMessageType.get(message);
-        if (cached == null) {
-            cached = findPacketParts(message);
-            partsByMessageType.put(message, cached);
+        var cachedParts = partsByMessageType.get(message);
+        if (cachedParts == null) {
+            cachedParts = findPacketParts(message);
+            partsByMessageType.put(message, cachedParts);
         }
-        return cached;
+        return cachedParts;
     }
 
     private List<ObservedPart> findPacketParts(Class<?> message) {
         var reader =
                 readers.computeIfAbsent(
                         message, messageType -> new InboxReader(tables, -1, messageType));
-        var created = partsByChannel.computeIfAbsent(message, _ -> new HashMap<>());
+        var partsOfChannels = partsByChannel.computeIfAbsent(message, _ -> new HashMap<>());
         var parts = new ArrayList<ObservedPart>();
         for (var channel : tables.channels()) {
             if (channel.carries(message)) {
                 parts.add(
-                        created.computeIfAbsent(channel, c -> new ObservedPart.Packets(reader, c)));
+                        partsOfChannels.computeIfAbsent(
+                                channel, c -> new ObservedPart.Packets(reader, c)));
             }
         }
         return parts;
@@ -150,18 +152,18 @@ public final class ObservedParts {
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private static Object asHosts(List<?> all) {
-        return new Hosts(all);
+    private static Object asHosts(List<?> elements) {
+        return new Hosts(elements);
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private static Object asPackets(List<?> all) {
-        return new Packets(all);
+    private static Object asPackets(List<?> elements) {
+        return new Packets(elements);
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private static Object asCopies(List<?> all) {
-        return new PacketCopies(all);
+    private static Object asCopies(List<?> elements) {
+        return new PacketCopies(elements);
     }
 
     /// Returns the abstraction function of a refinement.

@@ -70,7 +70,10 @@ final class ClaimSampler {
         if (instanceChanged) {
             knownClients = knownHosts.others().size();
             hadEvictedPackets = hasEvictedPackets;
-            instance = hasEvictedPackets ? withoutPackets(knownHosts.whole()) : knownHosts.whole();
+            instance =
+                    hasEvictedPackets
+                            ? withoutNetworkClaims(knownHosts.whole())
+                            : knownHosts.whole();
         }
         if (instanceChanged || checkedStates % STATES_PER_EVALUATOR == STATES_PER_EVALUATOR - 1) {
             claims = evaluatorWithoutSlowClaims();
@@ -98,15 +101,18 @@ final class ClaimSampler {
         return List.copyOf(slowClaims);
     }
 
-    /// Removes the claims that read the network, because a packet that they need may have
-    /// been evicted.
-    private static Instance withoutPackets(Instance whole) {
-        return restrictClaims(whole, claim -> !readsPackets(claim));
+    /// Returns the model instance without the claims that read the network. Such claims become
+    /// unreliable once old packets have been discarded to save memory.
+    private static Instance withoutNetworkClaims(Instance fullInstance) {
+        return restrictClaims(fullInstance, claim -> !readsPackets(claim));
     }
 
-    private static Instance restrictClaims(Instance whole, Predicate<ClaimType> claims) {
-        return whole.claiming(
-                whole.model().claims().stream().filter(claims).map(ClaimType::name).toList());
+    private static Instance restrictClaims(Instance fullInstance, Predicate<ClaimType> claims) {
+        return fullInstance.claiming(
+                fullInstance.model().claims().stream()
+                        .filter(claims)
+                        .map(ClaimType::name)
+                        .toList());
     }
 
     private static boolean readsPackets(ClaimType claim) {

@@ -22,7 +22,7 @@ final class ClientDeliveries {
     private final int capacity;
 
     /// For each request, the number of the server's steps that had sent packets before it.
-    private final LinkedHashMap<Request, Long> delivered = new LinkedHashMap<>();
+    private final LinkedHashMap<Request, Long> sendCountAtDelivery = new LinkedHashMap<>();
 
     private final Map<HostId, Long> highestNumbers = new HashMap<>();
     private long sendCount;
@@ -33,27 +33,31 @@ final class ClientDeliveries {
         this.capacity = capacity;
     }
 
-    /// @param delivery the number that the client's runtime gave to the packet, or 0
-    void receive(Packet<?> packet, long delivery) throws DifferenceException {
-        boolean numbered =
+    /// @param deliveryNumber the number that the client's runtime gave to the packet, or 0
+    void receive(Packet<?> packet, long deliveryNumber) throws DifferenceException {
+        boolean hasSequenceNumber =
                 setup.clients().filter(it -> it.request().isInstance(packet.message())).isPresent();
-        if (setup.toleratesDuplicates() || (!numbered && delivery == 0)) {
+        if (setup.toleratesDuplicates() || (!hasSequenceNumber && deliveryNumber == 0)) {
             return;
         }
         var request =
                 new Request(
                         packet.source(),
-                        numbered ? sequenceNumber((Record) packet.message()) : delivery);
-        if (delivered.put(request, sendCount) != null) {
-            throw difference(request, "twice, but the model's network never duplicates packets");
+                        hasSequenceNumber
+                                ? sequenceNumber((Record) packet.message())
+                                : deliveryNumber);
+        if (sendCountAtDelivery.put(request, sendCount) != null) {
+            throw deliveryMismatch(
+                    request, "twice, but the model's network never duplicates packets");
         }
-        long highest = highestNumbers.merge(request.client, request.number, Math::max);
-        if (setup.network().ordered() && highest > request.number) {
-            throw difference(
-                    request, "after request " + highest + ", but the model's network is ordered");
+        long highestNumber = highestNumbers.merge(request.client, request.number, Math::max);
+        if (setup.network().ordered() && highestNumber > request.number) {
+            throw deliveryMismatch(
+                    request,
+                    "after request " + highestNumber + ", but the model's network is ordered");
         }
-        if (delivered.size() > capacity) {
-            var oldest = delivered.sequencedKeySet().removeFirst();
+        if (sendCountAtDelivery.size() > capacity) {
+            var oldest = sendCountAtDelivery.sequencedKeySet().removeFirst();
             highestNumbers.remove(oldest.client, oldest.number);
         }
     }
@@ -65,9 +69,11 @@ final class ClientDeliveries {
 
     /// Discards the deliveries that a crash may have undone.
     void restart() {
-        delivered.values().removeIf(before -> before == sendCount);
+        sendCountAtDelivery.values().removeIf(sendsBefore -> sendsBefore == sendCount);
         highestNumbers.clear();
-        delivered.keySet().forEach(it -> highestNumbers.merge(it.client, it.number, Math::max));
+        sendCountAtDelivery
+                .keySet()
+                .forEach(it -> highestNumbers.merge(it.client, it.number, Math::max));
     }
 
     private static long sequenceNumber(Record request) {
@@ -80,7 +86,7 @@ final class ClientDeliveries {
                 "a client request has no numeric component to use as its sequence number");
     }
 
-    private static DifferenceException difference(Request request, String problem) {
+    private static DifferenceException deliveryMismatch(Request request, String problem) {
         return new DifferenceException(
                 "request %d of %s was received %s"
                         .formatted(request.number, request.client, problem),

@@ -35,7 +35,7 @@ record KnownHosts(Instance instance, Instance whole, ImmutableMap<HostId, Object
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
                                         "the model has no role for host " + host));
-        var state = LogReplayer.starts(instance, instance.indexOf(role)).getFirst().next();
+        var state = LogReplayer.initialOutcomes(instance, instance.indexOf(role)).getFirst().next();
         return new KnownHosts(
                 instance,
                 whole.joinedBy(List.of(host)),

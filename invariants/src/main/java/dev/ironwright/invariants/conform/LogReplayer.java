@@ -38,15 +38,15 @@ import java.util.stream.Stream;
 public final class LogReplayer {
 
     private final Instance instance;
-    private final Memory memory;
+    private final Memory memoryLimits;
     private final StepReader reader;
     private KnownHosts knownHosts;
     private final List<HostLog> logs = new ArrayList<>();
     private final Map<HostId, ClientDeliveries> deliveries = new HashMap<>();
-    private final SystemState current;
+    private final SystemState currentState;
     private final SystemState oldestState;
     private final Deque<ReplayedStep> recentSteps = new ArrayDeque<>();
-    private final ClaimSampler claims;
+    private final ClaimSampler claimSampler;
     private final boolean readsInboxes;
     private long steps;
     private boolean caughtUp;
@@ -69,30 +69,30 @@ public final class LogReplayer {
     /// @param instance the model instance, with the claims to check
     /// @param files the logs, each positioned at its host's initial state
     /// @throws UnreadableLogException if the logs do not belong to this model
-    LogReplayer(Instance instance, List<StepFile> files, Memory memory) throws IOException {
+    LogReplayer(Instance instance, List<StepFile> files, Memory memoryLimits) throws IOException {
         this.instance = instance;
-        this.memory = memory;
+        this.memoryLimits = memoryLimits;
         knownHosts = new KnownHosts(instance);
         reader = new StepReader(instance);
-        claims = new ClaimSampler(instance, Duration.ofSeconds(1));
+        claimSampler = new ClaimSampler(instance, Duration.ofSeconds(1));
         readsInboxes =
                 instance.actions().stream().anyMatch(each -> each.action() instanceof ReadInbox);
         var states = new ArrayList<Object>();
         for (int host = 0; host < instance.hosts().size(); host++) {
-            states.add(starts(instance, host).getFirst().next());
+            states.add(initialOutcomes(instance, host).getFirst().next());
         }
-        current = new SystemState(instance, memory.packets, states, environment());
-        oldestState = current.copy();
+        currentState = new SystemState(instance, memoryLimits.packets, states, environment());
+        oldestState = currentState.copy();
         for (var file : files) {
             try {
                 addLog(file);
             } catch (IllegalArgumentException | NullPointerException | ClassCastException e) {
-                throw unreadable(file.location(), e);
+                throw unreadableLogError(file.location(), e);
             }
         }
         for (int host = 0; host < instance.hosts().size(); host++) {
             if (!hasLog(instance.hosts().get(host))) {
-                initializeHost(host, starts(instance, host).getFirst());
+                initializeHost(host, initialOutcomes(instance, host).getFirst());
             }
         }
         logs.sort((one, other) -> Integer.compare(one.host, other.host));
@@ -105,7 +105,7 @@ public final class LogReplayer {
     }
 
     /// Returns the initial states of a host, with the packets that it sends initially.
-    static List<? extends Outcome.Move<?>> starts(Instance instance, int host) {
+    static List<? extends Outcome.Move<?>> initialOutcomes(Instance instance, int host) {
         return switch (instance.role(host).start().apply(instance.local(host))) {
             case Outcome.Move<?> move -> List.of(move);
             case Outcome.OneOf<?>(var moves) -> moves;
@@ -129,7 +129,7 @@ public final class LogReplayer {
             if (log == null) {
                 var failure = reportUnsentPacket();
                 boolean shouldCheck =
-                        failure.isEmpty() && !uncheckedLocation.isEmpty() && claims.isDue();
+                        failure.isEmpty() && !uncheckedLocation.isEmpty() && claimSampler.isDue();
                 return shouldCheck ? checkClaims() : failure;
             }
             var failure = follow(log);
@@ -165,30 +165,31 @@ public final class LogReplayer {
                             extent(),
                             location,
                             String.valueOf(e.getMessage()),
-                            stepsEndingIn(log, e)));
+                            stepsEndingInRejected(log, e)));
         } catch (IllegalArgumentException | NullPointerException | ClassCastException e) {
-            throw unreadable(location, e);
+            throw unreadableLogError(location, e);
         }
         log.file.advance();
         if (line.has("action")) {
             uncheckedLocation = location;
         }
-        return line.has("action") && claims.isDue() ? checkClaims() : Optional.empty();
+        return line.has("action") && claimSampler.isDue() ? checkClaims() : Optional.empty();
     }
 
-    private static UnreadableLogException unreadable(String location, RuntimeException cause) {
+    private static UnreadableLogException unreadableLogError(
+            String location, RuntimeException cause) {
         return new UnreadableLogException(
                 location + ": the log entry does not match the model: " + cause.getMessage());
     }
 
     /// Returns the coverage of the replay so far.
     public Extent extent() {
-        return new Extent(logs.size(), steps, claims.checkedStates(), claims.slow());
+        return new Extent(logs.size(), steps, claimSampler.checkedStates(), claimSampler.slow());
     }
 
     /// Returns the number of claims that are checked.
     public long claims() {
-        return claims.claims();
+        return claimSampler.claims();
     }
 
     /// Returns the timestamp of the last replayed step in milliseconds since the epoch, or 0
@@ -205,7 +206,7 @@ public final class LogReplayer {
 
     /// Returns whether a packet has been evicted because of the memory limit.
     public boolean forgets() {
-        return current.forgets();
+        return currentState.forgets();
     }
 
     /// Returns an immutable snapshot of the most recent steps.
@@ -213,12 +214,16 @@ public final class LogReplayer {
         return recent(Optional.empty());
     }
 
-    private RecentSteps recent(Optional<ReplayedStep> more) {
-        var retained = new ArrayList<>(recentSteps);
-        more.ifPresent(retained::add);
-        var logged = logs.stream().map(log -> log.host).collect(toImmutableSet());
+    private RecentSteps recent(Optional<ReplayedStep> rejectedStep) {
+        var retainedSteps = new ArrayList<>(recentSteps);
+        rejectedStep.ifPresent(retainedSteps::add);
+        var loggedHosts = logs.stream().map(log -> log.host).collect(toImmutableSet());
         return new RecentSteps(
-                knownHosts, logged, oldestState.copy(), retained, steps - recentSteps.size());
+                knownHosts,
+                loggedHosts,
+                oldestState.copy(),
+                retainedSteps,
+                steps - recentSteps.size());
     }
 
     private void addLog(StepFile file) throws IOException {
@@ -238,7 +243,7 @@ public final class LogReplayer {
                             .formatted(file.location(), name, instance.hosts()));
         }
         var start =
-                starts(instance, host).stream()
+                initialOutcomes(instance, host).stream()
                         .filter(move -> reader.matchesLoggedState(name, move.next(), line))
                         .findFirst()
                         .orElseThrow(() ->
@@ -248,7 +253,9 @@ public final class LogReplayer {
                                                 .formatted(
                                                         file.location(),
                                                         line.get("state"),
-                                                        starts(instance, host).getFirst().next())));
+                                                        initialOutcomes(instance, host)
+                                                                .getFirst()
+                                                                .next())));
         initializeHost(host, start);
         var log = new HostLog(host, name, file);
         log.restartStates.add(start.next());
@@ -258,7 +265,7 @@ public final class LogReplayer {
 
     private void initializeHost(int host, Outcome.Move<?> start) {
         var self = instance.hosts().get(host);
-        for (var state : List.of(current, oldestState)) {
+        for (var state : List.of(currentState, oldestState)) {
             state.put(host, start.next());
             start.sent().forEach(s -> state.send(new Packet<>(self, s.to(), s.message())));
         }
@@ -268,21 +275,20 @@ public final class LogReplayer {
         return logs.stream().anyMatch(log -> log.name.equals(host));
     }
 
-    /// Returns the log whose current line is the earliest that can be replayed, or null if
-    /// there is none. Reads newly written lines if necessary.
+    /// Returns the host log to replay next, or null if no log can proceed. Reads lines that
+    /// the hosts have written in the meantime, if necessary.
     private @Nullable HostLog nextReplayableLog() throws IOException {
-        var first = earliestReplayableLog();
+        var earliestLog = earliestReplayableLog();
         // A send is logged before its receive, so the missing send may be in unread lines.
-        while (first == null && readNewLines()) {
-            first = earliestReplayableLog();
+        while (earliestLog == null && readNewLines()) {
+            earliestLog = earliestReplayableLog();
         }
-        return first == null && current.forgets()
+        return earliestLog == null && currentState.forgets()
                 ? logsWithPendingLine().findFirst().orElse(null)
-                : first;
+                : earliestLog;
     }
 
-    /// Reads the next line of each log that had reached its end, and returns whether any has
-    /// one.
+    /// Polls each exhausted log for a newly written line. Returns true if any log has one.
     private boolean readNewLines() throws IOException {
         boolean foundLine = false;
         for (var log : logs) {
@@ -298,26 +304,26 @@ public final class LogReplayer {
         return logs.stream().filter(log -> log.file.line() != null);
     }
 
-    /// Returns the log whose current line is the earliest that can be replayed, without
-    /// reading more lines, or null if there is none.
+    /// Among the host logs whose current line can be replayed now, returns the one with the
+    /// earliest timestamp, or null if there is none. Does not read from the files.
     private @Nullable HostLog earliestReplayableLog() {
-        HostLog first = null;
+        HostLog earliestLog = null;
         long time = 0;
         for (var log : logs) {
             var line = log.file.line();
             if (line != null && isReplayable(log, line)) {
                 long logTime = log.time();
-                if (first == null || logTime < time) {
-                    first = log;
+                if (earliestLog == null || logTime < time) {
+                    earliestLog = log;
                     time = logTime;
                 }
             }
         }
-        return first;
+        return earliestLog;
     }
 
-    /// Returns false if the line receives a packet that has not been sent yet. Packets from
-    /// hosts without a log are always accepted, because their sends are unknown.
+    /// Returns true if a log line can be replayed now. A line that receives a packet must wait
+    /// until the send has been replayed, unless the sender writes no log.
     private boolean isReplayable(HostLog log, JsonObject line) {
         var packetJson = line.has("received") ? line.get("received") : line.get("kept");
         if (packetJson == null) {
@@ -328,11 +334,11 @@ public final class LogReplayer {
             log.received = reader.packet(log.name, packetJson.getAsJsonObject());
         }
         var packet = log.received;
-        return current.holds(packet) || !hasLog(packet.source());
+        return currentState.holds(packet) || !hasLog(packet.source());
     }
 
-    /// Reports the earliest line that receives a packet that was never sent. Later lines may
-    /// be blocked only as a consequence.
+    /// Reports a receive of a packet that was never sent, if any log is blocked on one. Only
+    /// the earliest blocked line is reported, because it may be the cause of the others.
     private Optional<ConformanceResult> reportUnsentPacket() {
         return logsWithPendingLine()
                 .min(Comparator.comparingLong(HostLog::time))
@@ -345,32 +351,33 @@ public final class LogReplayer {
     }
 
     private void replayLine(HostLog log, JsonObject line) throws DifferenceException {
-        var clients =
+        var clientDeliveries =
                 deliveries.computeIfAbsent(
-                        log.name, _ -> new ClientDeliveries(instance.setup(), memory.packets));
+                        log.name,
+                        _ -> new ClientDeliveries(instance.setup(), memoryLimits.packets));
         if (line.has("state")) {
-            clients.restart();
+            clientDeliveries.restart();
             replayRestart(log, line);
             return;
         }
         var received = Optional.<Packet<?>>ofNullable(log.received);
         log.received = null;
         if (received.isPresent() && !hasLog(received.get().source())) {
-            clients.receive(
+            clientDeliveries.receive(
                     received.get(), line.has("delivery") ? line.get("delivery").getAsLong() : 0);
         }
         received.ifPresent(packet -> deliver(log, packet));
         if (line.has("kept")) {
             return;
         }
-        var state = current.state(log.host);
+        var state = currentState.state(log.host);
         var loggedStep = reader.step(log.host, state, line, received, log.inbox);
         loggedStep.step().sent().forEach(packet -> registerHost(packet.destination()));
-        retain(recentStep(log, loggedStep));
-        current.take(log.host, loggedStep.step(), loggedStep.next());
+        retainRecentStep(recentStep(log, loggedStep));
+        currentState.take(log.host, loggedStep.step(), loggedStep.next());
         if (!loggedStep.step().sent().isEmpty()) {
             log.restartStates.clear();
-            clients.sent();
+            clientDeliveries.sent();
         }
         log.restartStates.add(loggedStep.next());
         steps++;
@@ -378,8 +385,8 @@ public final class LogReplayer {
 
     private void deliver(HostLog log, Packet<?> packet) {
         registerHost(packet.source());
-        if (!current.holds(packet)) {
-            current.send(packet);
+        if (!currentState.holds(packet)) {
+            currentState.send(packet);
         }
         if (readsInboxes) {
             log.inbox.add(packet);
@@ -401,19 +408,19 @@ public final class LogReplayer {
             throw new DifferenceException(
                     ("the host restarted in a different state; its state before the"
                                     + " restart was %s")
-                            .formatted(current.state(log.host)),
+                            .formatted(currentState.state(log.host)),
                     Optional.empty());
         }
-        current.put(log.host, state.get());
+        currentState.put(log.host, state.get());
     }
 
     private static ReplayedStep recentStep(HostLog log, DifferenceException.LoggedStep loggedStep) {
         return new ReplayedStep(log.host, loggedStep.step(), loggedStep.next(), log.time());
     }
 
-    private void retain(ReplayedStep step) {
+    private void retainRecentStep(ReplayedStep step) {
         recentSteps.add(step);
-        if (recentSteps.size() > memory.steps) {
+        if (recentSteps.size() > memoryLimits.steps) {
             oldestState.take(recentSteps.remove());
         }
     }
@@ -422,7 +429,7 @@ public final class LogReplayer {
     /// as unchecked.
     private Optional<ConformanceResult> checkClaims() {
         try {
-            var violation = claims.check(current, knownHosts);
+            var violation = claimSampler.check(currentState, knownHosts);
             var location = uncheckedLocation;
             uncheckedLocation = "";
             return violation.map(
@@ -433,7 +440,8 @@ public final class LogReplayer {
     }
 
     /// Returns the recent steps, followed by the step that the model rejected.
-    private RecentSteps stepsEndingIn(HostLog log, DifferenceException differenceException) {
+    private RecentSteps stepsEndingInRejected(
+            HostLog log, DifferenceException differenceException) {
         return recent(
                 differenceException.loggedStep().map(loggedStep -> recentStep(log, loggedStep)));
     }

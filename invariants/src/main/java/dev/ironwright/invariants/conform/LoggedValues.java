@@ -54,26 +54,26 @@ final class LoggedValues {
     ///
     /// @throws IllegalArgumentException if the JSON is not a value of that type
     Object of(JsonElement json, TypeToken<?> type) {
-        var raw = type.wrap().getRawType();
-        if (raw == HostId.class) {
+        var rawType = type.wrap().getRawType();
+        if (rawType == HostId.class) {
             return host(json.getAsString());
         }
-        if (raw.isEnum()) {
-            return constant(json.getAsString(), raw);
+        if (rawType.isEnum()) {
+            return decodeEnumConstant(json.getAsString(), rawType);
         }
-        if (raw == Optional.class) {
-            return elements(json, type, Optional.class).findFirst();
+        if (rawType == Optional.class) {
+            return decodeElements(json, type, Optional.class).findFirst();
         }
-        if (Map.class.isAssignableFrom(raw)) {
+        if (Map.class.isAssignableFrom(rawType)) {
             return map(json.getAsJsonArray(), type);
         }
-        if (Collection.class.isAssignableFrom(raw)) {
-            return collection(elements(json, type, Iterable.class).toList(), raw);
+        if (Collection.class.isAssignableFrom(rawType)) {
+            return toCollection(decodeElements(json, type, Iterable.class).toList(), rawType);
         }
-        return json.isJsonObject() ? record(json, type) : scalar(json, raw);
+        return json.isJsonObject() ? decodeRecord(json, type) : decodeScalar(json, rawType);
     }
 
-    private static Object scalar(JsonElement json, Class<?> type) {
+    private static Object decodeScalar(JsonElement json, Class<?> type) {
         if (type == Integer.class) {
             return json.getAsInt();
         }
@@ -90,12 +90,12 @@ final class LoggedValues {
                 .filter(Class::isSealed)
                 .flatMap(each -> Arrays.stream(each.getPermittedSubclasses()))
                 .filter(Class::isEnum)
-                .map(each -> constant(json.getAsString(), each))
+                .map(each -> decodeEnumConstant(json.getAsString(), each))
                 .findFirst()
-                .orElseThrow(() -> unreadable(json, type));
+                .orElseThrow(() -> typeMismatch(json, type));
     }
 
-    private static IllegalArgumentException unreadable(JsonElement json, Class<?> type) {
+    private static IllegalArgumentException typeMismatch(JsonElement json, Class<?> type) {
         return new IllegalArgumentException(
                 "expected a value of type %s in the log, but found %s"
                         .formatted(type.getSimpleName(), json));
@@ -109,7 +109,7 @@ final class LoggedValues {
         return new HostId(name.substring(0, end), Integer.parseInt(name.substring(end)));
     }
 
-    private static Object constant(String name, Class<?> type) {
+    private static Object decodeEnumConstant(String name, Class<?> type) {
         return Arrays.stream(type.getEnumConstants())
                 .filter(each -> ((Enum<?>) each).name().equals(name))
                 .findFirst()
@@ -119,13 +119,13 @@ final class LoggedValues {
                                         .formatted(type.getSimpleName(), name)));
     }
 
-    private Stream<Object> elements(JsonElement json, TypeToken<?> type, Class<?> container) {
+    private Stream<Object> decodeElements(JsonElement json, TypeToken<?> type, Class<?> container) {
         var element = type.resolveType(container.getTypeParameters()[0]);
         return StreamSupport.stream(json.getAsJsonArray().spliterator(), false)
                 .map(each -> of(each, element));
     }
 
-    private static Object collection(List<Object> values, Class<?> type) {
+    private static Object toCollection(List<Object> values, Class<?> type) {
         if (type == ImmutableList.class) {
             return ImmutableList.copyOf(values);
         }
@@ -149,23 +149,23 @@ final class LoggedValues {
             var pair = each.getAsJsonArray();
             map.put(of(pair.get(0), key), of(pair.get(1), value));
         }
-        var raw = type.getRawType();
-        if (raw == ImmutableSortedMap.class) {
+        var rawType = type.getRawType();
+        if (rawType == ImmutableSortedMap.class) {
             return ImmutableSortedMap.copyOfSorted(new TreeMap<>(map));
         }
-        if (SortedMap.class.isAssignableFrom(raw)) {
+        if (SortedMap.class.isAssignableFrom(rawType)) {
             return new TreeMap<>(map);
         }
-        return raw == ImmutableMap.class ? ImmutableMap.copyOf(map) : map;
+        return rawType == ImmutableMap.class ? ImmutableMap.copyOf(map) : map;
     }
 
-    private Object record(JsonElement json, TypeToken<?> declared) {
+    private Object decodeRecord(JsonElement json, TypeToken<?> declaredType) {
         var object = json.getAsJsonObject();
         var name = object.get(TYPE_KEY).getAsString();
         var type =
-                recordNamed(declared.getRawType(), name)
-                        .orElseThrow(() -> unknownRecord(json, declared.getRawType(), name));
-        var shape = shapes.computeIfAbsent(type, _ -> shape(type, declared));
+                recordNamed(declaredType.getRawType(), name)
+                        .orElseThrow(() -> unknownRecord(json, declaredType.getRawType(), name));
+        var shape = shapes.computeIfAbsent(type, _ -> shapeOf(type, declaredType));
         var components =
                 shape.parts.stream()
                         .map(part ->
@@ -186,7 +186,7 @@ final class LoggedValues {
                         ("the hosts ran a %s that is not in the model; supply it with"
                                         + " conform --app %s.java")
                                 .formatted(type.getSimpleName(), name))
-                : unreadable(json, type);
+                : typeMismatch(json, type);
     }
 
     private static JsonElement requireComponent(JsonElement json, String component, String type) {
@@ -210,8 +210,8 @@ final class LoggedValues {
         return subtypes.flatMap(each -> recordNamed(each, name).stream()).findFirst();
     }
 
-    private static RecordShape shape(Class<?> type, TypeToken<?> declared) {
-        var token = declared.getRawType() == type ? declared : TypeToken.of(type);
+    private static RecordShape shapeOf(Class<?> type, TypeToken<?> declaredType) {
+        var token = declaredType.getRawType() == type ? declaredType : TypeToken.of(type);
         var parts =
                 Records.components(type).stream()
                         .map(each ->

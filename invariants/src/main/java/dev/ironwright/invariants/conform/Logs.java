@@ -68,10 +68,10 @@ public final class Logs implements Closeable {
         }
     }
 
-    private Logs(List<Path> paths, boolean growing) throws IOException {
+    private Logs(List<Path> paths, boolean hostsAreRunning) throws IOException {
         try {
             for (var path : paths) {
-                files.add(new StepFile(path, growing));
+                files.add(new StepFile(path, hostsAreRunning));
             }
             files.removeIf(file -> file.line() == null);
             header = commonHeader();
@@ -125,19 +125,19 @@ public final class Logs implements Closeable {
     /// Infers the bounds that set the numbers of hosts and are missing from the logs. For
     /// each role, selects a bound that yields as many hosts as have written a log.
     ///
-    /// @param known the settings so far
-    public Map<String, String> counts(Model model, Map<String, String> known) {
+    /// @param knownSettings the settings so far
+    public Map<String, String> counts(Model model, Map<String, String> knownSettings) {
         var counts = new LinkedHashMap<String, String>();
         for (var role : hostsPerRole().entrySet()) {
-            var settings = new LinkedHashMap<>(known);
+            var settings = new LinkedHashMap<>(knownSettings);
             settings.putAll(counts);
             if (hosts(model, settings, role.getKey()) == role.getValue()) {
                 continue;
             }
             for (var bound : model.bounds().bounds()) {
-                var candidate = new LinkedHashMap<>(settings);
-                if (candidate.putIfAbsent(bound.name(), "" + role.getValue()) == null
-                        && hosts(model, candidate, role.getKey()) == role.getValue()) {
+                var candidateSettings = new LinkedHashMap<>(settings);
+                if (candidateSettings.putIfAbsent(bound.name(), "" + role.getValue()) == null
+                        && hosts(model, candidateSettings, role.getKey()) == role.getValue()) {
                     counts.put(bound.name(), "" + role.getValue());
                     break;
                 }
@@ -146,8 +146,8 @@ public final class Logs implements Closeable {
         return counts;
     }
 
-    /// Returns a lower bound on the number of hosts of each role, from the highest logged
-    /// index. A host that was stopped early may have no log.
+    /// Returns the number of hosts of each role, computed from the highest host index in the
+    /// logs. This is a lower bound, because a host that was stopped early may have no log.
     private Map<String, Long> hostsPerRole() {
         return files.stream()
                 .map(file -> Objects.requireNonNull(file.line()).get("host").getAsString())
@@ -176,7 +176,7 @@ public final class Logs implements Closeable {
     /// that read hosts without a log (such as clients) or ghost variables that observe them,
     /// and claims that quantify over a domain that cannot be enumerated (such as log slots).
     public List<String> checkableClaims(Instance instance) {
-        var logged =
+        var loggedHosts =
                 files.stream()
                         .map(file -> Objects.requireNonNull(file.line()).get("host").getAsString())
                         .collect(Collectors.toSet());
@@ -185,7 +185,7 @@ public final class Logs implements Closeable {
                         .filter(role ->
                                 instance.hosts().stream()
                                         .filter(host -> host.role().equals(role.name()))
-                                        .anyMatch(host -> !logged.contains(host.toString())))
+                                        .anyMatch(host -> !loggedHosts.contains(host.toString())))
                         .<Class<?>>map(role -> role.state())
                         .toList();
         return instance.model().claims().stream()

@@ -84,10 +84,10 @@ public final class RecentSteps {
         var states = new ArrayList<>(initialState.states());
         var first = state(states, receivedButNotSent(stepNumbers));
         var transitions = new ArrayList<Transition>();
-        int applied = 0;
+        int appliedSteps = 0;
         for (int number : stepNumbers) {
-            steps.subList(applied, number).forEach(each -> states.set(each.host, each.next));
-            applied = number;
+            steps.subList(appliedSteps, number).forEach(each -> states.set(each.host, each.next));
+            appliedSteps = number;
             transitions.add(new Transition(step(number), state(states, List.of())));
         }
         return new Trace(first, transitions);
@@ -107,12 +107,15 @@ public final class RecentSteps {
     /// Returns the packets that the given steps receive but do not send.
     private List<Packet<?>> receivedButNotSent(List<Integer> stepNumbers) {
         var sent = HashMultiset.<Packet<?>>create();
-        var unsent = new ArrayList<Packet<?>>();
+        var unsentPackets = new ArrayList<Packet<?>>();
         for (int number : stepNumbers) {
-            step(number).received().filter(packet -> !sent.remove(packet)).ifPresent(unsent::add);
+            step(number)
+                    .received()
+                    .filter(packet -> !sent.remove(packet))
+                    .ifPresent(unsentPackets::add);
             sent.addAll(step(number).sent());
         }
-        return unsent;
+        return unsentPackets;
     }
 
     /// Returns a trace of all steps, with complete states.

@@ -25,23 +25,23 @@ final class StepFile implements Closeable {
     private static final int MAX_LINE_MIB = 128;
 
     private final Path path;
-    private final boolean growing;
+    private final boolean hostIsRunning;
     private final InputStream in;
     private final byte[] bytes = new byte[BUFFER_SIZE];
     private final ByteArrayOutputStream partialLine = new ByteArrayOutputStream();
     private int bufferStart;
     private int bufferEnd;
     private int lineNumber;
-    private boolean terminated;
+    private boolean endsWithNewline;
     private String pendingError = "";
     private @Nullable JsonObject currentLine;
 
-    /// @param growing whether the host is still running, so that the last line may be
+    /// @param hostIsRunning whether the host is still running, so that the last line may be
     ///   incomplete
     /// @throws IOException when the file cannot be read
-    StepFile(Path path, boolean growing) throws IOException {
+    StepFile(Path path, boolean hostIsRunning) throws IOException {
         this.path = path;
-        this.growing = growing;
+        this.hostIsRunning = hostIsRunning;
         in = Files.newInputStream(path);
         advance();
     }
@@ -86,24 +86,25 @@ final class StepFile implements Closeable {
                 currentLine = line;
             }
         }
-        if (!pendingError.isEmpty() && terminated && !growing) {
+        if (!pendingError.isEmpty() && endsWithNewline && !hostIsRunning) {
             throw new UnreadableLogException(pendingError);
         }
     }
 
-    /// Returns true for an unclosed JSON object, or the zeros that a power failure can leave.
+    /// Returns true if a log line looks cut off by a crash: it is an unclosed JSON object, or
+    /// consists of the NUL bytes that a power failure can leave.
     private static boolean isTruncated(String text) {
         int depth = 0;
-        boolean quoted = false;
-        boolean escaped = false;
+        boolean insideString = false;
+        boolean afterBackslash = false;
         for (int index = 0; index < text.length(); index++) {
             char c = text.charAt(index);
-            if (c == '"' && !escaped) {
-                quoted = !quoted;
-            } else if (!quoted && (c == '{' || c == '}')) {
+            if (c == '"' && !afterBackslash) {
+                insideString = !insideString;
+            } else if (!insideString && (c == '{' || c == '}')) {
                 depth += c == '{' ? 1 : -1;
             }
-            escaped = c == '\\' && !escaped;
+            afterBackslash = c == '\\' && !afterBackslash;
             if (depth <= 0 && c != 0) {
                 return false;
             }
@@ -127,7 +128,7 @@ final class StepFile implements Closeable {
                 if (bytes[index] == '\n') {
                     append(index);
                     bufferStart = index + 1;
-                    terminated = true;
+                    endsWithNewline = true;
                     return takeLine();
                 }
             }
@@ -135,8 +136,8 @@ final class StepFile implements Closeable {
             bufferStart = 0;
             bufferEnd = Math.max(0, in.read(bytes));
             if (bufferEnd == 0) {
-                terminated &= partialLine.size() == 0;
-                return growing || partialLine.size() == 0 ? null : takeLine();
+                endsWithNewline &= partialLine.size() == 0;
+                return hostIsRunning || partialLine.size() == 0 ? null : takeLine();
             }
         }
     }

@@ -56,8 +56,8 @@ final class StepReader {
     boolean matchesLoggedState(HostId host, Object state, JsonObject line) {
         var fields = line.getAsJsonObject("state");
         loggedFields.put(host, fields.keySet());
-        var logged = withLoggedFields(state, fields);
-        return state.equals(logged) || firstDifferingField(host, state, logged).isEmpty();
+        var loggedState = withLoggedFields(state, fields);
+        return state.equals(loggedState) || firstDifferingField(host, state, loggedState).isEmpty();
     }
 
     /// Decodes the packet that a line records as received.
@@ -91,13 +91,13 @@ final class StepReader {
         var self = instance.hosts().get(host);
         var action = action(line);
         var outcome = evaluate(action, host, state, received, inbox);
-        var logged = withLoggedFields(state, line.getAsJsonObject("changed"));
+        var loggedState = withLoggedFields(state, line.getAsJsonObject("changed"));
         var moves =
                 switch (outcome) {
                     case Outcome.Skip<?>(var reason) ->
                             throw new DifferenceException(
                                     "the logged action is disabled in the model: " + reason,
-                                    loggedStep(self, action, received, List.of(), logged));
+                                    loggedStep(self, action, received, List.of(), loggedState));
                     case Outcome.Stay<?> _ -> List.of(Outcome.to(state));
                     case Outcome.Move<?> move -> List.of(move);
                     case Outcome.OneOf<?>(var alternatives) -> alternatives;
@@ -109,7 +109,8 @@ final class StepReader {
                     move.sent().stream()
                             .<Packet<?>>map(s -> new Packet<>(self, s.to(), s.message()));
             var step = new Step.Taken(self, action, received, sent.toList());
-            difference = difference(step, line.getAsJsonArray("sent"), move.next(), logged);
+            difference =
+                    describeDifference(step, line.getAsJsonArray("sent"), move.next(), loggedState);
             if (difference.isEmpty()) {
                 return new LoggedStep(step, move.next());
             }
@@ -118,7 +119,7 @@ final class StepReader {
         var packets = sent.stream().<Packet<?>>map(s -> new Packet<>(self, s.to(), s.message()));
         throw new DifferenceException(
                 difference.orElseThrow(),
-                loggedStep(self, action, received, packets.toList(), logged));
+                loggedStep(self, action, received, packets.toList(), loggedState));
     }
 
     private static Optional<LoggedStep> loggedStep(
@@ -126,19 +127,19 @@ final class StepReader {
             Action<?> action,
             Optional<Packet<?>> received,
             List<Packet<?>> sent,
-            Object next) {
-        return Optional.of(new LoggedStep(new Step.Taken(self, action, received, sent), next));
+            Object nextState) {
+        return Optional.of(new LoggedStep(new Step.Taken(self, action, received, sent), nextState));
     }
 
-    private Optional<String> difference(
-            Step.Taken step, JsonArray logged, Object next, Object loggedNext) {
-        var field = firstDifferingField(step.host(), next, loggedNext);
+    private Optional<String> describeDifference(
+            Step.Taken step, JsonArray loggedPackets, Object nextState, Object loggedNextState) {
+        var field = firstDifferingField(step.host(), nextState, loggedNextState);
         if (field.isPresent()) {
             return field;
         }
         var sent = step.sent();
-        var matched = new ArrayList<Packet<?>>();
-        for (var each : logged) {
+        var matchedPackets = new ArrayList<Packet<?>>();
+        for (var each : loggedPackets) {
             var packetJson = each.getAsJsonObject();
             var to = LoggedValues.host(packetJson.get("host").getAsString());
             sent.stream()
@@ -146,16 +147,18 @@ final class StepReader {
                     .filter(packet ->
                             matchesJson(packet.message(), packetJson.getAsJsonObject("message")))
                     .findFirst()
-                    .ifPresent(matched::add);
+                    .ifPresent(matchedPackets::add);
         }
-        boolean isSame =
-                matched.size() == logged.size()
+        boolean sentPacketsMatch =
+                matchedPackets.size() == loggedPackets.size()
                         && (instance.setup().network().ordered()
-                                ? matched.equals(sent)
-                                : HashMultiset.create(matched).equals(HashMultiset.create(sent)));
-        return isSame
+                                ? matchedPackets.equals(sent)
+                                : HashMultiset.create(matchedPackets)
+                                        .equals(HashMultiset.create(sent)));
+        return sentPacketsMatch
                 ? Optional.empty()
-                : Optional.of("the model sends %s, but the host sent %s".formatted(sent, logged));
+                : Optional.of(
+                        "the model sends %s, but the host sent %s".formatted(sent, loggedPackets));
     }
 
     private boolean matchesJson(Message message, JsonObject json) {
@@ -166,22 +169,24 @@ final class StepReader {
 
     /// Describes the first logged field in which the host's state differs from the model's,
     /// if any.
-    private Optional<String> firstDifferingField(HostId host, Object next, Object logged) {
-        if (next.equals(logged)) {
+    private Optional<String> firstDifferingField(
+            HostId host, Object nextState, Object loggedState) {
+        if (nextState.equals(loggedState)) {
             return Optional.empty();
         }
         var names = loggedFields.getOrDefault(host, Set.of());
-        if (next.getClass() != logged.getClass() || !next.getClass().isRecord()) {
+        if (nextState.getClass() != loggedState.getClass() || !nextState.getClass().isRecord()) {
             return Optional.of(
-                    "the state is %s in the model, and %s in the host".formatted(next, logged));
+                    "the state is %s in the model, and %s in the host"
+                            .formatted(nextState, loggedState));
         }
-        for (var component : Records.components(next.getClass())) {
-            var expected = Records.get(component, next);
-            var found = Records.get(component, logged);
-            if (names.contains(component.getName()) && !expected.equals(found)) {
+        for (var component : Records.components(nextState.getClass())) {
+            var modelValue = Records.get(component, nextState);
+            var loggedValue = Records.get(component, loggedState);
+            if (names.contains(component.getName()) && !modelValue.equals(loggedValue)) {
                 return Optional.of(
                         "%s is %s in the model, and %s in the host"
-                                .formatted(component.getName(), expected, found));
+                                .formatted(component.getName(), modelValue, loggedValue));
             }
         }
         return Optional.empty();
@@ -189,23 +194,23 @@ final class StepReader {
 
     /// Returns a copy of a state with the logged field values. Other fields keep their
     /// values.
-    Object withLoggedFields(Object state, JsonObject changed) {
-        if (changed.isEmpty()) {
+    Object withLoggedFields(Object state, JsonObject changedFields) {
+        if (changedFields.isEmpty()) {
             return state;
         }
         var type = state.getClass();
-        var names = new ArrayList<>(changed.keySet());
+        var names = new ArrayList<>(changedFields.keySet());
         names.remove("#");
         if (type.isRecord() && hasComponent(type, names.getFirst())) {
             var components = new ArrayList<Object>();
             for (var component : Records.components(type)) {
-                var json = changed.get(component.getName());
+                var json = changedFields.get(component.getName());
                 components.add(
                         json == null ? Records.get(component, state) : values.of(json, component));
             }
             return Records.construct(type, components.toArray());
         }
-        return values.of(changed.get(names.getFirst()), TypeToken.of(stateType(state)));
+        return values.of(changedFields.get(names.getFirst()), TypeToken.of(stateType(state)));
     }
 
     private Class<?> stateType(Object state) {
@@ -251,7 +256,9 @@ final class StepReader {
         return Records.construct(type.record(), components.toArray());
     }
 
-    /// Returns the model's bounds or their parameter record, if either has the given type.
+    /// Supplies an action parameter that is not logged because it comes from the model's
+    /// configuration. Returns the bounds record or the protocol-parameter record, whichever
+    /// has the given type, or empty if neither does.
     private Optional<Object> bounds(Class<?> type) {
         return Stream.of(instance.bounds(), BoundsType.configured(instance.bounds()))
                 .filter(type::isInstance)
@@ -281,14 +288,14 @@ final class StepReader {
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private Inbox<?> inbox(ReadInbox action, int host, List<Packet<?>> all) {
+    private Inbox<?> inbox(ReadInbox action, int host, List<Packet<?>> inboxPackets) {
         var type =
                 instance.model().action(action.getClass().getSimpleName()).orElseThrow().message();
-        var readable =
-                all.stream()
+        var readablePackets =
+                inboxPackets.stream()
                         .filter(packet -> type.orElseThrow().isInstance(packet.message()))
                         .filter(packet -> action.reads(Objects.requireNonNull(packet.message())))
                         .toList();
-        return new Inbox(instance.hosts().get(host), (List) readable);
+        return new Inbox(instance.hosts().get(host), (List) readablePackets);
     }
 }

@@ -24,7 +24,7 @@ final class SystemState {
     private final Map<Packet<?>, Integer> network;
     private final Optional<Environment> environment;
     private Optional<Ghost<?>> ghost;
-    private boolean evictedPacket;
+    private boolean hasEvictedPacket;
 
     /// @param maxPackets the maximum number of packets to retain; beyond it, the oldest is evicted
     /// @param states the states of all hosts, in the order of the setup
@@ -77,12 +77,13 @@ final class SystemState {
     }
 
     void send(Packet<?> packet) {
-        network.merge(packet, 1, (old, more) -> consumes() ? old + more : 1);
+        network.merge(
+                packet, 1, (oldCopies, addedCopies) -> consumes() ? oldCopies + addedCopies : 1);
         if (network.size() > maxPackets) {
             var oldest = network.keySet().iterator();
             oldest.next();
             oldest.remove();
-            evictedPacket = true;
+            hasEvictedPacket = true;
         }
     }
 
@@ -93,7 +94,7 @@ final class SystemState {
 
     /// Returns whether a packet has been evicted.
     boolean forgets() {
-        return evictedPacket;
+        return hasEvictedPacket;
     }
 
     boolean holds(Packet<?> packet) {
@@ -101,8 +102,8 @@ final class SystemState {
     }
 
     /// Applies a step that takes a host to the given state.
-    void take(int host, Step.Taken step, Object next) {
-        states.set(host, next);
+    void take(int host, Step.Taken step, Object nextState) {
+        states.set(host, nextState);
         if (consumes()) {
             step.received()
                     .ifPresent(it -> network.computeIfPresent(it, (_, n) -> n == 1 ? null : n - 1));
@@ -112,15 +113,15 @@ final class SystemState {
     }
 
     /// Applies a retained step, whose received packet may have been evicted since.
-    void take(ReplayedStep past) {
-        past.step().received().filter(packet -> !holds(packet)).ifPresent(this::send);
-        take(past.host(), past.step(), past.next());
+    void take(ReplayedStep replayedStep) {
+        replayedStep.step().received().filter(packet -> !holds(packet)).ifPresent(this::send);
+        take(replayedStep.host(), replayedStep.step(), replayedStep.next());
     }
 
     private Ghost<?> updateGhost(Ghost<?> current, Step.Taken step) {
-        var observed = new Ghost.HostStep(step.host(), step.action(), step.received(), step.sent());
-        return instance.setup().ghost().orElseThrow().sees(observed)
-                ? current.after(observed)
+        var hostStep = new Ghost.HostStep(step.host(), step.action(), step.received(), step.sent());
+        return instance.setup().ghost().orElseThrow().sees(hostStep)
+                ? current.after(hostStep)
                 : current;
     }
 

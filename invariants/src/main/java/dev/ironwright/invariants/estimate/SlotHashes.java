@@ -44,9 +44,9 @@ final class SlotHashes {
     }
 
     ValueHash hashOf(int id) {
-        var cached = hashes;
-        if (id < cached.length) {
-            var valueHash = cached[id];
+        var cachedHashes = hashes;
+        if (id < cachedHashes.length) {
+            var valueHash = cachedHashes[id];
             if (valueHash != null) {
                 return valueHash;
             }
@@ -71,8 +71,8 @@ final class SlotHashes {
         return valueHash;
     }
 
-    /// Returns the hash of a value, which may have a part omitted. An empty packet list
-    /// hashes to 0, like a channel that does not exist yet.
+    /// Returns the hash of a value. An empty packet list hashes to 0, so that an empty channel
+    /// and a channel that has not been created yet are indistinguishable.
     private long hash(Object value) {
         if (value.equals(List.of())) {
             return 0;
@@ -99,19 +99,19 @@ final class SlotHashes {
         return tables.environment(id);
     }
 
-    /// Maps the name of each field or message type of a value to the value with that part
-    /// omitted.
+    /// Returns one copy of the value for each of its fields, with that field left out, keyed
+    /// by field name. For a channel, each copy leaves out the packets of one message type.
     private Map<String, Object> withEachPartOmitted(Object value) {
         if (slot >= tables.firstChannelSlot()) {
-            return withoutTypes((List<?>) value);
+            return withEachMessageTypeOmitted((List<?>) value);
         }
         if (value instanceof Environment) {
             return Map.of("faults and clocks", "");
         }
-        return value.equals(List.of()) ? Map.of() : withoutFields(value);
+        return value.equals(List.of()) ? Map.of() : withEachFieldOmitted(value);
     }
 
-    private static Map<String, Object> withoutFields(Object value) {
+    private static Map<String, Object> withEachFieldOmitted(Object value) {
         var type = value.getClass();
         var components = type.getRecordComponents();
         if (components == null) {
@@ -128,9 +128,9 @@ final class SlotHashes {
         return remainders;
     }
 
-    /// Maps each message type in a channel to the channel's remaining packets. The result
-    /// hashes like a channel that really has only those packets.
-    private static Map<String, Object> withoutTypes(List<?> packets) {
+    /// For each message type in a list of packets, returns the list without the packets of
+    /// that type. The map is keyed by the type's name.
+    private static Map<String, Object> withEachMessageTypeOmitted(List<?> packets) {
         var remainders = new HashMap<String, Object>();
         for (var packet : packets) {
             var type = typeOf(packet);

@@ -15,14 +15,14 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 public final class StateCountFactors {
 
     private final Tables tables;
-    private final AtomicReferenceArray<SlotHashes> slots;
+    private final AtomicReferenceArray<SlotHashes> hashesBySlot;
     private final Map<String, Integer> partIndices = new LinkedHashMap<>();
     private final HyperLogLog allStates = new HyperLogLog();
     private volatile List<HyperLogLog> statesWithoutPart = List.of();
 
     public StateCountFactors(Tables tables) {
         this.tables = tables;
-        slots = new AtomicReferenceArray<>(tables.width());
+        hashesBySlot = new AtomicReferenceArray<>(tables.width());
     }
 
     /// Counts a newly found state.
@@ -33,30 +33,31 @@ public final class StateCountFactors {
             hashes[slot] = hashesOf(slot).hashOf(state[slot]);
             hash += hashes[slot].hash();
         }
-        var parts = statesWithoutPart;
-        var differences = new long[parts.size()];
+        var sketches = statesWithoutPart;
+        var differences = new long[sketches.size()];
         for (var valueHash : hashes) {
             for (int i = 0; i < valueHash.parts().length(); i++) {
                 differences[valueHash.parts().get(i)] += valueHash.differences().get(i);
             }
         }
         for (int part = 0; part < differences.length; part++) {
-            parts.get(part).add(StableHash.mix(hash + differences[part]));
+            sketches.get(part).add(StableHash.mix(hash + differences[part]));
         }
         allStates.add(StableHash.mix(hash));
     }
 
     private SlotHashes hashesOf(int slot) {
-        var cached = slots.get(slot);
+        var cached = hashesBySlot.get(slot);
         if (cached != null) {
             return cached;
         }
-        slots.compareAndSet(slot, null, new SlotHashes(tables, slot, this::indexOf));
-        return slots.get(slot);
+        hashesBySlot.compareAndSet(slot, null, new SlotHashes(tables, slot, this::indexOf));
+        return hashesBySlot.get(slot);
     }
 
-    /// Returns the index of a field or message type, registering it if it is new. Earlier
-    /// states did not contain it, so its sketch starts as a copy of the overall sketch.
+    /// Returns the index of a field or message type, and registers it if it is new. A new one
+    /// gets a copy of the HyperLogLog counter of all states, because ignoring it would not
+    /// have merged any earlier states.
     private int indexOf(String part) {
         synchronized (partIndices) {
             var cached = partIndices.get(part);
@@ -65,11 +66,11 @@ public final class StateCountFactors {
             }
             var sketch = new HyperLogLog();
             sketch.addAll(allStates);
-            var extended = new ArrayList<>(statesWithoutPart);
-            extended.add(sketch);
-            statesWithoutPart = List.copyOf(extended);
-            partIndices.put(part, extended.size() - 1);
-            return extended.size() - 1;
+            var extendedSketches = new ArrayList<>(statesWithoutPart);
+            extendedSketches.add(sketch);
+            statesWithoutPart = List.copyOf(extendedSketches);
+            partIndices.put(part, extendedSketches.size() - 1);
+            return extendedSketches.size() - 1;
         }
     }
 

@@ -32,7 +32,7 @@ public record SymbolicTrial(Census census, boolean conclusive) {
     /// test does not depend on the speed of the machine.
     public static final String STATE_BUDGET = "ironwright.symbolicTrial.states";
 
-    private static final Set<Verdict.Limit> RESOURCES =
+    private static final Set<Verdict.Limit> RESOURCE_LIMITS =
             Set.of(
                     Verdict.Limit.STATES,
                     Verdict.Limit.TIME,
@@ -57,44 +57,49 @@ public record SymbolicTrial(Census census, boolean conclusive) {
     /// Runs a trial after an explicit search that ran out of a resource. It takes a fifth of the
     /// search's time, but two to ten seconds.
     public static Optional<SymbolicTrial> after(Report report, Control control) {
-        var explicit = report.census();
+        var explicitCensus = report.census();
         boolean worthTrying =
                 report.verdict() instanceof Verdict.HoldsWithin within
-                        && RESOURCES.contains(within.limit())
-                        && explicit.symbolic().isEmpty()
-                        && (explicit.elapsed().compareTo(MIN_SEARCH) >= 0
+                        && RESOURCE_LIMITS.contains(within.limit())
+                        && explicitCensus.symbolic().isEmpty()
+                        && (explicitCensus.elapsed().compareTo(MIN_SEARCH) >= 0
                                 || Long.getLong(STATE_BUDGET) != null)
                         && report.remarks().forecast().flatMap(Forecast::whyEndless).isEmpty();
-        var time =
+        var trialTime =
                 Comparators.max(
-                        MIN_TRIAL, Comparators.min(MAX_TRIAL, explicit.elapsed().dividedBy(5)));
+                        MIN_TRIAL,
+                        Comparators.min(MAX_TRIAL, explicitCensus.elapsed().dividedBy(5)));
         return worthTrying
-                ? run(report.instance(), report.plan().withMaxTime(time), explicit, control)
+                ? run(
+                        report.instance(),
+                        report.plan().withMaxTime(trialTime),
+                        explicitCensus,
+                        control)
                 : Optional.empty();
     }
 
     /// Searches symbolically for the plan's time, and returns the trial if it helps.
     ///
-    /// @param explicit the statistics of an incomplete explicit search
+    /// @param explicitCensus the statistics of an incomplete explicit search
     public static Optional<SymbolicTrial> run(
-            Instance instance, Plan plan, Census explicit, Control control) {
+            Instance instance, Plan plan, Census explicitCensus, Control control) {
         var storage =
                 new Storage(
                         Storage.Identity.EXACT,
                         plan.storage().memory(),
                         plan.storage().room(),
                         Optional.empty());
-        var symbolic =
+        var symbolicPlan =
                 Plan.DEFAULT
                         .withOrder(Order.SYMBOLIC)
                         .withStorage(storage)
                         .withWorkers(plan.workers())
                         .withDeadlock(plan.deadlock());
-        var budget = Long.getLong(STATE_BUDGET);
-        symbolic =
-                budget == null
-                        ? symbolic.withMaxTime(plan.maxTime())
-                        : symbolic.withMaxStates(budget);
+        var stateBudget = Long.getLong(STATE_BUDGET);
+        symbolicPlan =
+                stateBudget == null
+                        ? symbolicPlan.withMaxTime(plan.maxTime())
+                        : symbolicPlan.withMaxStates(stateBudget);
         var rounds = new ArrayList<Census>();
         Report report;
         try {
@@ -103,7 +108,7 @@ public record SymbolicTrial(Census census, boolean conclusive) {
                     Explorer.explore(
                             tables,
                             new Claims(tables),
-                            symbolic,
+                            symbolicPlan,
                             control,
                             it -> recordRound(it, rounds));
         } catch (MistakeException _) {
@@ -113,7 +118,7 @@ public record SymbolicTrial(Census census, boolean conclusive) {
             return Optional.of(new SymbolicTrial(report.census(), true))
                     .filter(_ -> !(report.verdict() instanceof Verdict.Failed));
         }
-        return helps(rounds, explicit) && !control.stopped()
+        return helps(rounds, explicitCensus) && !control.stopped()
                 ? Optional.of(new SymbolicTrial(rounds.getLast(), false))
                 : Optional.empty();
     }
@@ -128,18 +133,21 @@ public record SymbolicTrial(Census census, boolean conclusive) {
 
     /// Symbolic search starts slowly, because it first has to evaluate the steps of the hosts. A
     /// small diagram with a quickly growing rate therefore also counts.
-    static boolean helps(List<Census> rounds, Census explicit) {
+    static boolean helps(List<Census> rounds, Census explicitCensus) {
         if (rounds.size() < 2) {
             return false;
         }
-        var last = rounds.getLast();
-        boolean compact =
-                last.distinct() >= MIN_COMPRESSION * last.symbolic().orElseThrow().nodes();
-        return rate(last) >= MIN_GAIN * rate(explicit)
-                || compact && rate(last) >= MIN_GAIN * rate(rounds.get(rounds.size() - 2));
+        var lastRound = rounds.getLast();
+        boolean isDiagramCompact =
+                lastRound.distinct()
+                        >= MIN_COMPRESSION * lastRound.symbolic().orElseThrow().nodes();
+        return statesPerSecond(lastRound) >= MIN_GAIN * statesPerSecond(explicitCensus)
+                || isDiagramCompact
+                        && statesPerSecond(lastRound)
+                                >= MIN_GAIN * statesPerSecond(rounds.get(rounds.size() - 2));
     }
 
-    private static double rate(Census census) {
+    private static double statesPerSecond(Census census) {
         return census.distinct() / Math.max(1e-3, census.elapsed().toNanos() / 1e9);
     }
 }

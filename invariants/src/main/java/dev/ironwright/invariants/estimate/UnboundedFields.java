@@ -30,7 +30,7 @@ import java.util.TreeMap;
 public final class UnboundedFields {
 
     private static final int STEPS = 400;
-    private static final String PACKETS = " packets";
+    private static final String PACKETS_SUFFIX = " packets";
 
     /// The number of phases into which the execution is divided. A bounded field stops
     /// growing before the last one.
@@ -40,7 +40,7 @@ public final class UnboundedFields {
 
     private final Tables tables;
     private final Monitor claims;
-    private final Row[] rows;
+    private final Row[] transitionRows;
     private final Arrival next;
     private final SplittableRandom random = new SplittableRandom(1);
     private final Map<String, Long> maxSizes = new TreeMap<>();
@@ -49,7 +49,7 @@ public final class UnboundedFields {
     private UnboundedFields(Instance instance) {
         tables = new Tables(instance);
         claims = new Claims(tables);
-        rows = new Row[tables.rowsAtMost()];
+        transitionRows = new Row[tables.rowsAtMost()];
         next = new Arrival(tables.width());
     }
 
@@ -60,24 +60,24 @@ public final class UnboundedFields {
         if (!(report.verdict() instanceof Verdict.HoldsWithin) || forecast.isEmpty()) {
             return report;
         }
-        var growing = findWithTimeout(report.instance());
-        return growing.isEmpty()
+        var growingNames = findGrowingFieldsWithTimeout(report.instance());
+        return growingNames.isEmpty()
                 ? report
-                : report.withForecast(Forecast.endless(report.census().distinct(), growing));
+                : report.withForecast(Forecast.endless(report.census().distinct(), growingNames));
     }
 
     /// Returns the fields that keep growing, such as `Worker.sent`. If there are none,
     /// returns the message types whose packets keep accumulating.
-    private static List<String> findWithTimeout(Instance instance) {
-        var found = new ArrayList<String>();
+    private static List<String> findGrowingFieldsWithTimeout(Instance instance) {
+        var fieldNames = new ArrayList<String>();
         var thread =
                 Thread.ofPlatform()
                         .daemon()
                         .name("growing fields")
                         .start(() -> {
-                            var growing = new UnboundedFields(instance).runExecution();
-                            synchronized (found) {
-                                found.addAll(growing);
+                            var growingNames = new UnboundedFields(instance).runExecution();
+                            synchronized (fieldNames) {
+                                fieldNames.addAll(growingNames);
                             }
                         });
         try {
@@ -85,22 +85,22 @@ public final class UnboundedFields {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        synchronized (found) {
-            return List.copyOf(found);
+        synchronized (fieldNames) {
+            return List.copyOf(fieldNames);
         }
     }
 
     private List<String> runExecution() {
         int steps = 0;
         try {
-            var first =
+            var initialState =
                     tables.initial().stream()
                             .filter(it -> claims.admits(Arrival.at(it)))
                             .findFirst();
             long deadline = System.nanoTime() + TIMEOUT_NANOS;
-            var state = first.orElse(null);
+            var state = initialState.orElse(null);
             while (state != null && steps < STEPS && System.nanoTime() - deadline < 0) {
-                state = step(state, steps++).orElse(null);
+                state = randomSuccessor(state, steps++).orElse(null);
             }
             return state == null ? List.of() : growingFields(steps);
         } catch (MistakeException _) {
@@ -109,18 +109,18 @@ public final class UnboundedFields {
     }
 
     private List<String> growingFields(int steps) {
-        long bounds = size(tables.instance().bounds());
+        long largestBound = size(tables.instance().bounds());
         int phases = steps * PHASES / STEPS;
-        var growing =
+        var growingNames =
                 grewInPhase.entrySet().stream()
                         .filter(each ->
                                 phases > PHASES / 2
-                                        && maxSizes.getOrDefault(each.getKey(), 0L) > bounds)
+                                        && maxSizes.getOrDefault(each.getKey(), 0L) > largestBound)
                         .filter(each -> grewInEveryPhase(each.getValue(), phases))
                         .map(Map.Entry::getKey)
                         .toList();
-        var fields = growing.stream().filter(name -> !name.endsWith(PACKETS)).toList();
-        return fields.isEmpty() ? growing : fields;
+        var fields = growingNames.stream().filter(name -> !name.endsWith(PACKETS_SUFFIX)).toList();
+        return fields.isEmpty() ? growingNames : fields;
     }
 
     private static boolean grewInEveryPhase(boolean[] grewInPhase, int phases) {
@@ -134,30 +134,32 @@ public final class UnboundedFields {
 
     /// Returns a random successor, preferring one in which a field exceeds its previous
     /// maximum.
-    private Optional<int[]> step(int[] state, int number) {
-        var increasing = new ArrayList<int[]>();
-        var others = new ArrayList<int[]>();
-        int rowCount = tables.rowsOf(state, rows);
+    private Optional<int[]> randomSuccessor(int[] state, int stepNumber) {
+        var increasingSuccessors = new ArrayList<int[]>();
+        var otherSuccessors = new ArrayList<int[]>();
+        int rowCount = tables.rowsOf(state, transitionRows);
         for (int r = 0; r < rowCount; r++) {
-            for (int i = 0; i < rows[r].moving(); i++) {
-                tables.apply(state, rows[r], rows[r].moving(i), next);
+            for (int i = 0; i < transitionRows[r].moving(); i++) {
+                tables.apply(state, transitionRows[r], transitionRows[r].moving(i), next);
                 if (next.changes() > 0 && claims.admits(next)) {
-                    var candidates = exceedsMaximum() ? increasing : others;
+                    var candidates = exceedsMaximum() ? increasingSuccessors : otherSuccessors;
                     candidates.add(next.state().clone());
                 }
             }
         }
-        var choice = increasing.isEmpty() ? others : increasing;
-        if (choice.isEmpty()) {
+        var preferredSuccessors =
+                increasingSuccessors.isEmpty() ? otherSuccessors : increasingSuccessors;
+        if (preferredSuccessors.isEmpty()) {
             return Optional.empty();
         }
-        var chosen = choice.get(random.nextInt(choice.size()));
+        var chosenState = preferredSuccessors.get(random.nextInt(preferredSuccessors.size()));
         for (int slot = 0; slot < tables.slots(); slot++) {
-            if (chosen[slot] != state[slot]) {
-                sizes(slot, chosen[slot]).forEach((name, size) -> recordSize(name, size, number));
+            if (chosenState[slot] != state[slot]) {
+                sizes(slot, chosenState[slot])
+                        .forEach((name, size) -> recordSize(name, size, stepNumber));
             }
         }
-        return Optional.of(chosen);
+        return Optional.of(chosenState);
     }
 
     private boolean exceedsMaximum() {
@@ -180,13 +182,14 @@ public final class UnboundedFields {
         }
     }
 
-    /// Returns the size of each field, or the count of each message type, in a slot's value.
+    /// Measures one entry of the state vector. Returns the size of each field for a host or
+    /// the shared variables, and the number of packets of each message type for a channel.
     private Map<String, Long> sizes(int slot, int id) {
         if (slot >= tables.firstChannelSlot()) {
             var sizes = new HashMap<String, Long>();
             for (var packet : tables.channelAt(slot).packets(id)) {
                 var type = ((Packet<?>) packet).message().getClass().getSimpleName();
-                sizes.merge(type + PACKETS, 1L, Long::sum);
+                sizes.merge(type + PACKETS_SUFFIX, 1L, Long::sum);
             }
             return sizes;
         }
@@ -214,12 +217,12 @@ public final class UnboundedFields {
     /// Returns the largest number or collection size that occurs in a value.
     private static long size(Object value) {
         return switch (value) {
-            case Number number -> Math.abs(number.longValue());
+            case Number stepNumber -> Math.abs(stepNumber.longValue());
             case String text -> text.length();
-            case Collection<?> all ->
+            case Collection<?> elements ->
                     Math.max(
-                            all.size(),
-                            all.stream().mapToLong(UnboundedFields::size).max().orElse(0));
+                            elements.size(),
+                            elements.stream().mapToLong(UnboundedFields::size).max().orElse(0));
             case Map<?, ?> map -> Math.max(size(map.keySet()), size(map.values()));
             case Record record ->
                     Records.components(record.getClass()).stream()

@@ -31,7 +31,9 @@ final class ActionRelevance {
         Arrays.fill(distances, actions.size());
         var queue = new ArrayDeque<Integer>();
         assignDistance(
-                action -> goal.components().stream().anyMatch(it -> changes(action, it)), 0, queue);
+                action -> goal.components().stream().anyMatch(it -> mayChange(action, it)),
+                0,
+                queue);
         while (!queue.isEmpty()) {
             int next = queue.removeFirst();
             assignDistance(
@@ -57,7 +59,7 @@ final class ActionRelevance {
     }
 
     /// Returns a value greater than the distance of any action that can affect the goal.
-    int farthest() {
+    int irrelevantDistance() {
         return distances.length;
     }
 
@@ -69,7 +71,7 @@ final class ActionRelevance {
                 .orElse(distances.length);
     }
 
-    private boolean changes(int action, Component component) {
+    private boolean mayChange(int action, Component component) {
         return switch (component) {
             case Component.Hosts(var state) -> writes(action, state);
             case Component.AllHosts(var state) -> writes(action, state);
@@ -91,34 +93,35 @@ final class ActionRelevance {
     }
 
     private boolean sends(int action, Class<?> message) {
-        return messages(message).anyMatch(references.get(action)::make);
+        return concreteMessageTypes(message).anyMatch(references.get(action)::make);
     }
 
-    /// Returns whether an action may change the ghost variables. If they read messages, only
-    /// actions that send those messages count.
+    /// Returns whether an action may change the ghost variables. If the ghost code inspects
+    /// particular message types, the action must send one of them; otherwise every action may.
     private boolean isObservedByGhost(int action, Class<?> ghost) {
         var ghostReferences = Mentions.by(ghost, instance);
         var observedMessages =
                 actions.stream()
                         .flatMap(each -> each.message().stream())
-                        .flatMap(ActionRelevance::messages)
+                        .flatMap(ActionRelevance::concreteMessageTypes)
                         .filter(ghostReferences::read)
                         .toList();
         return observedMessages.isEmpty()
                 || observedMessages.stream().anyMatch(references.get(action)::make);
     }
 
-    /// Returns whether an action may send a message or write a variable that another action
-    /// reads.
-    private boolean affectsInputOf(int action, ActionType other) {
-        return other.message().filter(message -> sends(action, message)).isPresent()
-                || writes(action, other.state())
-                || other.shared().filter(shared -> writes(action, shared)).isPresent();
+    /// Returns whether the first action may affect the second, by sending a message that the
+    /// second receives or by writing state that the second reads.
+    private boolean affectsInputOf(int action, ActionType dependentAction) {
+        return dependentAction.message().filter(message -> sends(action, message)).isPresent()
+                || writes(action, dependentAction.state())
+                || dependentAction.shared().filter(shared -> writes(action, shared)).isPresent();
     }
 
-    private static Stream<Class<?>> messages(Class<?> message) {
+    private static Stream<Class<?>> concreteMessageTypes(Class<?> message) {
         return message.isSealed()
-                ? Arrays.stream(message.getPermittedSubclasses()).flatMap(ActionRelevance::messages)
+                ? Arrays.stream(message.getPermittedSubclasses())
+                        .flatMap(ActionRelevance::concreteMessageTypes)
                 : Stream.of(message);
     }
 }

@@ -24,29 +24,29 @@ final class ChainChecker {
 
     /// Checks a chain, and returns a report for each binding of its variables.
     ///
-    /// @throws LivenessLimits.Cut if a limit is reached
+    /// @throws LivenessLimits.LimitReached if a limit is reached
     List<ChainReport> of(ClaimType type) {
         return new FixedTuples(graph.tables())
                 .of(type, ChainRanks::new).stream().map(this::report).toList();
     }
 
-    private ChainReport report(FixedTuple tuple) {
-        var first = tuple.at(graph.tables().initial().getFirst());
-        var links = ((Chain) first).links();
-        var ranks = ranks(tuple);
+    private ChainReport report(FixedTuple boundChain) {
+        var initialChain = boundChain.at(graph.tables().initial().getFirst());
+        var links = ((Chain) initialChain).links();
+        var ranks = ranks(boundChain);
         var reports = new ArrayList<LinkReport>();
         for (int i = 0; i < links.size(); i++) {
             reports.add(report(links, i, ranks));
         }
-        return new ChainReport(first, reports);
+        return new ChainReport(initialChain, reports);
     }
 
-    private int[] ranks(FixedTuple tuple) {
+    private int[] ranks(FixedTuple boundChain) {
         var ranks = new int[graph.size()];
         var state = new int[graph.tables().width()];
-        for (int number = 0; number < ranks.length; number++) {
-            graph.load(number, state);
-            ranks[number] = tuple.answer(state) - 1;
+        for (int stateIndex = 0; stateIndex < ranks.length; stateIndex++) {
+            graph.load(stateIndex, state);
+            ranks[stateIndex] = boundChain.answer(state) - 1;
         }
         return ranks;
     }
@@ -54,13 +54,14 @@ final class ChainChecker {
     private LinkReport report(List<Link> links, int linkIndex, int[] ranks) {
         var link = links.get(linkIndex);
         var names = links.stream().map(Link::name).toList();
-        var found = new LinkFlaws(graph, fairness, names, ranks).of(linkIndex, link.helper());
+        var linkFindings =
+                new LinkFlaws(graph, fairness, names, ranks).of(linkIndex, link.helper());
         return new LinkReport(
                 link.name(),
                 HelpfulSteps.text(link.helper()),
                 HelpfulSteps.fairness(link.helper(), fairness).map(HelpfulSteps::text),
-                found.timing(),
-                found.states(),
-                found.flaws());
+                linkFindings.timing(),
+                linkFindings.states(),
+                linkFindings.flaws());
     }
 }

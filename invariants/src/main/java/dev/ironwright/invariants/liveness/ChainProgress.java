@@ -54,33 +54,31 @@ public final class ChainProgress {
     /// Returns the positions of a sequence of states in each chain, for each binding. Packet
     /// variables range over the packets that are in flight in any of the states.
     ///
-    /// A tuple of packets is one of those that are in the network in some of the states.
-    ///
     /// @throws MistakeException if a chain is malformed
     public List<ChainHistory> along(List<GlobalState> states) {
-        var vectors = states.stream().map(values::idsOf).toList();
+        var stateVectors = states.stream().map(values::idsOf).toList();
         var histories = new ArrayList<ChainHistory>();
         for (var type : chains) {
-            for (var tuple : new FixedTuples(tables).of(type, ChainRanks::new)) {
-                histories.add(history(tuple, vectors));
+            for (var boundChain : new FixedTuples(tables).of(type, ChainRanks::new)) {
+                histories.add(history(boundChain, stateVectors));
             }
         }
         return histories;
     }
 
-    private ChainHistory history(FixedTuple tuple, List<int[]> states) {
-        var first = tuple.at(states.getFirst());
-        var links = ((Chain) first).links();
+    private ChainHistory history(FixedTuple boundChain, List<int[]> states) {
+        var initialChain = boundChain.at(states.getFirst());
+        var links = ((Chain) initialChain).links();
         var positions =
                 IntStream.range(0, states.size())
-                        .mapToObj(i -> position(tuple, links, states.get(i)))
+                        .mapToObj(i -> position(boundChain, links, states.get(i)))
                         .toList();
-        return new ChainHistory(first, links.stream().map(Link::name).toList(), positions);
+        return new ChainHistory(initialChain, links.stream().map(Link::name).toList(), positions);
     }
 
-    private ChainPosition position(FixedTuple tuple, List<Link> links, int[] state) {
-        int rank = tuple.answer(state) - 1;
-        if (rank == ChainRanks.NOWHERE) {
+    private ChainPosition position(FixedTuple boundChain, List<Link> links, int[] state) {
+        int rank = boundChain.answer(state) - 1;
+        if (rank == ChainRanks.OUTSIDE_CHAIN) {
             return new ChainPosition.Outside();
         }
         if (rank == links.size()) {

@@ -15,7 +15,7 @@ import java.util.List;
 final class ChainRanks implements FixedTuple.Asked {
 
     /// The rank of a state that satisfies neither a link nor the goal.
-    static final int NOWHERE = -1;
+    static final int OUTSIDE_CHAIN = -1;
 
     private @Nullable List<Shape> expectedShape;
 
@@ -30,21 +30,21 @@ final class ChainRanks implements FixedTuple.Asked {
 
     /// Returns the rank plus 1. The rank of a goal state is the number of links.
     @Override
-    public int answer(Claim claim, boolean present) {
+    public int answer(Claim claim, boolean packetsInFlight) {
         var chain = (Chain) claim;
         var links = chain.links();
-        checkShape(claim, links);
+        requireSameLinks(claim, links);
         if (chain.reached()) {
             return links.size() + 1;
         }
-        int last = NOWHERE;
-        for (int i = 0; present && i < links.size(); i++) {
-            last = links.get(i).in() ? i : last;
+        int lastSatisfiedLink = OUTSIDE_CHAIN;
+        for (int i = 0; packetsInFlight && i < links.size(); i++) {
+            lastSatisfiedLink = links.get(i).in() ? i : lastSatisfiedLink;
         }
-        return last + 1;
+        return lastSatisfiedLink + 1;
     }
 
-    private synchronized void checkShape(Claim claim, List<Link> links) {
+    private synchronized void requireSameLinks(Claim claim, List<Link> links) {
         var currentShape =
                 links.stream().map(link -> new Shape(link.name(), link.helper())).toList();
         if (expectedShape == null) {

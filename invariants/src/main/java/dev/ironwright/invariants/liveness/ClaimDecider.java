@@ -21,7 +21,7 @@ final class ClaimDecider {
     private final StateGraph graph;
     private final List<Fairness> fairness;
     private final LassoDecider lassoDecider;
-    private boolean scanned;
+    private boolean hasScannedAllStates;
 
     ClaimDecider(StateGraph graph, List<Fairness> fairness) {
         this.graph = graph;
@@ -47,15 +47,15 @@ final class ClaimDecider {
     }
 
     private ClaimResult decide(ClaimType type) {
-        var awaitingTime = lassoDecider.awaitingTime(type);
-        graph.awaitTimeIn(awaitingTime);
-        var decided = lassoDecider.decide(type, fairness);
-        var result = type.is(Chain.class) ? withLinks(type, decided) : decided;
-        if (!(decided.answer() instanceof LivenessVerdict.Holds)) {
+        var clockDependentStates = lassoDecider.clockDependentStates(type);
+        graph.setClockDependentStates(clockDependentStates);
+        var lassoResult = lassoDecider.decide(type, fairness);
+        var result = type.is(Chain.class) ? withProofChainReports(type, lassoResult) : lassoResult;
+        if (!(lassoResult.answer() instanceof LivenessVerdict.Holds)) {
             return result;
         }
         var bounds = new TreeSet<>(reachedBounds());
-        if (!awaitingTime.isEmpty()) {
+        if (!clockDependentStates.isEmpty()) {
             bounds.add(ClaimResult.LAST_TICK);
         }
         return bounds.isEmpty()
@@ -63,63 +63,64 @@ final class ClaimDecider {
                 : result.truncatedBy(List.copyOf(bounds));
     }
 
-    /// Returns the names of the bounds that remove a step from any state of the graph,
-    /// including states that the claim's own search did not visit.
+    /// Returns the names of the model's bounds that cut off at least one transition. Scans the
+    /// entire state graph, because the search for one claim may visit only some states.
     private Set<String> reachedBounds() {
-        if (!scanned && graph.truncations().mayRemoveSteps()) {
+        if (!hasScannedAllStates && graph.truncations().mayRemoveSteps()) {
             var successors = new SuccessorBuffer(graph);
             for (int state = 0; state < graph.size(); state++) {
                 var _ = successors.of(state);
             }
-            scanned = true;
+            hasScannedAllStates = true;
         }
         return graph.truncations().reached();
     }
 
-    private ClaimResult withLinks(ClaimType type, ClaimResult result) {
+    private ClaimResult withProofChainReports(ClaimType type, ClaimResult result) {
         var chains = new ChainChecker(graph, fairness).of(type);
         boolean holds = result.answer() instanceof LivenessVerdict.Holds;
-        var broken = chains.stream().filter(chain -> !chain.sound()).findFirst();
-        if (broken.isEmpty() && !holds) {
+        var brokenChain = chains.stream().filter(chain -> !chain.sound()).findFirst();
+        if (brokenChain.isEmpty() && !holds) {
             throw new IllegalStateException(
                     "found a liveness counterexample although all links are valid in chain "
                             + type.name());
         }
-        var answer =
-                holds && broken.isPresent()
+        var verdict =
+                holds && brokenChain.isPresent()
                         ? new LivenessVerdict.Broken(
-                                broken.get().tuple(), broken.get().firstFlawed())
+                                brokenChain.get().tuple(), brokenChain.get().firstFlawed())
                         : result.answer();
-        return result.withChains(answer, chains);
+        return result.withChains(verdict, chains);
     }
 
     /// Returns each fairness assumption that can be removed on its own without violating the
     /// claim.
     private List<String> unneededFairness(ClaimType type) {
-        var unneeded = new ArrayList<String>();
+        var unneededAssumptions = new ArrayList<String>();
         for (int i = 0; graph.size() <= MAX_STATES_FOR_MINIMIZING && i < fairness.size(); i++) {
-            var without = new ArrayList<>(fairness);
-            var omitted = without.remove(i);
-            if (lassoDecider.decide(type, without).answer() instanceof LivenessVerdict.Holds) {
-                unneeded.add(HelpfulSteps.text(omitted));
+            var remainingFairness = new ArrayList<>(fairness);
+            var omittedAssumption = remainingFairness.remove(i);
+            if (lassoDecider.decide(type, remainingFairness).answer()
+                    instanceof LivenessVerdict.Holds) {
+                unneededAssumptions.add(HelpfulSteps.text(omittedAssumption));
             }
         }
-        return unneeded;
+        return unneededAssumptions;
     }
 
     /// Describes the fairness conditions whose steps are never enabled or never change the state.
     /// Returns none if a limit is reached first.
     List<String> idle() {
         try {
-            return graph.reachedLimit().isPresent() ? List.of() : findIdle();
+            return graph.reachedLimit().isPresent() ? List.of() : findIneffectiveFairness();
         } catch (LivenessLimits.LimitReached _) {
             return List.of();
         }
     }
 
-    private List<String> findIdle() {
+    private List<String> findIneffectiveFairness() {
         var conditions = new FairnessConditions(fairness);
-        var unchanging = new FairnessConditions(fairness);
+        var stutteringConditions = new FairnessConditions(fairness);
         var successors = new SuccessorBuffer(graph);
         for (int state = 0; state < graph.size(); state++) {
             int successorCount = successors.of(state);
@@ -127,19 +128,19 @@ final class ClaimDecider {
                 var _ = conditions.of(successors.event(s));
             }
         }
-        var idle =
+        var ineffectiveIndices =
                 IntStream.range(0, fairness.size())
                         .filter(i -> !conditions.anyOf(i))
                         .boxed()
                         .toList();
-        for (int state = 0; state < graph.size() && !idle.isEmpty(); state++) {
-            successors.unchanging(state, unchanging::of);
+        for (int state = 0; state < graph.size() && !ineffectiveIndices.isEmpty(); state++) {
+            successors.forEachStutteringStep(state, stutteringConditions::of);
         }
-        return idle.stream()
+        return ineffectiveIndices.stream()
                 .map(i ->
                         HelpfulSteps.text(fairness.get(i))
                                 + " has no effect: the step that it covers "
-                                + (unchanging.anyOf(i)
+                                + (stutteringConditions.anyOf(i)
                                         ? "never changes the state"
                                         : "is never enabled"))
                 .toList();

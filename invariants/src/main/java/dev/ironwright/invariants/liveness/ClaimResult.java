@@ -42,21 +42,21 @@ public record ClaimResult(
 
     /// Returns the result for a truncated graph, in which finding nothing decides nothing.
     ClaimResult truncatedBy(List<String> bounds) {
-        var weakened =
+        var weakenedVerdict =
                 answer instanceof LivenessVerdict.Holds
                         ? new LivenessVerdict.Undecided(Verdict.Limit.CONSTRAINT)
                         : answer;
-        return new ClaimResult(claim, weakened, tuples, notes, unneeded, chains, bounds);
+        return new ClaimResult(claim, weakenedVerdict, tuples, notes, unneeded, chains, bounds);
     }
 
     /// Returns the fairness assumptions that the chain's links use, or none unless the links
     /// are valid and the search for fair cycles agrees.
     public List<String> provedBy() {
-        boolean proved =
+        boolean isProved =
                 answer instanceof LivenessVerdict.Holds
                         && chains.stream().allMatch(ChainReport::sound);
         return chains.stream()
-                .filter(_ -> proved)
+                .filter(_ -> isProved)
                 .flatMap(chain -> chain.links().stream())
                 .filter(link -> link.states() > 0)
                 .flatMap(link -> link.fairness().stream())

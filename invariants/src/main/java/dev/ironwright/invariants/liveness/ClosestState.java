@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /// fewest faults and fewest enabled steps.
 final class ClosestState {
 
-    private static final Comparator<Rank> BEST =
+    private static final Comparator<Rank> CLOSEST_FIRST =
             Comparator.comparingInt(Rank::progress)
                     .reversed()
                     .thenComparingInt(Rank::distance)
@@ -30,7 +30,7 @@ final class ClosestState {
     private final StateGraph graph;
     private final ClaimType goal;
     private final ActionRelevance relevance;
-    private final Map<Long, Integer> firstSeen = new HashMap<>();
+    private final Map<Long, Integer> firstDepthByValue = new HashMap<>();
 
     /// For a shortest path to each state: the bit set of the actions taken, their least
     /// distance from the goal, and the number of faults.
@@ -58,38 +58,40 @@ final class ClosestState {
 
     /// Returns the index of the closest state.
     ///
-    /// @throws LivenessLimits.Cut if a limit is reached
+    /// @throws LivenessLimits.LimitReached if a limit is reached
     int state() {
         var successors = new SuccessorBuffer(graph);
         return IntStream.range(0, graph.size())
-                .mapToObj(number -> rank(number, successors))
-                .min(BEST)
+                .mapToObj(stateIndex -> rank(stateIndex, successors))
+                .min(CLOSEST_FIRST)
                 .map(Rank::state)
                 .orElseThrow();
     }
 
-    /// Ranks a state. Must be called in breadth-first order, because it passes path
-    /// statistics on to the state's children.
-    private Rank rank(int number, SuccessorBuffer successors) {
-        if (graph.parent(number) < 0) {
-            distances[number] = Integer.MAX_VALUE;
+    /// Scores how close a state is to the goal. States must be scored in breadth-first order,
+    /// because each call also records statistics about the paths to the state's successors.
+    private Rank rank(int stateIndex, SuccessorBuffer successors) {
+        if (graph.parent(stateIndex) < 0) {
+            distances[stateIndex] = Integer.MAX_VALUE;
         }
-        int successorCount = successors.of(number);
+        int successorCount = successors.of(stateIndex);
         int outDegree = 0;
         for (int s = 0; s < successorCount; s++) {
             int target = successors.target(s);
             outDegree += target < 0 ? 0 : 1;
-            if (target > number && graph.parent(target) == number && actionKinds[target] == 0) {
-                recordTreeEdge(number, target, successors.event(s));
+            if (target > stateIndex
+                    && graph.parent(target) == stateIndex
+                    && actionKinds[target] == 0) {
+                recordTreeEdge(stateIndex, target, successors.event(s));
             }
         }
         return new Rank(
-                progress(successors.state(), graph.depth(number)),
-                distances[number],
-                Long.bitCount(actionKinds[number]),
-                faults[number],
+                progress(successors.state(), graph.depth(stateIndex)),
+                distances[stateIndex],
+                Long.bitCount(actionKinds[stateIndex]),
+                faults[stateIndex],
                 outDegree,
-                number);
+                stateIndex);
     }
 
     private void recordTreeEdge(int from, int to, Event event) {
@@ -130,6 +132,7 @@ final class ClosestState {
     }
 
     private int firstSeenDepth(int slot, int[] state, int depth) {
-        return firstSeen.computeIfAbsent((long) slot << Integer.SIZE | state[slot], _ -> depth);
+        return firstDepthByValue.computeIfAbsent(
+                (long) slot << Integer.SIZE | state[slot], _ -> depth);
     }
 }

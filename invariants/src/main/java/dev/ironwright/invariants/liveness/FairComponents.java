@@ -37,13 +37,13 @@ final class FairComponents {
     /// none.
     ///
     /// @param states the states that a behaviour must stay in
-    /// @param visiting the states of which a component must contain at least one
-    int[] find(int[] states, BitSet visiting) {
+    /// @param acceptingStates the states of which a component must contain at least one
+    int[] find(int[] states, BitSet acceptingStates) {
         addGroup(states);
         while (!pendingGroups.isEmpty()) {
             components.visit(
                     pendingGroups.pop(),
-                    (members, from, to) -> checkFairness(members, from, to, visiting));
+                    (members, from, to) -> checkFairness(members, from, to, acceptingStates));
         }
         return fairComponentOf;
     }
@@ -52,13 +52,13 @@ final class FairComponents {
         lastGroup++;
         for (int state : states) {
             groups[state] = lastGroup;
-            components.forget(state);
+            components.markUnvisited(state);
         }
         pendingGroups.push(states);
     }
 
-    private void checkFairness(int[] members, int from, int to, BitSet visiting) {
-        if (!intersects(members, from, to, visiting)) {
+    private void checkFairness(int[] members, int from, int to, BitSet acceptingStates) {
+        if (!intersects(members, from, to, acceptingStates)) {
             return;
         }
         lastFairComponent++;
@@ -68,9 +68,9 @@ final class FairComponents {
         countConditions(members, from, to);
         boolean violatesStrongFairness = false;
         boolean ignoresAlwaysEnabled = false;
-        for (int i = 0; i < counts.touched(); i++) {
-            int condition = counts.touched(i);
-            if (!counts.taken(condition)) {
+        for (int i = 0; i < counts.enabledConditionCount(); i++) {
+            int condition = counts.enabledCondition(i);
+            if (!counts.isTaken(condition)) {
                 ignoresAlwaysEnabled |= counts.alwaysEnabled(condition);
                 violatesStrongFairness |= conditions.get(condition).strong();
             }
@@ -83,9 +83,9 @@ final class FairComponents {
         }
     }
 
-    private static boolean intersects(int[] members, int from, int to, BitSet visiting) {
+    private static boolean intersects(int[] members, int from, int to, BitSet acceptingStates) {
         for (int i = from; i < to; i++) {
-            if (visiting.get(members[i])) {
+            if (acceptingStates.get(members[i])) {
                 return true;
             }
         }
@@ -109,25 +109,25 @@ final class FairComponents {
     }
 
     private void splitWithoutStarvedConditions(int[] members, int from, int to) {
-        var starved = new BitSet();
-        for (int i = 0; i < counts.touched(); i++) {
-            int condition = counts.touched(i);
-            if (!counts.taken(condition) && conditions.get(condition).strong()) {
-                starved.set(condition);
+        var starvedConditions = new BitSet();
+        for (int i = 0; i < counts.enabledConditionCount(); i++) {
+            int condition = counts.enabledCondition(i);
+            if (!counts.isTaken(condition) && conditions.get(condition).strong()) {
+                starvedConditions.set(condition);
             }
         }
-        var remaining =
+        var remainingStates =
                 Arrays.stream(members, from, to)
-                        .filter(state -> !enables(state, starved))
+                        .filter(state -> !enables(state, starvedConditions))
                         .toArray();
-        addGroup(remaining);
+        addGroup(remainingStates);
     }
 
-    private boolean enables(int state, BitSet wanted) {
+    private boolean enables(int state, BitSet conditionIds) {
         int successorCount = successors.of(state);
         for (int s = 0; s < successorCount; s++) {
             for (int condition : conditions.of(successors.event(s))) {
-                if (wanted.get(condition)) {
+                if (conditionIds.get(condition)) {
                     return true;
                 }
             }

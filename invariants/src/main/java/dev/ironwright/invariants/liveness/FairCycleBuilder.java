@@ -16,71 +16,75 @@ final class FairCycleBuilder {
     private final SuccessorBuffer successors;
     private final FairnessConditions conditions;
     private final int[] fairComponentOf;
-    private final BitSet visiting;
+    private final BitSet acceptingStates;
 
     /// @param fairComponentOf the fair component of each state
     FairCycleBuilder(
             SuccessorBuffer successors,
             FairnessConditions conditions,
             int[] fairComponentOf,
-            BitSet visiting) {
+            BitSet acceptingStates) {
         this.successors = successors;
         this.conditions = conditions;
         this.fairComponentOf = fairComponentOf;
-        this.visiting = visiting;
+        this.acceptingStates = acceptingStates;
     }
 
     /// The fairness conditions that a cycle must still satisfy, and whether it must still visit
     /// a violating state.
-    private record Requirements(BitSet conditions, boolean visit) {
+    private record Requirements(BitSet conditions, boolean needsAcceptingState) {
 
         boolean areMet() {
-            return conditions.isEmpty() && !visit;
+            return conditions.isEmpty() && !needsAcceptingState;
         }
     }
 
     /// Returns a fair cycle through a state. It is empty if stuttering there forever is fair.
     List<NumberedStep> from(int state) {
-        var required = new BitSet();
+        var requiredConditions = new BitSet();
         while (true) {
-            var loop = buildCycle(state, required);
-            var unmet = violatedConditions(state, loop);
-            if (unmet.isEmpty()) {
-                return loop;
+            var cycle = buildCycle(state, requiredConditions);
+            var unmetConditions = violatedConditions(state, cycle);
+            if (unmetConditions.isEmpty()) {
+                return cycle;
             }
-            required.or(unmet);
+            requiredConditions.or(unmetConditions);
         }
     }
 
-    private List<NumberedStep> buildCycle(int state, BitSet required) {
-        var loop = new ArrayList<NumberedStep>();
-        var remaining = new Requirements((BitSet) required.clone(), !visiting.get(state));
-        remaining.conditions.andNot(disabledWeakConditions(state));
+    private List<NumberedStep> buildCycle(int state, BitSet requiredConditions) {
+        var cycle = new ArrayList<NumberedStep>();
+        var requirements =
+                new Requirements((BitSet) requiredConditions.clone(), !acceptingStates.get(state));
+        requirements.conditions.andNot(disabledWeakConditions(state));
         int current = state;
-        while (!remaining.areMet()) {
-            for (var edge : pathToNextRequirement(current, remaining)) {
-                loop.add(edge);
-                remaining = remainingAfter(edge, remaining);
+        while (!requirements.areMet()) {
+            for (var edge : pathToNextRequirement(current, requirements)) {
+                cycle.add(edge);
+                requirements = remainingAfter(edge, requirements);
                 current = edge.to();
             }
         }
         if (current != state) {
-            loop.addAll(shortestPath(current, edge -> edge.to() == state));
+            cycle.addAll(shortestPath(current, edge -> edge.to() == state));
         }
-        return loop;
+        return cycle;
     }
 
-    private Requirements remainingAfter(NumberedStep edge, Requirements remaining) {
-        var unmet = (BitSet) remaining.conditions.clone();
+    private Requirements remainingAfter(NumberedStep edge, Requirements requirements) {
+        var unmetConditions = (BitSet) requirements.conditions.clone();
         for (int condition : conditions.of(edge.event())) {
-            unmet.clear(condition);
+            unmetConditions.clear(condition);
         }
-        unmet.andNot(disabledWeakConditions(edge.to()));
-        return new Requirements(unmet, remaining.visit && !visiting.get(edge.to()));
+        unmetConditions.andNot(disabledWeakConditions(edge.to()));
+        return new Requirements(
+                unmetConditions,
+                requirements.needsAcceptingState && !acceptingStates.get(edge.to()));
     }
 
-    private List<NumberedStep> pathToNextRequirement(int current, Requirements remaining) {
-        return shortestPath(current, edge -> !remainingAfter(edge, remaining).equals(remaining));
+    private List<NumberedStep> pathToNextRequirement(int current, Requirements requirements) {
+        return shortestPath(
+                current, edge -> !remainingAfter(edge, requirements).equals(requirements));
     }
 
     /// A predicate that selects the last edge of a path search.
@@ -89,7 +93,8 @@ final class FairCycleBuilder {
         boolean isReachedBy(NumberedStep edge);
     }
 
-    /// Returns a shortest path within the component whose last edge satisfies the goal.
+    /// Returns a shortest path from a state to an edge that satisfies `goal`, including that
+    /// edge. The path stays within the state's strongly connected component.
     private List<NumberedStep> shortestPath(int from, Goal goal) {
         Map<Integer, NumberedStep> incomingEdges = new HashMap<>();
         var queue = new ArrayDeque<Integer>();
@@ -135,46 +140,46 @@ final class FairCycleBuilder {
     /// Returns the weak fairness conditions that are disabled in a state, and therefore
     /// satisfied by any cycle through it.
     private BitSet disabledWeakConditions(int state) {
-        var disabled = new BitSet();
+        var disabledConditions = new BitSet();
         for (int condition = 0; condition < conditions.size(); condition++) {
             if (!conditions.get(condition).strong()) {
-                disabled.set(condition);
+                disabledConditions.set(condition);
             }
         }
-        disabled.andNot(enabled(state));
-        return disabled;
+        disabledConditions.andNot(enabledConditions(state));
+        return disabledConditions;
     }
 
-    private BitSet enabled(int state) {
-        var enabled = new BitSet();
+    private BitSet enabledConditions(int state) {
+        var enabledConditions = new BitSet();
         int successorCount = successors.of(state);
         for (int s = 0; s < successorCount; s++) {
             for (int condition : conditions.of(successors.event(s))) {
-                enabled.set(condition);
+                enabledConditions.set(condition);
             }
         }
-        return enabled;
+        return enabledConditions;
     }
 
     /// Returns the fairness conditions that a cycle violates.
-    private BitSet violatedConditions(int state, List<NumberedStep> loop) {
-        var alwaysEnabled = enabled(state);
+    private BitSet violatedConditions(int state, List<NumberedStep> cycle) {
+        var alwaysEnabled = enabledConditions(state);
         var sometimesEnabled = (BitSet) alwaysEnabled.clone();
-        var taken = new BitSet();
-        for (var edge : loop) {
-            var enabled = enabled(edge.to());
-            alwaysEnabled.and(enabled);
-            sometimesEnabled.or(enabled);
+        var takenConditions = new BitSet();
+        for (var edge : cycle) {
+            var enabledConditions = enabledConditions(edge.to());
+            alwaysEnabled.and(enabledConditions);
+            sometimesEnabled.or(enabledConditions);
             for (int condition : conditions.of(edge.event())) {
-                taken.set(condition);
+                takenConditions.set(condition);
             }
         }
-        var unmet = new BitSet();
+        var unmetConditions = new BitSet();
         sometimesEnabled.stream()
-                .filter(condition -> !taken.get(condition))
+                .filter(condition -> !takenConditions.get(condition))
                 .filter(condition ->
                         conditions.get(condition).strong() || alwaysEnabled.get(condition))
-                .forEach(unmet::set);
-        return unmet;
+                .forEach(unmetConditions::set);
+        return unmetConditions;
     }
 }

@@ -10,7 +10,9 @@ import dev.ironwright.protocols.Packet;
 record FairnessCondition(int declared, boolean strong, Object subject) {
 
     String label() {
-        var fair = strong ? "strongly fair " : "weakly fair ";
-        return subject instanceof Packet<?> packet ? "fair delivery of " + packet : fair + subject;
+        var strengthPrefix = strong ? "strongly fair " : "weakly fair ";
+        return subject instanceof Packet<?> packet
+                ? "fair delivery of " + packet
+                : strengthPrefix + subject;
     }
 }

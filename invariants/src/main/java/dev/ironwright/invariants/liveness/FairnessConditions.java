@@ -22,32 +22,34 @@ final class FairnessConditions {
 
     private static final int[] NONE = new int[0];
 
-    private final List<Fairness> declared;
+    private final List<Fairness> declarations;
     private final List<FairnessCondition> conditions = new ArrayList<>();
     private final Map<FairnessCondition, Integer> ids = new HashMap<>();
-    private final IdentityHashMap<Event, int[]> byRemovedEvent = new IdentityHashMap<>();
-    private int[][] byEvent = new int[64][];
+    private final IdentityHashMap<Event, int[]> conditionsByRemovedEvent = new IdentityHashMap<>();
+    private int[][] conditionsByEvent = new int[64][];
 
-    /// @param declared the fairness declarations of the setup, or a subset of them
-    FairnessConditions(List<Fairness> declared) {
-        this.declared = List.copyOf(declared);
+    /// @param declarations the fairness declarations of the setup, or a subset of them
+    FairnessConditions(List<Fairness> declarations) {
+        this.declarations = List.copyOf(declarations);
     }
 
     /// Returns the ids of the conditions that taking a step satisfies.
     int[] of(Event event) {
         int id = event.id();
         if (id == Truncations.NO_ID) {
-            return byRemovedEvent.computeIfAbsent(event, this::computeConditions);
+            return conditionsByRemovedEvent.computeIfAbsent(event, this::computeConditions);
         }
-        if (id >= byEvent.length) {
-            byEvent = Arrays.copyOf(byEvent, Math.max(2 * byEvent.length, id + 1));
+        if (id >= conditionsByEvent.length) {
+            conditionsByEvent =
+                    Arrays.copyOf(
+                            conditionsByEvent, Math.max(2 * conditionsByEvent.length, id + 1));
         }
-        var cached = byEvent[id];
-        if (cached == null) {
-            cached = computeConditions(event);
-            byEvent[id] = cached;
+        var cachedIds = conditionsByEvent[id];
+        if (cachedIds == null) {
+            cachedIds = computeConditions(event);
+            conditionsByEvent[id] = cachedIds;
         }
-        return cached;
+        return cachedIds;
     }
 
     private int[] computeConditions(Event event) {
@@ -68,29 +70,29 @@ final class FairnessConditions {
 
     private int[] satisfiedConditions(
             Event event, Action<?> action, Optional<HostId> host, Optional<Packet<?>> packet) {
-        var satisfied = new ArrayList<Integer>();
+        var satisfiedIds = new ArrayList<Integer>();
         var name = action.getClass().getSimpleName();
         var hostSuffix = host.map(it -> " of " + it).orElse("");
         var subject = name + hostSuffix;
-        for (int i = 0; i < declared.size(); i++) {
-            switch (declared.get(i)) {
+        for (int i = 0; i < declarations.size(); i++) {
+            switch (declarations.get(i)) {
                 case Fairness.Weak(var type) when type == action.getClass() ->
-                        satisfied.add(id(new FairnessCondition(i, false, subject)));
+                        satisfiedIds.add(id(new FairnessCondition(i, false, subject)));
                 case Fairness.Strong(var type) when type == action.getClass() ->
-                        satisfied.add(id(new FairnessCondition(i, true, subject)));
+                        satisfiedIds.add(id(new FairnessCondition(i, true, subject)));
                 case Fairness.OneOf oneOf
                         when oneOf.includes(action, event.moved().orElseThrow()) ->
-                        satisfied.add(
+                        satisfiedIds.add(
                                 id(
                                         new FairnessCondition(
                                                 i,
                                                 oneOf.strong(),
                                                 HelpfulSteps.names(oneOf) + hostSuffix)));
                 case Fairness.RoundRobin() ->
-                        satisfied.add(id(new FairnessCondition(i, false, subject)));
+                        satisfiedIds.add(id(new FairnessCondition(i, false, subject)));
                 case Fairness.Delivery() -> {
                     if (packet.isPresent()) {
-                        satisfied.add(id(new FairnessCondition(i, true, packet.get())));
+                        satisfiedIds.add(id(new FairnessCondition(i, true, packet.get())));
                     }
                 }
                 case Fairness.Weak _,
@@ -101,12 +103,12 @@ final class FairnessConditions {
                         Fairness.Healing _ -> {}
             }
         }
-        return satisfied.stream().mapToInt(Integer::intValue).toArray();
+        return satisfiedIds.stream().mapToInt(Integer::intValue).toArray();
     }
 
     private int[] satisfiedConditions(Fairness kind, String subject) {
-        return IntStream.range(0, declared.size())
-                .filter(i -> declared.get(i).equals(kind))
+        return IntStream.range(0, declarations.size())
+                .filter(i -> declarations.get(i).equals(kind))
                 .map(i -> id(new FairnessCondition(i, HelpfulSteps.isStrong(kind), subject)))
                 .toArray();
     }

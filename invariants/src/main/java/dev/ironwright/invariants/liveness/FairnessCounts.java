@@ -9,62 +9,62 @@ import java.util.Arrays;
 /// thread-safe.
 final class FairnessCounts {
 
-    private int[] enabledIn = new int[64];
-    private boolean[] taken = new boolean[64];
-    private int[] lastState = new int[64];
-    private final IntStack touched = new IntStack();
-    private int states;
+    private int[] enablingStateCounts = new int[64];
+    private boolean[] isTaken = new boolean[64];
+    private int[] lastCountedState = new int[64];
+    private final IntStack enabledConditions = new IntStack();
+    private int stateCount;
 
     void clear() {
-        for (int i = 0; i < touched.size(); i++) {
-            int condition = touched.get(i);
-            enabledIn[condition] = 0;
-            taken[condition] = false;
-            lastState[condition] = 0;
+        for (int i = 0; i < enabledConditions.size(); i++) {
+            int condition = enabledConditions.get(i);
+            enablingStateCounts[condition] = 0;
+            isTaken[condition] = false;
+            lastCountedState[condition] = 0;
         }
-        touched.truncate(0);
-        states = 0;
+        enabledConditions.truncate(0);
+        stateCount = 0;
     }
 
     /// Starts counting for the next state of the component.
     void nextState() {
-        states++;
+        stateCount++;
     }
 
     /// Records that a condition is enabled in the current state.
     ///
     /// @param staysInComponent whether the step that satisfies the condition stays in the component
     void countEnabled(int condition, boolean staysInComponent) {
-        if (condition >= enabledIn.length) {
-            int length = Math.max(2 * enabledIn.length, condition + 1);
-            enabledIn = Arrays.copyOf(enabledIn, length);
-            taken = Arrays.copyOf(taken, length);
-            lastState = Arrays.copyOf(lastState, length);
+        if (condition >= enablingStateCounts.length) {
+            int length = Math.max(2 * enablingStateCounts.length, condition + 1);
+            enablingStateCounts = Arrays.copyOf(enablingStateCounts, length);
+            isTaken = Arrays.copyOf(isTaken, length);
+            lastCountedState = Arrays.copyOf(lastCountedState, length);
         }
-        if (enabledIn[condition] == 0) {
-            touched.push(condition);
+        if (enablingStateCounts[condition] == 0) {
+            enabledConditions.push(condition);
         }
-        if (lastState[condition] != states) {
-            lastState[condition] = states;
-            enabledIn[condition]++;
+        if (lastCountedState[condition] != stateCount) {
+            lastCountedState[condition] = stateCount;
+            enablingStateCounts[condition]++;
         }
-        taken[condition] |= staysInComponent;
+        isTaken[condition] |= staysInComponent;
     }
 
     /// Returns the number of conditions that are enabled in at least one state.
-    int touched() {
-        return touched.size();
+    int enabledConditionCount() {
+        return enabledConditions.size();
     }
 
-    int touched(int i) {
-        return touched.get(i);
+    int enabledCondition(int i) {
+        return enabledConditions.get(i);
     }
 
-    boolean taken(int condition) {
-        return taken[condition];
+    boolean isTaken(int condition) {
+        return isTaken[condition];
     }
 
     boolean alwaysEnabled(int condition) {
-        return enabledIn[condition] == states;
+        return enablingStateCounts[condition] == stateCount;
     }
 }

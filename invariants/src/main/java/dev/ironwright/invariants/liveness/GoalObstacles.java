@@ -61,16 +61,19 @@ public final class GoalObstacles {
         var type = instance.model().claim(goal).orElseThrow();
         var relevance = new ActionRelevance(instance, type);
         int state = new ClosestState(graph, type, relevance).state();
-        var lassos =
+        var traceBuilder =
                 new LassoTraces(
                         graph, new SuccessorBuffer(graph), new FairnessConditions(List.of()));
-        var path = lassos.trace(graph.pathTo(state), List.of());
+        var path = traceBuilder.trace(graph.pathTo(state), List.of());
         var relevantSteps = new RelevantSteps(path, relevance);
-        var next = relevantSteps.next(blockedActions(state));
+        var closestActions = relevantSteps.closestBlockedActions(blockedActions(state));
         var trace = tables.leadIn().map(before -> concatenate(before, path)).orElse(path);
         int before = trace.length() - path.length();
-        var steps = relevantSteps.stepsTowards(next).stream().map(step -> step + before).toList();
-        return new GoalObstacle(goal, trace, steps, next);
+        var steps =
+                relevantSteps.stepsTowards(closestActions).stream()
+                        .map(step -> step + before)
+                        .toList();
+        return new GoalObstacle(goal, trace, steps, closestActions);
     }
 
     private static Trace concatenate(Trace before, Trace path) {
@@ -81,35 +84,39 @@ public final class GoalObstacles {
 
     /// Returns the actions that make no progress from a state, because they are disabled,
     /// stutter, or lead to a state that a constraint prunes.
-    private List<Disabled> blockedActions(int number) {
-        var state = graph.state(number);
-        var blocked = new ArrayList<>(new Explanations(tables).disabled(state));
-        var rows = new Row[tables.rowsAtMost()];
+    private List<Disabled> blockedActions(int stateIndex) {
+        var state = graph.state(stateIndex);
+        var blockedActions = new ArrayList<>(new Explanations(tables).disabled(state));
+        var transitionRows = new Row[tables.rowsAtMost()];
         var next = new Arrival(tables.width());
         var monitor = Monitors.of(tables);
-        int rowCount = tables.rowsOf(state, rows);
+        int rowCount = tables.rowsOf(state, transitionRows);
         for (int r = 0; r < rowCount; r++) {
-            for (int t = 0; t < rows[r].size(); t++) {
-                tables.apply(state, rows[r], t, next);
-                if (tables.change(state, rows[r], t) == 0) {
-                    add(rows[r].event(t).step(), "is enabled, but changes nothing", blocked);
+            for (int t = 0; t < transitionRows[r].size(); t++) {
+                tables.apply(state, transitionRows[r], t, next);
+                if (tables.change(state, transitionRows[r], t) == 0) {
+                    add(
+                            transitionRows[r].event(t).step(),
+                            "is enabled, but changes nothing",
+                            blockedActions);
                 } else if (!monitor.admits(next)) {
                     add(
-                            rows[r].event(t).step(),
+                            transitionRows[r].event(t).step(),
                             "is enabled, but a constraint prunes the next state",
-                            blocked);
+                            blockedActions);
                 }
             }
         }
-        return blocked;
+        return blockedActions;
     }
 
-    private static void add(Step step, String reason, List<Disabled> into) {
+    private static void add(Step step, String reason, List<Disabled> disabledActions) {
         switch (step) {
             case Step.Taken(var host, var action, var received, var _) ->
-                    into.add(new Disabled(Optional.of(host), action, received, reason));
+                    disabledActions.add(new Disabled(Optional.of(host), action, received, reason));
             case Step.Shared(var action) ->
-                    into.add(new Disabled(Optional.empty(), action, Optional.empty(), reason));
+                    disabledActions.add(
+                            new Disabled(Optional.empty(), action, Optional.empty(), reason));
             case Step.Environmental _ -> {}
         }
     }

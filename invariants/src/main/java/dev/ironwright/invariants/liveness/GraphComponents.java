@@ -19,89 +19,89 @@ final class GraphComponents {
 
     private final SuccessorBuffer successors;
     private final int[] groups;
-    private final int[] order;
-    private final int[] low;
+    private final int[] visitOrder;
+    private final int[] lowLink;
     private final IntStack path = new IntStack();
     private final IntStack frames = new IntStack();
-    private final IntStack pending = new IntStack();
-    private int counter;
+    private final IntStack pendingSuccessors = new IntStack();
+    private int visitCount;
 
     /// @param groups the partition of each state; 0 for states to ignore
     GraphComponents(SuccessorBuffer successors, int[] groups) {
         this.successors = successors;
         this.groups = groups;
-        order = new int[groups.length];
-        low = new int[groups.length];
+        visitOrder = new int[groups.length];
+        lowLink = new int[groups.length];
     }
 
     /// Visits the components of a group of states.
     ///
     /// @param states the states of one partition, none of which has been visited since
-    ///   [#forget]
+    ///   [#markUnvisited]
     void visit(int[] states, Visitor visitor) {
         int group = states.length == 0 ? 0 : groups[states[0]];
         for (int state : states) {
-            if (order[state] == 0 && groups[state] == group) {
+            if (visitOrder[state] == 0 && groups[state] == group) {
                 visitFrom(state, visitor);
             }
         }
     }
 
     /// Marks a state as unvisited, so that it can be visited in another partition.
-    void forget(int state) {
-        order[state] = 0;
+    void markUnvisited(int state) {
+        visitOrder[state] = 0;
     }
 
     private void visitFrom(int root, Visitor visitor) {
         enter(root);
         while (frames.size() > 0) {
             int state = path.get(frames.peek(1));
-            if (pending.size() > frames.peek(0)) {
-                followEdge(state, pending.pop());
+            if (pendingSuccessors.size() > frames.peek(0)) {
+                followEdge(state, pendingSuccessors.pop());
             } else {
                 leave(state, visitor);
             }
         }
     }
 
-    /// Starts visiting a state. Its stack frame holds its position on the path and the start
-    /// of its pending successors.
+    /// Starts the depth-first visit of a state: numbers it, and pushes it and its successors
+    /// onto the explicit stacks that replace recursion.
     private void enter(int state) {
-        order[state] = ++counter;
-        low[state] = counter;
+        visitOrder[state] = ++visitCount;
+        lowLink[state] = visitCount;
         frames.push(path.size());
-        frames.push(pending.size());
+        frames.push(pendingSuccessors.size());
         path.push(state);
         int successorCount = successors.of(state);
         for (int i = 0; i < successorCount; i++) {
             int target = successors.target(i);
             if (target >= 0 && target != state && groups[target] == groups[state]) {
-                pending.push(target);
+                pendingSuccessors.push(target);
             }
         }
     }
 
     private void followEdge(int state, int target) {
-        if (order[target] == 0) {
+        if (visitOrder[target] == 0) {
             enter(target);
-        } else if (order[target] > 0) {
-            low[state] = Math.min(low[state], order[target]);
+        } else if (visitOrder[target] > 0) {
+            lowLink[state] = Math.min(lowLink[state], visitOrder[target]);
         }
     }
 
     private void leave(int state, Visitor visitor) {
         frames.pop();
         int from = frames.pop();
-        if (low[state] == order[state]) {
+        if (lowLink[state] == visitOrder[state]) {
             for (int i = from; i < path.size(); i++) {
-                order[path.get(i)] = -1;
+                visitOrder[path.get(i)] = -1;
             }
             visitor.visit(path.all(), from, path.size());
             path.truncate(from);
         }
         if (frames.size() > 0) {
             int parent = path.get(frames.peek(1));
-            low[parent] = Math.min(low[parent], low[state]);
+            lowLink[parent] = Math.min(lowLink[parent], lowLink[state]);
         }
     }
 

@@ -17,32 +17,32 @@ final class HelpfulStepQuery {
     private final Tables tables;
     private final List<Fairness> fairness;
     private final Explanations explanations;
-    private final Row[] rows;
+    private final Row[] transitionRows;
 
     HelpfulStepQuery(Tables tables) {
         this.tables = tables;
         fairness = tables.instance().setup().fairness();
         explanations = new Explanations(tables);
-        rows = new Row[tables.rowsAtMost()];
+        transitionRows = new Row[tables.rowsAtMost()];
     }
 
-    HelpfulStepStatus of(Helper helper, int[] state) {
-        boolean enabled = enabled(helper, state);
+    HelpfulStepStatus of(Helper helpfulStep, int[] state) {
+        boolean enabled = isEnabled(helpfulStep, state);
         return new HelpfulStepStatus(
-                HelpfulSteps.text(helper),
-                HelpfulSteps.fairness(helper, fairness).map(HelpfulSteps::text),
+                HelpfulSteps.text(helpfulStep),
+                HelpfulSteps.fairness(helpfulStep, fairness).map(HelpfulSteps::text),
                 enabled,
-                enabled ? List.of() : reasons(helper, state));
+                enabled ? List.of() : disabledReasons(helpfulStep, state));
     }
 
-    private boolean enabled(Helper helper, int[] state) {
-        int rowCount = tables.rowsOf(state, rows);
+    private boolean isEnabled(Helper helpfulStep, int[] state) {
+        int rowCount = tables.rowsOf(state, transitionRows);
         for (int r = 0; r < rowCount; r++) {
-            var row = rows[r];
+            var row = transitionRows[r];
             for (int i = 0; i < row.moving(); i++) {
                 int step = row.moving(i);
                 if (tables.change(state, row, step) != 0
-                        && HelpfulSteps.isHelpfulStep(helper, row.event(step))) {
+                        && HelpfulSteps.isHelpfulStep(helpfulStep, row.event(step))) {
                     return true;
                 }
             }
@@ -50,18 +50,18 @@ final class HelpfulStepQuery {
         return false;
     }
 
-    private List<String> reasons(Helper helper, int[] state) {
+    private List<String> disabledReasons(Helper helpfulStep, int[] state) {
         var reasons =
                 explanations.disabled(state).stream()
-                        .filter(each -> matches(helper, each))
+                        .filter(each -> matches(helpfulStep, each))
                         .map(Disabled::reason)
                         .distinct()
                         .toList();
-        return reasons.isEmpty() ? List.of(defaultReason(helper)) : reasons;
+        return reasons.isEmpty() ? List.of(defaultReason(helpfulStep)) : reasons;
     }
 
-    private static boolean matches(Helper helper, Disabled disabled) {
-        return switch (helper) {
+    private static boolean matches(Helper helpfulStep, Disabled disabled) {
+        return switch (helpfulStep) {
             case Helper.Act(var action, var host) ->
                     disabled.action().getClass() == action && disabled.host().equals(host);
             case Helper.Deliver(var packet) -> disabled.packet().equals(Optional.of(packet));
@@ -69,8 +69,8 @@ final class HelpfulStepQuery {
         };
     }
 
-    private static String defaultReason(Helper helper) {
-        return switch (helper) {
+    private static String defaultReason(Helper helpfulStep) {
+        return switch (helpfulStep) {
             case Helper.Act _ -> "the step would not change the state";
             case Helper.Deliver _ ->
                     "the packet is not deliverable, or receiving it would not change the state";

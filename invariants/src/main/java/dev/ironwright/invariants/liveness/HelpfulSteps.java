@@ -19,8 +19,8 @@ final class HelpfulSteps {
 
     private HelpfulSteps() {}
 
-    static boolean isHelpfulStep(Helper helper, Event event) {
-        return switch (helper) {
+    static boolean isHelpfulStep(Helper helpfulStep, Event event) {
+        return switch (helpfulStep) {
             case Helper.Act(var action, var host) ->
                     switch (event.step()) {
                         case Step.Taken(var actor, var taken, var _, var _) ->
@@ -35,8 +35,8 @@ final class HelpfulSteps {
         };
     }
 
-    static String text(Helper helper) {
-        return switch (helper) {
+    static String text(Helper helpfulStep) {
+        return switch (helpfulStep) {
             case Helper.Act(var action, var host) ->
                     action.getSimpleName()
                             + host.map(HostId::toString).map(" of "::concat).orElse("");
@@ -47,8 +47,8 @@ final class HelpfulSteps {
     }
 
     /// Returns the reason why a link depends on the passage of time, if it does.
-    static Optional<String> timing(Helper helper) {
-        return switch (helper) {
+    static Optional<String> timing(Helper helpfulStep) {
+        return switch (helpfulStep) {
             case Helper.Act(var action, var _) ->
                     Records.components(action).stream()
                                     .anyMatch(each -> each.getType() == Clock.class)
@@ -61,16 +61,16 @@ final class HelpfulSteps {
 
     /// Returns the strongest declared fairness assumption that forces a helpful step to be
     /// taken.
-    static Optional<Fairness> fairness(Helper helper, List<Fairness> declared) {
-        return declared.stream()
-                .filter(each -> covers(each, helper))
+    static Optional<Fairness> fairness(Helper helpfulStep, List<Fairness> declaredFairness) {
+        return declaredFairness.stream()
+                .filter(each -> covers(each, helpfulStep))
                 .max((one, other) -> Boolean.compare(isStrong(one), isStrong(other)));
     }
 
-    private static boolean covers(Fairness declared, Helper helper) {
-        return switch (helper) {
+    private static boolean covers(Fairness declaredFairness, Helper helpfulStep) {
+        return switch (helpfulStep) {
             case Helper.Act(var action, var _) ->
-                    switch (declared) {
+                    switch (declaredFairness) {
                         case Fairness.Weak(var type) -> type == action;
                         case Fairness.Strong(var type) -> type == action;
                         // Another action of the group may be taken, or this one only in other
@@ -83,13 +83,13 @@ final class HelpfulSteps {
                                 Fairness.Healing _ ->
                                 false;
                     };
-            case Helper.Deliver _ -> declared instanceof Fairness.Delivery;
-            case Helper.Pass _ -> declared instanceof Fairness.Clocks;
+            case Helper.Deliver _ -> declaredFairness instanceof Fairness.Delivery;
+            case Helper.Pass _ -> declaredFairness instanceof Fairness.Clocks;
         };
     }
 
-    static boolean isStrong(Fairness declared) {
-        return switch (declared) {
+    static boolean isStrong(Fairness declaredFairness) {
+        return switch (declaredFairness) {
             case Fairness.Strong _, Fairness.Delivery _, Fairness.Clocks _ -> true;
             case Fairness.OneOf oneOf -> oneOf.strong();
             case Fairness.Weak _, Fairness.RoundRobin _, Fairness.Restart _, Fairness.Healing _ ->
@@ -104,8 +104,8 @@ final class HelpfulSteps {
         return oneOf.when().isPresent() ? names + " in some states" : names;
     }
 
-    static String text(Fairness declared) {
-        return switch (declared) {
+    static String text(Fairness declaredFairness) {
+        return switch (declaredFairness) {
             case Fairness.Weak(var type) -> "weak fairness of " + type.getSimpleName();
             case Fairness.Strong(var type) -> "strong fairness of " + type.getSimpleName();
             case Fairness.OneOf oneOf ->

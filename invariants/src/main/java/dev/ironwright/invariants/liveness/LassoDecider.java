@@ -30,19 +30,19 @@ final class LassoDecider {
     private static final int CONCLUSION = 2;
 
     private final StateGraph graph;
-    private final FixedTuples tuples;
+    private final FixedTuples bindingEnumerator;
 
     LassoDecider(StateGraph graph) {
         this.graph = graph;
-        tuples = new FixedTuples(graph.tables());
+        bindingEnumerator = new FixedTuples(graph.tables());
     }
 
     /// Decides a claim.
     ///
     /// @param fairness the fairness assumptions
-    /// @throws LivenessLimits.Cut if a limit is reached
+    /// @throws LivenessLimits.LimitReached if a limit is reached
     ClaimResult decide(ClaimType type, List<Fairness> fairness) {
-        var bindings = tuples.of(type, () -> LassoDecider::evaluatePredicates);
+        var bindings = bindingEnumerator.of(type, () -> LassoDecider::evaluatePredicates);
         var notes = new ArrayList<String>();
         boolean triggered = false;
         var plan = graph.limits().plan();
@@ -55,7 +55,7 @@ final class LassoDecider {
                 for (var search : threads.all(tasks)) {
                     triggered |= search.triggered;
                     if (search.lasso.isPresent()) {
-                        return violation(type, search.tuple, search.lasso.get(), bindings.size());
+                        return violation(type, search.binding, search.lasso.get(), bindings.size());
                     }
                 }
             }
@@ -69,72 +69,75 @@ final class LassoDecider {
     }
 
     /// Returns the states in which the claim would change its value after the last tick.
-    BitSet awaitingTime(ClaimType type) {
-        var last = graph.truncations().lastTick();
+    BitSet clockDependentStates(ClaimType type) {
+        var lastTick = graph.truncations().lastTick();
         boolean readsClocks =
                 type.components().stream()
                         .anyMatch(it ->
                                 it instanceof Component.TheEnvironment
                                         || it instanceof Component.Abstraction);
-        return last.isPresent() && readsClocks
-                ? new LaterTicks(graph, last.getAsInt())
-                        .changing(tuples.of(type, () -> LassoDecider::evaluatePredicates))
+        return lastTick.isPresent() && readsClocks
+                ? new LaterTicks(graph, lastTick.getAsInt())
+                        .statesThatChangeLater(
+                                bindingEnumerator.of(type, () -> LassoDecider::evaluatePredicates))
                 : new BitSet();
     }
 
     /// The result of the lasso search for one binding of a claim's variables.
     ///
     /// @param triggered whether the claim has a pending obligation in any state
-    private record Search(FixedTuple tuple, boolean triggered, Optional<LassoSearch.Found> lasso) {}
+    private record Search(
+            FixedTuple binding, boolean triggered, Optional<LassoSearch.Found> lasso) {}
 
-    private Search search(ClaimType type, FixedTuple tuple, List<Fairness> fairness) {
-        var pattern = violationPattern(type, tuple);
+    private Search search(ClaimType type, FixedTuple binding, List<Fairness> fairness) {
+        var pattern = violationPattern(type, binding);
         boolean triggered = !pattern.from().isEmpty() && !pattern.visiting().isEmpty();
-        return new Search(tuple, triggered, new LassoSearch(graph, fairness).find(pattern));
+        return new Search(binding, triggered, new LassoSearch(graph, fairness).find(pattern));
     }
 
     private ClaimResult violation(
-            ClaimType type, FixedTuple tuple, LassoSearch.Found lasso, int tupleCount) {
-        var claim = tuple.at(graph.state(lasso.state()));
+            ClaimType type, FixedTuple binding, LassoSearch.Found lasso, int bindingCount) {
+        var claim = binding.at(graph.state(lasso.state()));
         return new ClaimResult(
                 type.name(),
                 new LivenessVerdict.Violated(claim, lasso.lasso()),
-                tupleCount,
+                bindingCount,
                 List.of());
     }
 
     /// Evaluates a claim's premise and conclusion in one state, and returns them as bit
     /// flags.
-    private static int evaluatePredicates(Claim claim, boolean present) {
+    private static int evaluatePredicates(Claim claim, boolean packetsInFlight) {
         return switch ((Temporal) claim) {
             case LeadsTo temporal ->
-                    (present && temporal.from() ? PREMISE : 0) | (temporal.to() ? CONCLUSION : 0);
+                    (packetsInFlight && temporal.from() ? PREMISE : 0)
+                            | (temporal.to() ? CONCLUSION : 0);
             case AlwaysEventually temporal -> PREMISE | (temporal.holds() ? CONCLUSION : 0);
             case EventuallyAlways temporal -> PREMISE | (temporal.holds() ? CONCLUSION : 0);
             case Chain temporal ->
-                    (present && inLink(temporal) ? PREMISE : 0)
+                    (packetsInFlight && satisfiesAnyLink(temporal) ? PREMISE : 0)
                             | (temporal.reached() ? CONCLUSION : 0);
         };
     }
 
-    private static boolean inLink(Chain chain) {
+    private static boolean satisfiesAnyLink(Chain chain) {
         return chain.links().stream().anyMatch(Link::in);
     }
 
-    private ViolationPattern violationPattern(ClaimType type, FixedTuple tuple) {
+    private ViolationPattern violationPattern(ClaimType type, FixedTuple binding) {
         boolean isEventuallyAlways = type.is(EventuallyAlways.class);
-        var from = new BitSet(graph.size());
+        var triggerStates = new BitSet(graph.size());
         var conclusionFalse = new BitSet(graph.size());
         var state = new int[graph.tables().width()];
-        for (int number = 0; number < graph.size(); number++) {
-            graph.load(number, state);
-            int bits = tuple.answer(state);
-            boolean reached = (bits & CONCLUSION) != 0;
-            conclusionFalse.set(number, !reached);
-            from.set(number, (bits & PREMISE) != 0 && !reached);
+        for (int stateIndex = 0; stateIndex < graph.size(); stateIndex++) {
+            graph.load(stateIndex, state);
+            int bits = binding.answer(state);
+            boolean conclusionHolds = (bits & CONCLUSION) != 0;
+            conclusionFalse.set(stateIndex, !conclusionHolds);
+            triggerStates.set(stateIndex, (bits & PREMISE) != 0 && !conclusionHolds);
         }
         if (!isEventuallyAlways) {
-            return new ViolationPattern(from, conclusionFalse, conclusionFalse);
+            return new ViolationPattern(triggerStates, conclusionFalse, conclusionFalse);
         }
         var allStates = new BitSet(graph.size());
         allStates.set(0, graph.size());

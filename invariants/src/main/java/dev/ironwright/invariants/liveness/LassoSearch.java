@@ -25,7 +25,7 @@ final class LassoSearch {
 
     /// Returns a counterexample with a shortest stem, if there is one.
     ///
-    /// @throws LivenessLimits.Cut if a limit is reached
+    /// @throws LivenessLimits.LimitReached if a limit is reached
     Optional<Found> find(ViolationPattern violationPattern) {
         if (violationPattern.from().isEmpty()) {
             return Optional.empty();
@@ -37,7 +37,7 @@ final class LassoSearch {
                         .find(states, violationPattern.visiting());
         for (int state : states) {
             if (fairComponentOf[state] != 0) {
-                var loop =
+                var cycle =
                         new FairCycleBuilder(
                                         successors,
                                         conditions,
@@ -46,7 +46,7 @@ final class LassoSearch {
                                 .from(state);
                 var lasso =
                         new LassoTraces(graph, successors, conditions)
-                                .of(region.pathTo(state), loop);
+                                .of(region.pathTo(state), cycle);
                 return Optional.of(new Found(lasso, state));
             }
         }

@@ -33,10 +33,10 @@ final class LassoTraces {
     /// Builds a lasso from a stem and a cycle.
     ///
     /// @param stem the states from an initial state to the start of the cycle
-    Lasso of(List<Integer> stem, List<NumberedStep> loop) {
-        var trace = trace(stem, loop);
+    Lasso of(List<Integer> stem, List<NumberedStep> cycle) {
+        var trace = trace(stem, cycle);
         int loopStart = stem.size() - 1;
-        return new Lasso(trace, loopStart, fairnessEvidence(stem.getLast(), loopStart, loop));
+        return new Lasso(trace, loopStart, fairnessEvidence(stem.getLast(), loopStart, cycle));
     }
 
     /// Returns the trace through the given states, followed by the given steps.
@@ -66,46 +66,49 @@ final class LassoTraces {
                 "the state graph has no transition from state %d to state %d".formatted(from, to));
     }
 
-    private List<Duty> fairnessEvidence(int state, int loopStart, List<NumberedStep> loop) {
+    private List<Duty> fairnessEvidence(int state, int loopStart, List<NumberedStep> cycle) {
         var states = new ArrayList<>(List.of(state));
-        loop.forEach(edge -> states.add(edge.to()));
+        cycle.forEach(edge -> states.add(edge.to()));
         var stuttering = states.stream().map(this::stutteringConditions).toList();
-        var duties = new ArrayList<Duty>();
+        var evidenceList = new ArrayList<Duty>();
         for (int condition = 0; condition < conditions.size(); condition++) {
-            var duty = evidenceFor(condition, loopStart, states, loop, stuttering);
+            var evidence = evidenceFor(condition, loopStart, states, cycle, stuttering);
             boolean worthReporting =
-                    switch (duty.how()) {
+                    switch (evidence.how()) {
                         case TAKEN, DISABLED -> true;
                         case NEVER_ENABLED, CHANGES_NOTHING ->
                                 !(conditions.get(condition).subject() instanceof Packet<?>);
                     };
             if (worthReporting) {
-                duties.add(duty);
+                evidenceList.add(evidence);
             }
         }
-        duties.sort(Comparator.comparing(Duty::condition));
-        return duties;
+        evidenceList.sort(Comparator.comparing(Duty::condition));
+        return evidenceList;
     }
 
-    /// Returns the fairness conditions that have a stuttering step in a state.
+    /// Returns the fairness conditions whose action is enabled in the given state but leaves
+    /// that state unchanged.
     private BitSet stutteringConditions(int state) {
         var stuttering = new BitSet();
-        successors.unchanging(
+        successors.forEachStutteringStep(
                 state, event -> Arrays.stream(conditions.of(event)).forEach(stuttering::set));
         return stuttering;
     }
 
-    /// Describes how a cycle satisfies a fairness condition. `stuttering` holds the result of
-    /// [#stutteringConditions] for each state of the cycle.
+    /// Explains why a cycle satisfies a fairness condition: the action is taken, is disabled,
+    /// or changes nothing.
+    ///
+    /// @param stuttering the result of [#stutteringConditions] for each state of the cycle
     private Duty evidenceFor(
             int condition,
             int loopStart,
             List<Integer> states,
-            List<NumberedStep> loop,
+            List<NumberedStep> cycle,
             List<BitSet> stuttering) {
         var label = conditions.get(condition).label();
-        for (int i = 0; i < loop.size(); i++) {
-            if (satisfies(loop.get(i), condition)) {
+        for (int i = 0; i < cycle.size(); i++) {
+            if (satisfies(cycle.get(i), condition)) {
                 return new Duty(label, Met.TAKEN, loopStart + i + 1);
             }
         }
@@ -114,15 +117,15 @@ final class LassoTraces {
                         .filter(i -> !enables(states.get(i), condition))
                         .boxed()
                         .toList();
-        var disabled =
+        var firstDisabledAt =
                 notEnabledAt.stream().filter(i -> !stuttering.get(i).get(condition)).findFirst();
         boolean neverEnabled = notEnabledAt.size() == states.size();
         boolean stutters = stuttering.stream().anyMatch(each -> each.get(condition));
         if (neverEnabled && !stutters) {
             return new Duty(label, Met.NEVER_ENABLED, loopStart);
         }
-        return disabled.isPresent()
-                ? new Duty(label, Met.DISABLED, loopStart + disabled.get())
+        return firstDisabledAt.isPresent()
+                ? new Duty(label, Met.DISABLED, loopStart + firstDisabledAt.get())
                 : new Duty(label, Met.CHANGES_NOTHING, loopStart + notEnabledAt.getFirst());
     }
 

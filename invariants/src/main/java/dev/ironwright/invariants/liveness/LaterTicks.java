@@ -31,40 +31,42 @@ final class LaterTicks {
 
     /// The sampled ticks: consecutive ones first, then at doubling distances.
     static IntStream after(int lastTick) {
-        int consecutive = Math.max(CONSECUTIVE_TICKS, lastTick + 1);
+        int consecutiveTicks = Math.max(CONSECUTIVE_TICKS, lastTick + 1);
         return IntStream.iterate(
                         1,
-                        ahead -> ahead <= MAX_TICKS_AHEAD,
-                        ahead -> ahead < consecutive ? ahead + 1 : 2 * ahead)
-                .map(ahead -> lastTick + ahead);
+                        ticksAhead -> ticksAhead <= MAX_TICKS_AHEAD,
+                        ticksAhead ->
+                                ticksAhead < consecutiveTicks ? ticksAhead + 1 : 2 * ticksAhead)
+                .map(ticksAhead -> lastTick + ticksAhead);
     }
 
     /// Returns the states at the end of time in which a tuple would change its value later.
-    BitSet changing(List<FixedTuple> tuples) {
-        var found = new BitSet();
+    BitSet statesThatChangeLater(List<FixedTuple> bindings) {
+        var clockDependentStates = new BitSet();
         int slot = graph.tables().environmentSlot();
-        for (int number = 0; number < graph.size(); number++) {
-            var state = graph.state(number);
+        for (int stateIndex = 0; stateIndex < graph.size(); stateIndex++) {
+            var state = graph.state(stateIndex);
             var laterEnvironments =
                     environments.computeIfAbsent(state[slot], this::laterEnvironments);
             if (laterEnvironments.length > 0) {
                 graph.limits().throwIfExceeded();
-                found.set(
-                        number,
-                        tuples.stream()
-                                .anyMatch(tuple -> changes(tuple, state, laterEnvironments)));
+                clockDependentStates.set(
+                        stateIndex,
+                        bindings.stream()
+                                .anyMatch(binding ->
+                                        changesAtLaterTick(binding, state, laterEnvironments)));
             }
         }
-        return found;
+        return clockDependentStates;
     }
 
-    private boolean changes(FixedTuple tuple, int[] state, int[] laterEnvironments) {
-        int current = tuple.answer(state);
+    private boolean changesAtLaterTick(FixedTuple binding, int[] state, int[] laterEnvironments) {
+        int current = binding.answer(state);
         var laterState = state.clone();
         try {
             for (int environment : laterEnvironments) {
                 laterState[graph.tables().environmentSlot()] = environment;
-                if (tuple.answer(laterState) != current) {
+                if (binding.answer(laterState) != current) {
                     return true;
                 }
             }
@@ -74,9 +76,9 @@ final class LaterTicks {
         }
     }
 
-    /// Returns the environments to sample beyond the last tick: all clocks at each sampled
-    /// tick, and each clock one tick ahead of the others. Returns none unless all clocks have
-    /// reached the last tick.
+    /// Returns the ids of sample environments whose clocks are past the model's clock bound.
+    /// The samples advance either all clocks together, or a single clock by one tick. Returns
+    /// an empty array if any clock of the given environment is still below the bound.
     private int[] laterEnvironments(int id) {
         var current = graph.tables().environment(id);
         if (current.clocks().values().stream().anyMatch(clock -> clock.tick() < lastTick)) {

@@ -19,18 +19,18 @@ final class LinkFlaws {
 
     private final StateGraph graph;
     private final List<Fairness> fairness;
-    private final List<String> names;
+    private final List<String> linkNames;
     private final int[] ranks;
     private final SuccessorBuffer successors;
     private final LassoTraces traces;
     private final Map<Kind, Flaw> flaws = new EnumMap<>(Kind.class);
 
-    /// @param names the names of the links
+    /// @param linkNames the names of the links
     /// @param ranks the rank of each state in the chain
-    LinkFlaws(StateGraph graph, List<Fairness> fairness, List<String> names, int[] ranks) {
+    LinkFlaws(StateGraph graph, List<Fairness> fairness, List<String> linkNames, int[] ranks) {
         this.graph = graph;
         this.fairness = fairness;
-        this.names = List.copyOf(names);
+        this.linkNames = List.copyOf(linkNames);
         this.ranks = ranks;
         successors = new SuccessorBuffer(graph);
         traces =
@@ -44,24 +44,24 @@ final class LinkFlaws {
     /// @param timing how the link depends on clocks, if it does
     record Found(int states, Optional<String> timing, List<Flaw> flaws) {}
 
-    Found of(int link, Helper helper) {
+    Found of(int link, Helper helpfulStep) {
         int states = 0;
         var disabledStates = new BitSet();
         for (int state = 0; state < ranks.length; state++) {
             if (ranks[state] == link) {
                 states++;
-                if (!checkSuccessors(state, link, helper)) {
+                if (!checkSuccessors(state, link, helpfulStep)) {
                     disabledStates.set(state);
                 }
             }
         }
         if (states > 0) {
-            checkFairness(disabledStates, helper, firstStateIn(link));
+            checkFairness(disabledStates, helpfulStep, firstStateIn(link));
         }
         var timing =
-                helper instanceof Pass pass
-                        ? checkTickBound(link, pass)
-                        : HelpfulSteps.timing(helper);
+                helpfulStep instanceof Pass tickBound
+                        ? checkTickBound(link, tickBound)
+                        : HelpfulSteps.timing(helpfulStep);
         return new Found(states, timing, List.copyOf(flaws.values()));
     }
 
@@ -73,17 +73,18 @@ final class LinkFlaws {
         return state;
     }
 
-    /// Checks each transition from a state for flaws, and returns whether the helpful step is
-    /// among them.
-    private boolean checkSuccessors(int state, int link, Helper helper) {
+    /// Checks that each transition from a state obeys the WF1 rule for one stage (link) of a
+    /// liveness proof, and records any violation. Returns true if the stage's helpful action
+    /// is enabled in the state.
+    private boolean checkSuccessors(int state, int link, Helper helpfulStep) {
         boolean enabled = false;
         int successorCount = successors.of(state);
         for (int s = 0; s < successorCount; s++) {
             int target = successors.target(s);
-            boolean isHelpful = HelpfulSteps.isHelpfulStep(helper, successors.event(s));
+            boolean isHelpful = HelpfulSteps.isHelpfulStep(helpfulStep, successors.event(s));
             enabled |= isHelpful;
             if (target >= 0) {
-                boolean mustAdvance = isHelpful && !(helper instanceof Pass);
+                boolean mustAdvance = isHelpful && !(helpfulStep instanceof Pass);
                 checkEdge(new NumberedStep(state, successors.event(s), target), link, mustAdvance);
             }
         }
@@ -92,13 +93,13 @@ final class LinkFlaws {
 
     private void checkEdge(NumberedStep edge, int link, boolean isHelpful) {
         int rank = ranks[edge.to()];
-        if (rank == ChainRanks.NOWHERE) {
+        if (rank == ChainRanks.OUTSIDE_CHAIN) {
             addFlaw(
                     Kind.GAP,
                     "a step leads to a state that satisfies neither a link nor the goal",
                     edge);
         } else if (rank < link) {
-            addFlaw(Kind.BACK, "a step leads back to link “" + names.get(rank) + "”", edge);
+            addFlaw(Kind.BACK, "a step leads back to link “" + linkNames.get(rank) + "”", edge);
         } else if (isHelpful && rank == link) {
             addFlaw(Kind.NO_HELP, "its helpful step does not advance to a later link", edge);
         }
@@ -116,61 +117,68 @@ final class LinkFlaws {
         flaws.put(kind, new Flaw(kind, description, trace, Optional.empty()));
     }
 
-    private void checkFairness(BitSet disabledStates, Helper helper, int example) {
-        var declared = HelpfulSteps.fairness(helper, fairness);
-        if (declared.isEmpty()) {
-            addFlaw(Kind.UNFAIR, "no fairness assumption covers its helpful step", example);
-        } else if (!HelpfulSteps.isStrong(declared.get())) {
+    private void checkFairness(BitSet disabledStates, Helper helpfulStep, int exampleState) {
+        var coveringFairness = HelpfulSteps.fairness(helpfulStep, fairness);
+        if (coveringFairness.isEmpty()) {
+            addFlaw(Kind.UNFAIR, "no fairness assumption covers its helpful step", exampleState);
+        } else if (!HelpfulSteps.isStrong(coveringFairness.get())) {
             disabledStates.stream()
                     .limit(1)
                     .forEach(state ->
-                            addFlaw(Kind.DISABLED, describeDisabled(helper, state), state));
+                            addFlaw(Kind.DISABLED, describeDisabled(helpfulStep, state), state));
         } else {
             checkStarvation(disabledStates);
         }
     }
 
-    private String describeDisabled(Helper helper, int state) {
+    private String describeDisabled(Helper helpfulStep, int state) {
         var stutters = new AtomicBoolean();
-        successors.unchanging(
+        successors.forEachStutteringStep(
                 state,
-                event -> stutters.compareAndSet(false, HelpfulSteps.isHelpfulStep(helper, event)));
+                event ->
+                        stutters.compareAndSet(
+                                false, HelpfulSteps.isHelpfulStep(helpfulStep, event)));
         return stutters.get()
                 ? "its helpful step leaves the state unchanged"
                 : "its helpful step is disabled in a state of the link";
     }
 
-    private Optional<String> checkTickBound(int link, Pass pass) {
-        var longest = new TickBounds(graph, successors, ranks, pass.clock()).longest(link);
-        longest.filter(span -> span.ticks() > pass.ticks())
+    private Optional<String> checkTickBound(int link, Pass tickBound) {
+        var longestStay = new TickBounds(graph, successors, ranks, tickBound.clock()).longest(link);
+        longestStay
+                .filter(span -> span.ticks() > tickBound.ticks())
                 .ifPresent(span -> {
                     var trace = traces.trace(span.path(), List.of(span.last()));
                     var description =
                             ticks(span.ticks()) + " can pass in this link, which exceeds its bound";
                     flaws.put(Kind.LATE, new Flaw(Kind.LATE, description, trace, Optional.empty()));
                 });
-        return HelpfulSteps.timing(pass)
-                .map(why ->
-                        longest.map(it -> "%s (at most %s)".formatted(why, ticks(it.ticks())))
-                                .orElse(why));
+        return HelpfulSteps.timing(tickBound)
+                .map(timingReason ->
+                        longestStay
+                                .map(it ->
+                                        "%s (at most %s)"
+                                                .formatted(timingReason, ticks(it.ticks())))
+                                .orElse(timingReason));
     }
 
     private static String ticks(int count) {
         return count == 1 ? "1 tick" : count + " ticks";
     }
 
-    /// Reports a flaw if a fair behaviour can stay forever in states that disable the helpful
-    /// step. Strong fairness allows the step to be disabled only temporarily.
+    /// Reports a flaw in the liveness proof if a fair behaviour can stay forever in states
+    /// where the helpful action is disabled. Under strong fairness, the action may be disabled
+    /// temporarily, but not forever.
     private void checkStarvation(BitSet disabledStates) {
         new LassoSearch(graph, fairness)
                 .find(new ViolationPattern(disabledStates, disabledStates, disabledStates))
-                .ifPresent(found ->
+                .ifPresent(counterexample ->
                         flaws.put(
                                 Kind.STARVED,
                                 new Flaw(
                                         Kind.STARVED,
                                         "a fair behaviour never enables its helpful step",
-                                        found.lasso().trace(),
-                                        Optional.of(found.lasso()))));
+                                        counterexample.lasso().trace(),
+                                        Optional.of(counterexample.lasso()))));
     }
 }

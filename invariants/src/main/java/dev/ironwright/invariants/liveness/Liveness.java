@@ -37,9 +37,9 @@ public final class Liveness {
     public static LivenessReport check(
             Instance instance, Plan plan, Control control, Progress.Listener listener) {
         var report = Checker.check(instance, plan, control, listener);
-        boolean decidable =
+        boolean canDecideLiveness =
                 report.verdict() instanceof Verdict.Holds || continuesPastViolations(report);
-        if (!decidable || temporalClaims(instance).isEmpty()) {
+        if (!canDecideLiveness || temporalClaims(instance).isEmpty()) {
             return LivenessReport.of(report, Optional.empty(), control);
         }
         if (plan.order() == Order.SYMBOLIC) {
@@ -49,8 +49,8 @@ public final class Liveness {
         try {
             return checkLiveness(report, new LivenessLimits(plan, control));
         } catch (MistakeException e) {
-            var failed = new Verdict.Failed(e.mistake(), Optional.empty());
-            return new LivenessReport(report.withVerdict(failed), List.of(), List.of());
+            var failedVerdict = new Verdict.Failed(e.mistake(), Optional.empty());
+            return new LivenessReport(report.withVerdict(failedVerdict), List.of(), List.of());
         }
     }
 
@@ -70,27 +70,29 @@ public final class Liveness {
         var graph = new StateGraph(tables, Monitors.of(tables), limits).explore();
         var claimDecider = new ClaimDecider(graph, instance.setup().fairness());
         var claims = temporalClaims(instance).stream().map(claimDecider::of).toList();
-        var combined =
+        var combinedReport =
                 report.plan().keepsGoing()
                         ? withLivenessViolations(
                                 report,
                                 claims.stream().flatMap(c -> violation(c).stream()).toList())
                         : report;
         return new LivenessReport(
-                combined.verdict() instanceof Verdict.Holds
+                combinedReport.verdict() instanceof Verdict.Holds
                         ? report.withVerdict(verdict(report, claims))
-                        : combined,
+                        : combinedReport,
                 claims,
                 claimDecider.idle());
     }
 
     /// Returns the report with the liveness violations added after its safety violations.
     private static Report withLivenessViolations(Report report, List<Verdict> violations) {
-        var all = new ArrayList<>(report.remarks().further());
-        all.addAll(violations);
-        boolean holds = report.verdict() instanceof Verdict.Holds && !all.isEmpty();
-        var first = holds ? all.removeFirst() : report.verdict();
-        return report.withVerdict(first).withRemarks(report.remarks().withFurther(all));
+        var furtherViolations = new ArrayList<>(report.remarks().further());
+        furtherViolations.addAll(violations);
+        boolean onlyLivenessFails =
+                report.verdict() instanceof Verdict.Holds && !furtherViolations.isEmpty();
+        var mainVerdict = onlyLivenessFails ? furtherViolations.removeFirst() : report.verdict();
+        return report.withVerdict(mainVerdict)
+                .withRemarks(report.remarks().withFurther(furtherViolations));
     }
 
     private static Verdict verdict(Report report, List<ClaimResult> claims) {

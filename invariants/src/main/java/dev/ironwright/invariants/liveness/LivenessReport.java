@@ -51,8 +51,8 @@ public record LivenessReport(
     }
 
     /// Returns a copy with another search report.
-    public LivenessReport withReport(Report other) {
-        return new LivenessReport(other, claims, idle, obstacles, broken, symbolic);
+    public LivenessReport withReport(Report newReport) {
+        return new LivenessReport(newReport, claims, idle, obstacles, broken, symbolic);
     }
 
     /// Creates the result of a check without liveness, with explanations of its unreached
@@ -76,14 +76,14 @@ public record LivenessReport(
 
     /// Returns the claims and goals that are undecided because the check ended early.
     public List<String> undecided() {
-        var decided = new ArrayList<>(report.goals().keySet());
+        var decidedNames = new ArrayList<>(report.goals().keySet());
         if (report.verdict() instanceof Verdict.Unreached(var goals)) {
-            decided.addAll(goals);
+            decidedNames.addAll(goals);
         }
         claims.stream()
                 .filter(claim -> !(claim.answer() instanceof LivenessVerdict.Undecided))
-                .forEach(claim -> decided.add(claim.claim()));
-        return Undecided.of(report.instance().model(), decided);
+                .forEach(claim -> decidedNames.add(claim.claim()));
+        return Undecided.of(report.instance().model(), decidedNames);
     }
 
     public LivenessReport {

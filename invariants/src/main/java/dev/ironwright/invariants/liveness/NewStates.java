@@ -15,8 +15,8 @@ final class NewStates {
 
     private final StateGraph graph;
     private final Monitor monitor;
-    private final StateNumbers known = new StateNumbers();
-    private final List<Found> found = new ArrayList<>();
+    private final StateNumbers seenFingerprints = new StateNumbers();
+    private final List<Found> discoveredStates = new ArrayList<>();
 
     /// A newly discovered state and its fingerprint.
     ///
@@ -33,14 +33,14 @@ final class NewStates {
     /// Expands the states with indices from `from` (inclusive) to `to` (exclusive).
     NewStates expand(int from, int to) {
         var tables = graph.tables();
-        var rows = new Row[tables.rowsAtMost()];
+        var transitionRows = new Row[tables.rowsAtMost()];
         var state = new int[tables.width()];
         var next = new Arrival(tables.width());
         for (int source = from; source < to; source++) {
             graph.load(source, state);
-            int rowCount = tables.rowsOf(state, rows);
+            int rowCount = tables.rowsOf(state, transitionRows);
             for (int r = 0; r < rowCount; r++) {
-                addSuccessors(source, state, rows[r], next);
+                addSuccessors(source, state, transitionRows[r], next);
             }
         }
         return this;
@@ -51,12 +51,12 @@ final class NewStates {
         for (int t = 0; t < row.size(); t++) {
             long fingerprint = graph.fingerprint(source) + tables.change(state, row, t);
             if (graph.number(fingerprint) == StateNumbers.ABSENT
-                    && known.get(fingerprint) == StateNumbers.ABSENT) {
+                    && seenFingerprints.get(fingerprint) == StateNumbers.ABSENT) {
                 tables.apply(state, row, t, next);
                 if (monitor.admits(next)) {
-                    known.add(fingerprint);
+                    seenFingerprints.add(fingerprint);
                     var copy = Arrays.copyOf(next.state(), next.state().length);
-                    found.add(new Found(fingerprint, copy, source));
+                    discoveredStates.add(new Found(fingerprint, copy, source));
                 } else {
                     graph.truncations().prune(fingerprint, next, monitor);
                 }
@@ -65,6 +65,6 @@ final class NewStates {
     }
 
     List<Found> all() {
-        return found;
+        return discoveredStates;
     }
 }

@@ -37,85 +37,93 @@ final class RelevantSteps {
     /// Selects the blocked actions closest to the goal. Actions are added by increasing
     /// distance until a level contains an obstacle and no action that merely lacks a packet.
     /// If there is no obstacle at all, only the closest level is returned.
-    List<Disabled> next(List<Disabled> blocked) {
-        var levels =
-                blocked.stream()
+    List<Disabled> closestBlockedActions(List<Disabled> blockedActions) {
+        var actionsByDistance =
+                blockedActions.stream()
                         .filter(each ->
-                                !wasAlreadyReceived(each) && distance(each) < relevance.farthest())
+                                !wasAlreadyReceived(each)
+                                        && distance(each) < relevance.irrelevantDistance())
                         .collect(Collectors.groupingBy(this::distance, TreeMap::new, toList()));
-        var next = new ArrayList<Disabled>();
-        for (var level : levels.values()) {
-            next.addAll(level);
+        var closestActions = new ArrayList<Disabled>();
+        for (var level : actionsByDistance.values()) {
+            closestActions.addAll(level);
             if (level.stream().anyMatch(this::isObstacle)
                     && level.stream().noneMatch(GoalObstacles::lacksPacket)) {
-                return next;
+                return closestActions;
             }
         }
-        return next.stream().anyMatch(each -> isObstacle(each) || GoalObstacles.lacksPacket(each))
-                ? next
-                : levels.values().stream().findFirst().orElse(List.of());
+        return closestActions.stream()
+                        .anyMatch(each -> isObstacle(each) || GoalObstacles.lacksPacket(each))
+                ? closestActions
+                : actionsByDistance.values().stream().findFirst().orElse(List.of());
     }
 
-    private int distance(Disabled disabled) {
-        return relevance.of(disabled.action().getClass());
+    private int distance(Disabled disabledAction) {
+        return relevance.of(disabledAction.action().getClass());
     }
 
-    /// Returns whether the action has already received the same packet earlier in the trace.
-    private boolean wasAlreadyReceived(Disabled disabled) {
-        return disabled.packet().isPresent()
+    /// Returns whether an earlier step of the trace ran the same action on the same packet as
+    /// the given disabled action.
+    private boolean wasAlreadyReceived(Disabled disabledAction) {
+        return disabledAction.packet().isPresent()
                 && steps.stream()
                         .anyMatch(step ->
                                 step instanceof Step.Taken taken
-                                        && taken.action().equals(disabled.action())
-                                        && taken.received().equals(disabled.packet()));
+                                        && taken.action().equals(disabledAction.action())
+                                        && taken.received().equals(disabledAction.packet()));
     }
 
-    private boolean isObstacle(Disabled disabled) {
-        return !GoalObstacles.lacksPacket(disabled)
+    private boolean isObstacle(Disabled disabledAction) {
+        return !GoalObstacles.lacksPacket(disabledAction)
                 && steps.stream()
                         .noneMatch(step ->
-                                disabled.packet().isEmpty()
-                                        && action(step).equals(Optional.of(disabled.action()))
-                                        && disabled.host().equals(host(step)));
+                                disabledAction.packet().isEmpty()
+                                        && action(step).equals(Optional.of(disabledAction.action()))
+                                        && disabledAction.host().equals(host(step)));
     }
 
     /// Returns the indices of the last steps that led to the blocked actions, and of the last
     /// step closest to the goal with its causes.
-    List<Integer> stepsTowards(List<Disabled> next) {
-        var selected = new TreeSet<Integer>();
+    List<Integer> stepsTowards(List<Disabled> closestActions) {
+        var selectedSteps = new TreeSet<Integer>();
         var candidates = new TreeSet<Integer>();
-        next.stream().filter(this::isObstacle).forEach(each -> candidates.add(lastCause(each)));
+        closestActions.stream()
+                .filter(this::isObstacle)
+                .forEach(each -> candidates.add(lastCause(each)));
         candidates.add(mostRelevantStep());
         candidates.remove(NONE);
-        while (!candidates.isEmpty() && selected.size() < MAX_STEPS) {
+        while (!candidates.isEmpty() && selectedSteps.size() < MAX_STEPS) {
             int last = candidates.pollLast();
-            selected.add(last);
-            int cause = cause(last);
+            selectedSteps.add(last);
+            int cause = causalPredecessor(last);
             if (cause != NONE) {
                 candidates.add(cause);
             }
         }
-        return List.copyOf(selected);
+        return List.copyOf(selectedSteps);
     }
 
-    /// Returns the index of the last step whose action is closest to the goal.
+    /// Returns the index of the trace step whose action affects the goal most directly. Among
+    /// equally relevant steps, chooses the last.
     private int mostRelevantStep() {
-        int least = steps.stream().mapToInt(this::distance).min().orElse(0);
-        return lastMatching(steps.size(), step -> distance(step) == least);
+        int minDistance = steps.stream().mapToInt(this::distance).min().orElse(0);
+        return lastIndexMatching(steps.size(), step -> distance(step) == minDistance);
     }
 
     private int distance(Step step) {
-        return action(step).map(it -> relevance.of(it.getClass())).orElse(relevance.farthest());
+        return action(step)
+                .map(it -> relevance.of(it.getClass()))
+                .orElse(relevance.irrelevantDistance());
     }
 
-    /// Returns the index of the last step that caused the situation in which an action is
-    /// blocked.
-    private int lastCause(Disabled disabled) {
-        return lastCause(steps.size(), disabled.packet(), disabled.host());
+    /// Returns the index of the trace step that a disabled action most recently depends on:
+    /// the send of its packet if it has one, otherwise the last step of its host.
+    private int lastCause(Disabled disabledAction) {
+        return lastCause(steps.size(), disabledAction.packet(), disabledAction.host());
     }
 
     /// Returns the index of the step that causally precedes the given one, or `NONE`.
-    private int cause(int index) {
+    private int causalPredecessor(int index) {
         return switch (steps.get(index)) {
             case Step.Taken(var host, var _, var received, var _) ->
                     lastCause(index, received, Optional.of(host));
@@ -124,23 +132,23 @@ final class RelevantSteps {
         };
     }
 
-    /// Returns the index of the last step before `index` that sent the packet. Without a
-    /// packet, returns that of the host's last step; without a host, that of the previous
-    /// step.
+    /// Searches the trace backwards from `index`, and returns the index of the first match or
+    /// `NONE`. If a packet is given, the step must have sent it. Otherwise, if a host is
+    /// given, the step must belong to that host. Otherwise any step matches.
     private int lastCause(int index, Optional<Packet<?>> packet, Optional<HostId> host) {
         return packet.isPresent()
-                ? lastMatching(
+                ? lastIndexMatching(
                         index,
                         step ->
                                 step instanceof Step.Taken taken
                                         && taken.host().equals(packet.get().source())
                                         && taken.sent().contains(packet.get()))
-                : lastMatching(index, step -> host.isEmpty() || host.equals(host(step)));
+                : lastIndexMatching(index, step -> host.isEmpty() || host.equals(host(step)));
     }
 
-    private int lastMatching(int before, Predicate<Step> wanted) {
+    private int lastIndexMatching(int before, Predicate<Step> condition) {
         int index = before - 1;
-        while (index >= 0 && !wanted.test(steps.get(index))) {
+        while (index >= 0 && !condition.test(steps.get(index))) {
             index--;
         }
         return index;

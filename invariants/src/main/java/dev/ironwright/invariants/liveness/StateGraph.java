@@ -34,13 +34,13 @@ final class StateGraph {
     private final Tables tables;
     private final Monitor monitor;
     private final LivenessLimits limits;
-    private final StateNumbers numbers = new StateNumbers();
+    private final StateNumbers stateIndices = new StateNumbers();
     private final List<Chunk> chunks = new ArrayList<>();
     private int[] chunkStarts = new int[64];
     private int[] parents = new int[1 << 10];
     private int[] depths = new int[1 << 10];
     private final Truncations truncations;
-    private BitSet awaitingTime = new BitSet();
+    private BitSet clockDependentStates = new BitSet();
     private Optional<Limit> reachedLimit = Optional.empty();
 
     /// @param monitor evaluates the state constraints
@@ -57,7 +57,7 @@ final class StateGraph {
             long fingerprint = tables.fingerprint(state);
             if (!monitor.admits(Arrival.at(state))) {
                 truncations.prune(fingerprint, Arrival.at(state), monitor);
-            } else if (numbers.get(fingerprint) == StateNumbers.ABSENT) {
+            } else if (stateIndices.get(fingerprint) == StateNumbers.ABSENT) {
                 add(fingerprint, state, NO_STATE);
             }
         }
@@ -92,23 +92,23 @@ final class StateGraph {
                         .toList();
         for (var slice : threads.all(slices)) {
 
-            for (var found : slice.all()) {
-                if (numbers.get(found.fingerprint()) == StateNumbers.ABSENT) {
-                    add(found.fingerprint(), found.state(), found.parent());
+            for (var newState : slice.all()) {
+                if (stateIndices.get(newState.fingerprint()) == StateNumbers.ABSENT) {
+                    add(newState.fingerprint(), newState.state(), newState.parent());
                 }
             }
         }
     }
 
     private void add(long fingerprint, int[] state, int parent) {
-        int number = numbers.size();
-        numbers.add(fingerprint);
-        if (number == parents.length) {
-            parents = Arrays.copyOf(parents, 2 * number);
-            depths = Arrays.copyOf(depths, 2 * number);
+        int stateIndex = stateIndices.size();
+        stateIndices.add(fingerprint);
+        if (stateIndex == parents.length) {
+            parents = Arrays.copyOf(parents, 2 * stateIndex);
+            depths = Arrays.copyOf(depths, 2 * stateIndex);
         }
-        parents[number] = parent;
-        depths[number] = parent < 0 ? 0 : depths[parent] + 1;
+        parents[stateIndex] = parent;
+        depths[stateIndex] = parent < 0 ? 0 : depths[parent] + 1;
         int slots = tables.slots();
         if (chunks.isEmpty() || !chunks.getLast().add(fingerprint, 0, state, slots)) {
             var layout =
@@ -117,7 +117,7 @@ final class StateGraph {
             if (chunks.size() > chunkStarts.length) {
                 chunkStarts = Arrays.copyOf(chunkStarts, 2 * chunkStarts.length);
             }
-            chunkStarts[chunks.size() - 1] = number;
+            chunkStarts[chunks.size() - 1] = stateIndex;
             if (!chunks.getLast().add(fingerprint, 0, state, slots)) {
                 throw new IllegalStateException(
                         "a state does not fit the packed layout that was widened for it");
@@ -125,55 +125,55 @@ final class StateGraph {
         }
     }
 
-    private int chunkOf(int number) {
-        int found = Arrays.binarySearch(chunkStarts, 0, chunks.size(), number);
-        return found >= 0 ? found : -found - 2;
+    private int chunkOf(int stateIndex) {
+        int searchResult = Arrays.binarySearch(chunkStarts, 0, chunks.size(), stateIndex);
+        return searchResult >= 0 ? searchResult : -searchResult - 2;
     }
 
     /// Unpacks a state into the given vector.
-    void load(int number, int[] into) {
-        int chunk = chunkOf(number);
-        chunks.get(chunk).get(number - chunkStarts[chunk], into, tables.slots());
+    void load(int stateIndex, int[] stateVector) {
+        int chunk = chunkOf(stateIndex);
+        chunks.get(chunk).get(stateIndex - chunkStarts[chunk], stateVector, tables.slots());
     }
 
-    long fingerprint(int number) {
-        int chunk = chunkOf(number);
-        return chunks.get(chunk).fingerprint(number - chunkStarts[chunk]);
+    long fingerprint(int stateIndex) {
+        int chunk = chunkOf(stateIndex);
+        return chunks.get(chunk).fingerprint(stateIndex - chunkStarts[chunk]);
     }
 
     /// Returns a state as a new vector.
-    int[] state(int number) {
+    int[] state(int stateIndex) {
         var state = new int[tables.width()];
-        load(number, state);
+        load(stateIndex, state);
         return state;
     }
 
     /// Returns the index of the state with this fingerprint, or -1 if a constraint pruned it.
     int number(long fingerprint) {
-        return numbers.get(fingerprint);
+        return stateIndices.get(fingerprint);
     }
 
     int size() {
-        return numbers.size();
+        return stateIndices.size();
     }
 
     /// Returns the predecessor on a shortest path to a state, or -1 for an initial state.
-    int parent(int number) {
-        return parents[number];
+    int parent(int stateIndex) {
+        return parents[stateIndex];
     }
 
     /// Returns a shortest path from an initial state.
-    List<Integer> pathTo(int number) {
+    List<Integer> pathTo(int stateIndex) {
         var path = new ArrayList<Integer>();
-        for (int current = number; current >= 0; current = parents[current]) {
+        for (int current = stateIndex; current >= 0; current = parents[current]) {
             path.addFirst(current);
         }
         return path;
     }
 
     /// Returns the number of steps on a shortest path to a state.
-    int depth(int number) {
-        return depths[number];
+    int depth(int stateIndex) {
+        return depths[stateIndex];
     }
 
     Truncations truncations() {
@@ -181,12 +181,12 @@ final class StateGraph {
     }
 
     /// Sets the states in which the claim being decided would change after the last tick.
-    void awaitTimeIn(BitSet states) {
-        awaitingTime = states;
+    void setClockDependentStates(BitSet states) {
+        clockDependentStates = states;
     }
 
-    boolean awaitsTime(int number) {
-        return awaitingTime.get(number);
+    boolean isClockDependent(int stateIndex) {
+        return clockDependentStates.get(stateIndex);
     }
 
     /// Returns the limit that stopped the exploration, if any.

@@ -8,13 +8,13 @@ final class StateNumbers {
     private static final int INITIAL_CAPACITY = 1 << 12;
 
     private long[] keys = new long[INITIAL_CAPACITY];
-    private int[] numbers = new int[INITIAL_CAPACITY];
+    private int[] stateIndices = new int[INITIAL_CAPACITY];
     private int size;
 
     /// Returns the index of a fingerprint, or [#ABSENT].
     int get(long fingerprint) {
         int slot = findSlot(keys, keyOf(fingerprint));
-        return keys[slot] == EMPTY ? ABSENT : numbers[slot];
+        return keys[slot] == EMPTY ? ABSENT : stateIndices[slot];
     }
 
     /// Assigns the next index, starting at 0, to a fingerprint that is not in the table.
@@ -24,7 +24,7 @@ final class StateNumbers {
         }
         int slot = findSlot(keys, keyOf(fingerprint));
         keys[slot] = keyOf(fingerprint);
-        numbers[slot] = size++;
+        stateIndices[slot] = size++;
     }
 
     private static long keyOf(long fingerprint) {
@@ -42,16 +42,16 @@ final class StateNumbers {
 
     private void grow() {
         var newKeys = new long[2 * keys.length];
-        var newNumbers = new int[newKeys.length];
+        var newStateIndices = new int[newKeys.length];
         for (int i = 0; i < keys.length; i++) {
             if (keys[i] != EMPTY) {
                 int slot = findSlot(newKeys, keys[i]);
                 newKeys[slot] = keys[i];
-                newNumbers[slot] = numbers[i];
+                newStateIndices[slot] = stateIndices[i];
             }
         }
         keys = newKeys;
-        numbers = newNumbers;
+        stateIndices = newStateIndices;
     }
 
     int size() {

@@ -14,7 +14,7 @@ final class SuccessorBuffer {
 
     private final StateGraph graph;
     private final Tables tables;
-    private final Row[] rows;
+    private final Row[] transitionRows;
     private final int[] state;
     private int[] targets = new int[32];
     private Event[] events = new Event[32];
@@ -24,56 +24,57 @@ final class SuccessorBuffer {
     SuccessorBuffer(StateGraph graph) {
         this.graph = graph;
         tables = graph.tables();
-        rows = new Row[tables.rowsAtMost()];
+        transitionRows = new Row[tables.rowsAtMost()];
         state = new int[tables.width()];
     }
 
     /// Loads the transitions of a state, and returns their number.
     ///
-    /// @throws LivenessLimits.Cut if a limit is reached
-    int of(int number) {
+    /// @throws LivenessLimits.LimitReached if a limit is reached
+    int of(int stateIndex) {
         if ((++loadCount & LIMIT_CHECK_MASK) == 0) {
             graph.limits().throwIfExceeded();
         }
-        graph.load(number, state);
-        long fingerprint = graph.fingerprint(number);
+        graph.load(stateIndex, state);
+        long fingerprint = graph.fingerprint(stateIndex);
         count = 0;
-        int stateRows = tables.rowsOf(state, rows);
-        for (int r = 0; r < stateRows; r++) {
-            var row = rows[r];
+        int rowCount = tables.rowsOf(state, transitionRows);
+        for (int r = 0; r < rowCount; r++) {
+            var row = transitionRows[r];
             for (int i = 0; i < row.moving(); i++) {
-                long change = tables.change(state, row, row.moving(i));
-                if (change != 0) {
-                    int target = graph.number(fingerprint + change);
-                    if (target >= 0 || !graph.truncations().isImpossible(fingerprint + change)) {
+                long fingerprintDelta = tables.change(state, row, row.moving(i));
+                if (fingerprintDelta != 0) {
+                    int target = graph.number(fingerprint + fingerprintDelta);
+                    if (target >= 0
+                            || !graph.truncations().isImpossible(fingerprint + fingerprintDelta)) {
                         add(target, row.event(row.moving(i)));
                     }
                 }
             }
         }
         if (graph.truncations().mayRemoveSteps()) {
-            addTruncatedSteps(number, stateRows);
+            addTruncatedSteps(stateIndex, rowCount);
         }
         return count;
     }
 
-    private void addTruncatedSteps(int number, int rowCount) {
+    private void addTruncatedSteps(int stateIndex, int rowCount) {
         for (int r = 0; r < rowCount; r++) {
-            graph.truncations().removedFrom(rows[r]).forEach(event -> add(-1, event));
+            graph.truncations().removedFrom(transitionRows[r]).forEach(event -> add(-1, event));
         }
-        if (graph.awaitsTime(number)) {
+        if (graph.isClockDependent(stateIndex)) {
             graph.truncations().ticks().forEach(event -> add(-1, event));
         }
     }
 
     /// Passes each stuttering step of a state, which [#of] omits, to the consumer.
-    void unchanging(int number, Consumer<Event> consumer) {
-        graph.load(number, state);
-        int stateRows = tables.rowsOf(state, rows);
-        for (int r = 0; r < stateRows; r++) {
-            for (int t = 0; t < rows[r].size(); t++) {
-                if (tables.change(state, rows[r], t) == 0) {
-                    consumer.accept(rows[r].event(t));
+    void forEachStutteringStep(int stateIndex, Consumer<Event> consumer) {
+        graph.load(stateIndex, state);
+        int rowCount = tables.rowsOf(state, transitionRows);
+        for (int r = 0; r < rowCount; r++) {
+            for (int t = 0; t < transitionRows[r].size(); t++) {
+                if (tables.change(state, transitionRows[r], t) == 0) {
+                    consumer.accept(transitionRows[r].event(t));
                 }
             }
         }

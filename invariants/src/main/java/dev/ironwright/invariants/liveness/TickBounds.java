@@ -47,15 +47,12 @@ final class TickBounds {
     /// Returns the longest stay in a link, if any state satisfies it. Entry states are
     /// processed in clock order, so each state is first reached by the longest stay that ends
     /// in it.
-    ///
-    /// Who comes in where the clock shows least is followed first, so that each state is met with
-    /// the longest stay that ends there.
     Optional<Span> longest(int link) {
         var parents = new int[ranks.length];
         var entryTicks = new int[ranks.length];
         Arrays.fill(parents, UNSEEN);
-        var longest = Optional.<Span>empty();
-        for (int entry : entries(link)) {
+        var longestStay = Optional.<Span>empty();
+        for (int entry : entryStates(link)) {
             var queue = new ArrayList<Integer>();
             if (parents[entry] == UNSEEN) {
                 parents[entry] = OUTSIDE;
@@ -63,18 +60,20 @@ final class TickBounds {
                 queue.add(entry);
             }
             for (int cursor = 0; cursor < queue.size(); cursor++) {
-                longest = longer(longest, expand(queue, cursor, link, parents, entryTicks));
+                longestStay =
+                        longerStay(longestStay, expand(queue, cursor, link, parents, entryTicks));
             }
         }
-        return longest;
+        return longestStay;
     }
 
-    /// Enqueues the successors of a state that are in the link, and returns the longest stay
-    /// that ends with a step from that state.
+    /// Expands one state in a breadth-first search of one stage (link) of a liveness proof,
+    /// and enqueues the successors in that stage. Returns the most clock ticks that elapse
+    /// from entering the stage to the end of a step from this state.
     private Optional<Span> expand(
             List<Integer> queue, int cursor, int link, int[] parents, int[] entryTicks) {
         int state = queue.get(cursor);
-        var longest = Optional.<Span>empty();
+        var longestStay = Optional.<Span>empty();
         int successorCount = successors.of(state);
         for (int s = 0; s < successorCount; s++) {
             int target = successors.target(s);
@@ -82,9 +81,9 @@ final class TickBounds {
                 continue;
             }
             int span = ticks[target] - entryTicks[state];
-            if (longest.isEmpty() || span > longest.get().ticks) {
+            if (longestStay.isEmpty() || span > longestStay.get().ticks) {
                 var last = new NumberedStep(state, successors.event(s), target);
-                longest = Optional.of(new Span(span, path(state, parents), last));
+                longestStay = Optional.of(new Span(span, path(state, parents), last));
             }
             if (ranks[target] == link && parents[target] == UNSEEN) {
                 parents[target] = state;
@@ -92,10 +91,10 @@ final class TickBounds {
                 queue.add(target);
             }
         }
-        return longest;
+        return longestStay;
     }
 
-    private static Optional<Span> longer(Optional<Span> one, Optional<Span> other) {
+    private static Optional<Span> longerStay(Optional<Span> one, Optional<Span> other) {
         boolean otherIsLonger =
                 other.isPresent() && (one.isEmpty() || one.get().ticks < other.get().ticks);
         return otherIsLonger ? other : one;
@@ -111,8 +110,9 @@ final class TickBounds {
         return path;
     }
 
-    /// Returns the states in which a behaviour enters the link, sorted by clock value.
-    private int[] entries(int link) {
+    /// Returns the states at which a behaviour enters the given stage (link) of a liveness
+    /// proof, sorted by clock value.
+    private int[] entryStates(int link) {
         return IntStream.range(0, ranks.length)
                 .flatMap(state -> entriesFrom(state, link))
                 .boxed()

@@ -40,19 +40,19 @@ final class Truncations {
 
     private final Tables tables;
     private final Instance instance;
-    private final StepRunner assumed;
+    private final StepRunner assumedBoundsRunner;
     private final List<StepLimit> limits;
     private final OptionalInt lastTick;
     private final List<Event> ticks;
-    private final Set<String> reached = ConcurrentHashMap.newKeySet();
-    private final Set<Long> impossible = ConcurrentHashMap.newKeySet();
-    private final Map<LocalCell.Key, List<Event>> byCell = new ConcurrentHashMap<>();
+    private final Set<String> reachedBounds = ConcurrentHashMap.newKeySet();
+    private final Set<Long> excludedFingerprints = ConcurrentHashMap.newKeySet();
+    private final Map<LocalCell.Key, List<Event>> removedStepsByInput = new ConcurrentHashMap<>();
 
     Truncations(Tables tables) {
         this.tables = tables;
         instance = tables.instance();
         var stepConstraints = instance.model().limits();
-        assumed =
+        assumedBoundsRunner =
                 new StepRunner(
                         instance,
                         stepConstraints.stream().filter(it -> isAssumed(it.record())).toList());
@@ -84,26 +84,26 @@ final class Truncations {
 
     /// The names of the bounds that have removed a state or step so far.
     Set<String> reached() {
-        return Set.copyOf(reached);
+        return Set.copyOf(reachedBounds);
     }
 
     /// Records a state that violates a constraint.
     void prune(long fingerprint, Arrival state, Monitor monitor) {
-        var broken =
+        var violatedConstraints =
                 monitor.constraints().stream()
                         .filter(constraint -> monitor.breaks(constraint, state))
                         .map(instance.model().claims()::get)
                         .toList();
-        if (broken.stream().anyMatch(constraint -> isAssumed(constraint.record()))) {
-            impossible.add(fingerprint);
+        if (violatedConstraints.stream().anyMatch(constraint -> isAssumed(constraint.record()))) {
+            excludedFingerprints.add(fingerprint);
         } else {
-            broken.forEach(constraint -> reached.add(constraint.name()));
+            violatedConstraints.forEach(constraint -> reachedBounds.add(constraint.name()));
         }
     }
 
     /// True if an assumed constraint excludes the state.
     boolean isImpossible(long fingerprint) {
-        return impossible.contains(fingerprint);
+        return excludedFingerprints.contains(fingerprint);
     }
 
     /// True if there is a step constraint or a last tick that is not assumed.
@@ -113,76 +113,79 @@ final class Truncations {
 
     /// Returns the steps that step constraints and the last tick remove from a row.
     List<Event> removedFrom(Row row) {
-        var removed = new ArrayList<Event>();
-        for (var cell : row.cells) {
-            var cached = byCell.get(cell.key());
-            removed.addAll(
-                    cached != null
-                            ? cached
-                            : byCell.computeIfAbsent(cell.key(), _ -> removedSteps(cell)));
+        var removedSteps = new ArrayList<Event>();
+        for (var evaluation : row.cells) {
+            var cachedSteps = removedStepsByInput.get(evaluation.key());
+            removedSteps.addAll(
+                    cachedSteps != null
+                            ? cachedSteps
+                            : removedStepsByInput.computeIfAbsent(
+                                    evaluation.key(), _ -> removedSteps(evaluation)));
         }
-        return removed;
+        return removedSteps;
     }
 
-    private List<Event> removedSteps(LocalCell cell) {
-        var removed = new ArrayList<Event>();
-        var action = cell.action().action();
-        var moves = allowed(assumed, cell, action, cell.answer());
+    private List<Event> removedSteps(LocalCell evaluation) {
+        var removedSteps = new ArrayList<Event>();
+        var action = evaluation.action().action();
+        var moves = allowedMoves(assumedBoundsRunner, evaluation, action, evaluation.answer());
         for (var move : moves) {
-            if (moves.size() > cell.moves().size() && changesState(cell, move)) {
+            if (moves.size() > evaluation.moves().size() && changesState(evaluation, move)) {
                 limits.stream()
                         .filter(limit ->
-                                allowed(
+                                allowedMoves(
                                                 new StepRunner(instance, List.of(limit)),
-                                                cell,
+                                                evaluation,
                                                 action,
                                                 move)
                                         .isEmpty())
                         .findFirst()
                         .ifPresent(limit -> {
-                            reached.add(limit.name());
-                            removed.add(event(cell, move));
+                            reachedBounds.add(limit.name());
+                            removedSteps.add(event(evaluation, move));
                         });
             }
         }
         if (lastTick.isPresent()
-                && Ticks.of(cell.action()) == lastTick.getAsInt()
-                && differsLater(cell, moves)) {
-            reached.add(ClaimResult.LAST_TICK);
-            removed.add(ticks.get(cell.key().host()));
+                && Ticks.of(evaluation.action()) == lastTick.getAsInt()
+                && differsAfterLastTick(evaluation, moves)) {
+            reachedBounds.add(ClaimResult.LAST_TICK);
+            removedSteps.add(ticks.get(evaluation.key().host()));
         }
-        return List.copyOf(removed);
+        return List.copyOf(removedSteps);
     }
 
-    private List<? extends Outcome.Move<?>> allowed(
-            StepRunner runner, LocalCell cell, Action<?> action, Outcome<?> answer) {
-        var local = instance.local(cell.key().host());
+    private List<? extends Outcome.Move<?>> allowedMoves(
+            StepRunner runner, LocalCell evaluation, Action<?> action, Outcome<?> outcome) {
+        var local = instance.local(evaluation.key().host());
         return switch (tables.invoker()
-                .applyStepConstraints(runner, action, cell.state(), cell.read(), local, answer)) {
+                .applyStepConstraints(
+                        runner, action, evaluation.state(), evaluation.read(), local, outcome)) {
             case Outcome.Skip<?> _ -> List.of();
-            case Outcome.Stay<?> _ -> List.of(Outcome.to(cell.state()));
+            case Outcome.Stay<?> _ -> List.of(Outcome.to(evaluation.state()));
             case Outcome.Move<?> move -> List.of(move);
             case Outcome.OneOf<?>(var moves) -> moves;
         };
     }
 
-    /// Returns false only if the move certainly stutters.
-    private boolean changesState(LocalCell cell, Outcome.Move<?> move) {
-        var other = cell.read() instanceof At<?> at ? at.state() : cell.read();
-        return !move.next().equals(cell.state())
+    /// Returns true if the action's outcome may change the global state. The test is
+    /// conservative: false means that the outcome is certainly a stuttering step.
+    private boolean changesState(LocalCell evaluation, Outcome.Move<?> move) {
+        var otherInput = evaluation.read() instanceof At<?> at ? at.state() : evaluation.read();
+        return !move.next().equals(evaluation.state())
                 || !move.sent().isEmpty()
-                || !move.shared().orElse(other).equals(other)
-                || (cell.read() instanceof Packet<?> && instance.setup().network().consumes())
+                || !move.shared().orElse(otherInput).equals(otherInput)
+                || (evaluation.read() instanceof Packet<?> && instance.setup().network().consumes())
                 || tables.hasGhost();
     }
 
-    private Event event(LocalCell cell, Outcome.Move<?> move) {
-        var action = cell.action().action();
+    private Event event(LocalCell evaluation, Outcome.Move<?> move) {
+        var action = evaluation.action().action();
         Step step = new Step.Shared(action);
-        if (cell.key().host() >= 0) {
-            var host = instance.hosts().get(cell.key().host());
+        if (evaluation.key().host() >= 0) {
+            var host = instance.hosts().get(evaluation.key().host());
             Optional<Packet<?>> received =
-                    cell.read() instanceof Packet<?> packet
+                    evaluation.read() instanceof Packet<?> packet
                             ? Optional.of(packet)
                             : Optional.empty();
             var sent =
@@ -191,56 +194,57 @@ final class Truncations {
                             .toList();
             step = new Step.Taken(host, action, received, sent);
         }
-        int type = instance.model().actions().indexOf(cell.action().type());
-        return new Event(NO_ID, type, step, Optional.of(cell.state()));
+        int type = instance.model().actions().indexOf(evaluation.action().type());
+        return new Event(NO_ID, type, step, Optional.of(evaluation.state()));
     }
 
-    /// Returns whether the action has other outcomes at a later tick, or fails there. Ghost
-    /// variables see the action's clock, so they can distinguish equal outcomes.
-    private boolean differsLater(LocalCell cell, List<?> moves) {
+    /// Returns true if the action would behave differently, or throw, with its clock past the
+    /// model's clock bound. An enabled action always counts as different if the model has
+    /// ghost variables, because they can record the clock value.
+    private boolean differsAfterLastTick(LocalCell evaluation, List<?> moves) {
         if (tables.hasGhost() && !moves.isEmpty()) {
             return true;
         }
-        var type = cell.action().type().record();
+        var type = evaluation.action().type().record();
         try {
             return tables.invoke(
                     type,
                     "step",
                     () ->
                             LaterTicks.after(lastTick.orElseThrow())
-                                    .anyMatch(tick -> !movesAt(tick, cell).equals(moves)),
-                    _ -> lateFailure(type));
+                                    .anyMatch(tick -> !movesAt(tick, evaluation).equals(moves)),
+                    _ -> failureAfterLastTick(type));
         } catch (MistakeException _) {
             return true;
         }
     }
 
-    private static Mistake lateFailure(Class<?> action) {
+    private static Mistake failureAfterLastTick(Class<?> action) {
         return Mistake.malformed(action, "a step fails after the last tick", "").mistake();
     }
 
-    private List<?> movesAt(int tick, LocalCell cell) {
-        var type = cell.action().type().record();
+    private List<?> movesAt(int tick, LocalCell evaluation) {
+        var type = evaluation.action().type().record();
         var values =
                 Records.components(type).stream()
                         .map(it ->
                                 it.getType() == Clock.class
                                         ? new Clock(tick)
-                                        : Records.get(it, cell.action().action()))
+                                        : Records.get(it, evaluation.action().action()))
                         .toArray();
         Action<?> action =
                 tables.invoke(
                         type,
                         "step",
                         () -> Records.construct(type, values),
-                        _ -> lateFailure(type));
-        var answer =
+                        _ -> failureAfterLastTick(type));
+        var outcome =
                 tables.invoker()
                         .invoke(
                                 action,
-                                cell.state(),
-                                cell.read(),
-                                instance.local(cell.key().host()));
-        return allowed(assumed, cell, action, answer);
+                                evaluation.state(),
+                                evaluation.read(),
+                                instance.local(evaluation.key().host()));
+        return allowedMoves(assumedBoundsRunner, evaluation, action, outcome);
     }
 }

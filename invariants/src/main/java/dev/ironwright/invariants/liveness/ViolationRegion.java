@@ -15,7 +15,7 @@ final class ViolationRegion {
 
     private final StateGraph graph;
     private final int[] parents;
-    private int[] order = new int[1 << 10];
+    private int[] orderedStates = new int[1 << 10];
     private int size;
 
     ViolationRegion(
@@ -31,7 +31,7 @@ final class ViolationRegion {
                 startsByDepth.get(depth).stream().forEach(state -> add(state, NO_PARENT));
             }
             for (int end = size; cursor < end; cursor++) {
-                int state = order[cursor];
+                int state = orderedStates[cursor];
                 int successorCount = successors.of(state);
                 for (int s = 0; s < successorCount; s++) {
                     int target = successors.target(s);
@@ -59,15 +59,15 @@ final class ViolationRegion {
     private void add(int state, int from) {
         if (parents[state] == UNSEEN) {
             parents[state] = from;
-            if (size == order.length) {
-                order = Arrays.copyOf(order, 2 * size);
+            if (size == orderedStates.length) {
+                orderedStates = Arrays.copyOf(orderedStates, 2 * size);
             }
-            order[size++] = state;
+            orderedStates[size++] = state;
         }
     }
 
     int[] states() {
-        return Arrays.copyOf(order, size);
+        return Arrays.copyOf(orderedStates, size);
     }
 
     /// Returns a shortest path from an initial state to a state of the region.

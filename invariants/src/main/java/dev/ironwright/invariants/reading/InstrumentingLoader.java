@@ -65,9 +65,9 @@ final class InstrumentingLoader extends ClassLoader {
     }
 
     private static Map<String, Field> fields(Class<?> record) {
-        var byName = new HashMap<String, Field>();
-        ReadRecorder.fieldsOf(record).forEach(field -> byName.put(field.getName(), field));
-        return byName;
+        var fieldsByName = new HashMap<String, Field>();
+        ReadRecorder.fieldsOf(record).forEach(field -> fieldsByName.put(field.getName(), field));
+        return fieldsByName;
     }
 
     /// Returns the instrumented copy of a class of the model.
@@ -91,9 +91,9 @@ final class InstrumentingLoader extends ClassLoader {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
-            var loaded = findLoadedClass(name);
-            if (loaded != null) {
-                return loaded;
+            var loadedClass = findLoadedClass(name);
+            if (loadedClass != null) {
+                return loadedClass;
             }
             var bytes = ReadInstrumentation.apply(classFile, bytecodeOf(name));
             return defineClass(name, bytes, 0, bytes.length);
@@ -103,9 +103,11 @@ final class InstrumentingLoader extends ClassLoader {
     private byte[] bytecodeOf(String name) throws ClassNotFoundException {
         // The copy must iterate and overflow like the class that the loader defined.
         var path = name.replace('.', '/');
-        var rewritten = modelLoader.getResourceAsStream(path + ".rewritten");
+        var rewrittenClassFile = modelLoader.getResourceAsStream(path + ".rewritten");
         try (var bytes =
-                rewritten != null ? rewritten : modelLoader.getResourceAsStream(path + ".class")) {
+                rewrittenClassFile != null
+                        ? rewrittenClassFile
+                        : modelLoader.getResourceAsStream(path + ".class")) {
             if (bytes == null
                     || !modelLoader.equals(modelLoader.loadClass(name).getClassLoader())) {
                 throw new ClassNotFoundException(name);

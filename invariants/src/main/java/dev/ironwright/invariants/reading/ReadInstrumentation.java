@@ -29,33 +29,35 @@ import java.util.regex.Pattern;
 /// whose result those reads do not determine.
 final class ReadInstrumentation {
     private static final ClassDesc RECORDER = ClassDesc.of(ReadRecorder.class.getName());
-    private static final MethodTypeDesc READ = MethodTypeDesc.of(CD_void, CD_Object, CD_String);
-    private static final MethodTypeDesc ALL_READ = MethodTypeDesc.of(CD_void, CD_Object);
-    private static final MethodTypeDesc COMPARED = MethodTypeDesc.of(CD_int, CD_Object, CD_Object);
-    private static final MethodTypeDesc BY_IDENTITY =
+    private static final MethodTypeDesc READ_DESCRIPTOR =
+            MethodTypeDesc.of(CD_void, CD_Object, CD_String);
+    private static final MethodTypeDesc ALL_READ_DESCRIPTOR = MethodTypeDesc.of(CD_void, CD_Object);
+    private static final MethodTypeDesc COMPARED_DESCRIPTOR =
+            MethodTypeDesc.of(CD_int, CD_Object, CD_Object);
+    private static final MethodTypeDesc BY_IDENTITY_DESCRIPTOR =
             MethodTypeDesc.of(CD_void, CD_Object, CD_Object, CD_Class);
-    private static final MethodTypeDesc UNTRACKED = MethodTypeDesc.of(CD_void, CD_Class);
+    private static final MethodTypeDesc UNTRACKED_DESCRIPTOR = MethodTypeDesc.of(CD_void, CD_Class);
 
     /// Library methods that use reflection or object identity, as `Lowner;name`.
-    private static final Pattern OPAQUE =
+    private static final Pattern UNTRACKABLE_METHODS =
             Pattern.compile(
                     "Ljava/(lang/(reflect|invoke|ref)|io|beans)/"
                         + "|L(java|com/google)/.*(Identity|identityHash|Equivalence;|arbitrary|weakKeys)"
                         + "|Ldev/ironwright/protocols/model/(Records|Labels|BoundsType);");
 
-    private final ClassDesc self;
+    private final ClassDesc instrumentedClass;
     private final boolean isRecord;
 
     private ReadInstrumentation(ClassModel type) {
-        self = type.thisClass().asSymbol();
+        instrumentedClass = type.thisClass().asSymbol();
         isRecord =
                 type.superclass()
                         .filter(it -> it.asInternalName().equals("java/lang/Record"))
                         .isPresent();
     }
 
-    static byte[] apply(ClassFile file, byte[] compiled) {
-        var type = file.parse(compiled);
+    static byte[] apply(ClassFile file, byte[] classBytes) {
+        var type = file.parse(classBytes);
         var instrumentation = new ReadInstrumentation(type);
         return file.transformClass(
                 type,
@@ -69,8 +71,8 @@ final class ReadInstrumentation {
     }
 
     private MethodTransform transformFor(MethodModel method) {
-        return (builder, part) -> {
-            if (part instanceof CodeModel code) {
+        return (builder, methodElement) -> {
+            if (methodElement instanceof CodeModel code) {
                 builder.withCode(codeBuilder -> {
                     if (isRecord) {
                         instrumentEntry(method, codeBuilder);
@@ -81,7 +83,7 @@ final class ReadInstrumentation {
                     }
                 });
             } else {
-                builder.with(part);
+                builder.with(methodElement);
             }
         };
     }
@@ -91,19 +93,21 @@ final class ReadInstrumentation {
             codeBuilder
                     .dup()
                     .loadConstant(field.name().stringValue())
-                    .invokestatic(RECORDER, "read", READ);
+                    .invokestatic(RECORDER, "read", READ_DESCRIPTOR);
         } else if (comparesReferences(element)) {
             codeBuilder
                     .dup2()
-                    .loadConstant(self)
-                    .invokestatic(RECORDER, "comparedByIdentity", BY_IDENTITY);
+                    .loadConstant(instrumentedClass)
+                    .invokestatic(RECORDER, "comparedByIdentity", BY_IDENTITY_DESCRIPTOR);
         } else if (element instanceof InvokeInstruction call
                 && call.owner().asSymbol().displayName().equals(StableSet.class.getSimpleName())
                 && call.name().equalsString("ordered")) {
             // Sorting reads the elements by reflection. Hashing them records those reads.
             codeBuilder.dup().invokevirtual(CD_Object, "hashCode", MethodTypeDesc.of(CD_int)).pop();
-        } else if (isOpaque(element)) {
-            codeBuilder.loadConstant(self).invokestatic(RECORDER, "untracked", UNTRACKED);
+        } else if (isUntrackable(element)) {
+            codeBuilder
+                    .loadConstant(instrumentedClass)
+                    .invokestatic(RECORDER, "untracked", UNTRACKED_DESCRIPTOR);
         }
     }
 
@@ -112,35 +116,39 @@ final class ReadInstrumentation {
                 && (branch.opcode() == Opcode.IF_ACMPEQ || branch.opcode() == Opcode.IF_ACMPNE);
     }
 
-    private static boolean isOpaque(CodeElement element) {
+    private static boolean isUntrackable(CodeElement element) {
         return switch (element) {
             case InvokeInstruction call ->
-                    isOpaque(call.owner().asSymbol(), call.name().stringValue());
+                    isUntrackable(call.owner().asSymbol(), call.name().stringValue());
             case InvokeDynamicInstruction call ->
                     call.bootstrapArgs().stream()
                             .anyMatch(it ->
                                     it instanceof DirectMethodHandleDesc method
-                                            && isOpaque(method.owner(), method.methodName()));
+                                            && isUntrackable(method.owner(), method.methodName()));
             default -> false;
         };
     }
 
-    private static boolean isOpaque(ClassDesc owner, String method) {
-        return OPAQUE.matcher(owner.descriptorString() + method).lookingAt();
+    private static boolean isUntrackable(ClassDesc owner, String method) {
+        return UNTRACKABLE_METHODS.matcher(owner.descriptorString() + method).lookingAt();
     }
 
-    /// Instruments the start of a record's `equals`, `hashCode` and `toString`, whose
-    /// generated code reads all fields without field instructions.
+    /// Inserts a call to the read recorder at the start of a record's `equals`, `hashCode` or
+    /// `toString`. These compiler-generated methods read all fields, but contain no `getfield`
+    /// instruction that could be instrumented.
     private static void instrumentEntry(MethodModel method, CodeBuilder codeBuilder) {
         var signature = method.methodName().stringValue() + method.methodType().stringValue();
         switch (signature) {
             case "hashCode()I", "toString()Ljava/lang/String;" ->
-                    codeBuilder.aload(0).invokestatic(RECORDER, "allRead", ALL_READ);
+                    codeBuilder.aload(0).invokestatic(RECORDER, "allRead", ALL_READ_DESCRIPTOR);
             case "equals(Ljava/lang/Object;)Z" -> {
-                var unknown = codeBuilder.newLabel();
-                codeBuilder.aload(0).aload(1).invokestatic(RECORDER, "compared", COMPARED);
-                codeBuilder.dup().iflt(unknown).ireturn();
-                codeBuilder.labelBinding(unknown).pop();
+                var equalityUnknown = codeBuilder.newLabel();
+                codeBuilder
+                        .aload(0)
+                        .aload(1)
+                        .invokestatic(RECORDER, "compared", COMPARED_DESCRIPTOR);
+                codeBuilder.dup().iflt(equalityUnknown).ireturn();
+                codeBuilder.labelBinding(equalityUnknown).pop();
             }
             default -> {}
         }

@@ -25,10 +25,10 @@ public final class ReadRecorder {
     private final IdentityHashMap<Object, List<Location>> locations = new IdentityHashMap<>();
     private final IdentityHashMap<Object, Versions> versions = new IdentityHashMap<>();
     private final List<Set<Read>> reads = new ArrayList<>();
-    private final Set<Integer> compared = new TreeSet<>();
+    private final Set<Integer> comparedValueIndices = new TreeSet<>();
     private final Map<Class<?>, List<Field>> fields = new HashMap<>();
 
-    private boolean complete = true;
+    private boolean isComplete = true;
 
     /// The location of a nested record: the index of the tracked value and the field path
     /// within it.
@@ -52,7 +52,7 @@ public final class ReadRecorder {
     public static void allRead(Object record) {
         var recorder = of(record);
         if (recorder != null) {
-            recorder.addAll(record);
+            recorder.recordEntireRead(record);
         }
     }
 
@@ -79,9 +79,9 @@ public final class ReadRecorder {
 
     /// Called before code runs whose reads cannot be recorded.
     public static void untracked(Class<?> caller) {
-        if (caller.getClassLoader() instanceof InstrumentingLoader copy) {
-            synchronized (copy.recorder) {
-                copy.recorder.complete = false;
+        if (caller.getClassLoader() instanceof InstrumentingLoader loader) {
+            synchronized (loader.recorder) {
+                loader.recorder.isComplete = false;
             }
         }
     }
@@ -89,13 +89,13 @@ public final class ReadRecorder {
     /// Returns false if a read may have been missed. This is permanent, because a static initializer
     /// runs only once.
     synchronized boolean isComplete() {
-        return complete;
+        return isComplete;
     }
 
     private static @Nullable ReadRecorder of(@Nullable Object record) {
         return record != null
-                        && record.getClass().getClassLoader() instanceof InstrumentingLoader copy
-                ? copy.recorder
+                        && record.getClass().getClassLoader() instanceof InstrumentingLoader loader
+                ? loader.recorder
                 : null;
     }
 
@@ -103,7 +103,7 @@ public final class ReadRecorder {
     synchronized void clear() {
         versions.clear();
         reads.forEach(Set::clear);
-        compared.clear();
+        comparedValueIndices.clear();
     }
 
     /// Clears the recorded reads and stops tracking all values.
@@ -169,21 +169,21 @@ public final class ReadRecorder {
         }
     }
 
-    private synchronized void addAll(Object record) {
+    private synchronized void recordEntireRead(Object record) {
         for (var location : locations.getOrDefault(record, List.of())) {
             reads.get(location.value).add(location.read.entire());
         }
     }
 
     private synchronized int compare(Object one, @Nullable Object other) {
-        var linked = versions.get(one);
-        if (linked != null && linked.other == other) {
-            compared.add(linked.value);
-            return linked.equal ? 1 : 0;
+        var linkedVersion = versions.get(one);
+        if (linkedVersion != null && linkedVersion.other == other) {
+            comparedValueIndices.add(linkedVersion.value);
+            return linkedVersion.equal ? 1 : 0;
         }
-        addAll(one);
+        recordEntireRead(one);
         if (other != null) {
-            addAll(other);
+            recordEntireRead(other);
         }
         return UNKNOWN;
     }
@@ -195,6 +195,6 @@ public final class ReadRecorder {
 
     /// Returns true if the versions of a value before and after a step were compared.
     synchronized boolean wasCompared(int index) {
-        return compared.contains(index);
+        return comparedValueIndices.contains(index);
     }
 }

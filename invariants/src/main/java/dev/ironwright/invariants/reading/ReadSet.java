@@ -18,12 +18,12 @@ public final class ReadSet {
     /// Marks a path that does not exist in a value.
     private static final Object ABSENT = new Object();
 
-    private final InstrumentingLoader model;
+    private final InstrumentingLoader modelLoader;
     private final ImmutableSortedSet<Read> reads;
     private final List<List<String>> paths;
 
-    ReadSet(InstrumentingLoader model, Collection<Read> reads) {
-        this.model = model;
+    ReadSet(InstrumentingLoader modelLoader, Collection<Read> reads) {
+        this.modelLoader = modelLoader;
         this.reads = ImmutableSortedSet.copyOf(reads);
         paths =
                 this.reads.stream()
@@ -37,19 +37,24 @@ public final class ReadSet {
     }
 
     /// Returns the union with additional reads.
-    ReadSet and(Set<Read> more) {
-        return reads.containsAll(more) ? this : new ReadSet(model, Sets.union(reads, more));
+    ReadSet and(Set<Read> additionalReads) {
+        return reads.containsAll(additionalReads)
+                ? this
+                : new ReadSet(modelLoader, Sets.union(reads, additionalReads));
     }
 
     /// Projects a value onto the paths in this set.
     public List<@Nullable Object> of(Object value) {
-        var parts = new ArrayList<@Nullable Object>(reads.size());
+        var projectedValues = new ArrayList<@Nullable Object>(reads.size());
         int i = 0;
         for (var read : reads) {
-            var part = valueAt(value, paths.get(i++));
-            parts.add(part == null || read.all() || !isRecord(part) ? part : part.getClass());
+            var fieldValue = valueAt(value, paths.get(i++));
+            projectedValues.add(
+                    fieldValue == null || read.all() || !isRecord(fieldValue)
+                            ? fieldValue
+                            : fieldValue.getClass());
         }
-        return parts;
+        return projectedValues;
     }
 
     private @Nullable Object valueAt(Object value, List<String> path) {
@@ -58,7 +63,7 @@ public final class ReadSet {
             if (current == null || !isRecord(current)) {
                 return ABSENT;
             }
-            var field = model.field(current.getClass(), name);
+            var field = modelLoader.field(current.getClass(), name);
             if (field == null) {
                 return ABSENT;
             }
@@ -68,7 +73,7 @@ public final class ReadSet {
     }
 
     private boolean isRecord(@Nullable Object value) {
-        return value instanceof Record && model.copies(value.getClass());
+        return value instanceof Record && modelLoader.copies(value.getClass());
     }
 
     @Override

@@ -20,41 +20,41 @@ public final class ReadTracker {
     /// The maximum number of cached copies.
     private static final int MAX_COPIES = 1 << 13;
 
-    private final InstrumentingLoader model;
-    private final ValueCopier values;
+    private final InstrumentingLoader modelLoader;
+    private final ValueCopier valueCopier;
     private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>();
-    private final List<IdentityHashMap<Object, Object>> watched = new ArrayList<>();
-    private int watchedCopies;
+    private final List<IdentityHashMap<Object, Object>> trackedCopiesByIndex = new ArrayList<>();
+    private int trackedCopyCount;
 
-    /// @param model the class of the protocol
-    public ReadTracker(Class<?> model) {
-        this.model = new InstrumentingLoader(model);
-        values = new ValueCopier(this.model);
+    /// @param modelLoader the class of the protocol
+    public ReadTracker(Class<?> modelLoader) {
+        this.modelLoader = new InstrumentingLoader(modelLoader);
+        valueCopier = new ValueCopier(this.modelLoader);
     }
 
     /// Returns the instrumented copy of a class.
     public Class<?> copyOf(Class<?> type) {
-        return model.copyOf(type);
+        return modelLoader.copyOf(type);
     }
 
     /// Converts a value for use by instrumented code, without tracking its reads.
     public Object copy(Object value) {
-        return copies.computeIfAbsent(value, values::copy);
+        return copies.computeIfAbsent(value, valueCopier::copy);
     }
 
     /// Applies [#copy] to each value.
-    public List<?> copies(List<?> all) {
-        return all.stream().map(this::copy).toList();
+    public List<?> copies(List<?> originals) {
+        return originals.stream().map(this::copy).toList();
     }
 
     /// Clears the recorded reads before an evaluation.
     public void begin() {
-        model.recorder.clear();
-        if (copies.size() + watchedCopies > MAX_COPIES) {
+        modelLoader.recorder.clear();
+        if (copies.size() + trackedCopyCount > MAX_COPIES) {
             copies.clear();
-            watched.clear();
-            watchedCopies = 0;
-            model.recorder.forget();
+            trackedCopiesByIndex.clear();
+            trackedCopyCount = 0;
+            modelLoader.recorder.forget();
         }
     }
 
@@ -62,23 +62,24 @@ public final class ReadTracker {
     ///
     /// @param index a small index that identifies the value
     public Object watch(int index, Object value) {
-        while (watched.size() <= index) {
-            watched.add(new IdentityHashMap<>());
+        while (trackedCopiesByIndex.size() <= index) {
+            trackedCopiesByIndex.add(new IdentityHashMap<>());
         }
-        return watched.get(index)
+        return trackedCopiesByIndex
+                .get(index)
                 .computeIfAbsent(
                         value,
                         it -> {
-                            var copy = values.copy(it);
-                            model.recorder.watch(index, copy);
-                            watchedCopies++;
+                            var copy = valueCopier.copy(it);
+                            modelLoader.recorder.watch(index, copy);
+                            trackedCopyCount++;
                             return copy;
                         });
     }
 
     /// Declares two tracked copies to be the versions of one value before and after a step.
     public void watchChange(int index, Object before, Object after, boolean equal) {
-        model.recorder.linkVersions(index, before, after, equal);
+        modelLoader.recorder.linkVersions(index, before, after, equal);
     }
 
     /// Records a read of all tracked records that a result of instrumented code contains.
@@ -98,7 +99,7 @@ public final class ReadTracker {
             case null -> {}
             // Rejects the types that could hide a record.
             default -> {
-                var _ = result instanceof Enum<?> ? result : values.copy(result);
+                var _ = result instanceof Enum<?> ? result : valueCopier.copy(result);
             }
         }
     }
@@ -106,21 +107,21 @@ public final class ReadTracker {
     /// Returns false if the code has done something whose result the recorded reads do not
     /// determine, such as an identity comparison.
     public boolean isComplete() {
-        return model.recorder.isComplete();
+        return modelLoader.recorder.isComplete();
     }
 
     /// Returns the read set of code that has accessed no fields.
     public ReadSet nothing() {
-        return new ReadSet(model, List.of(Read.NOTHING));
+        return new ReadSet(modelLoader, List.of(Read.NOTHING));
     }
 
     /// Returns the union of `before` and the reads recorded for a value.
     public ReadSet readOf(int index, ReadSet before) {
-        return before.and(model.recorder.readOf(index));
+        return before.and(modelLoader.recorder.readOf(index));
     }
 
     /// Returns true if the versions of a value before and after a step were compared.
     public boolean wasCompared(int index) {
-        return model.recorder.wasCompared(index);
+        return modelLoader.recorder.wasCompared(index);
     }
 }

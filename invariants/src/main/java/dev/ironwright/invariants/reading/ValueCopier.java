@@ -34,26 +34,26 @@ import java.util.TreeSet;
 @SuppressWarnings({"ReferenceEquality", "EnumOrdinal"})
 final class ValueCopier {
 
-    private final InstrumentingLoader model;
+    private final InstrumentingLoader modelLoader;
     private final Map<Class<?>, Shape> shapes = new HashMap<>();
 
     /// The components of a record class and the constructor of its instrumented copy.
     private record Shape(List<RecordComponent> components, Constructor<?> constructor) {}
 
-    ValueCopier(InstrumentingLoader model) {
-        this.model = model;
+    ValueCopier(InstrumentingLoader modelLoader) {
+        this.modelLoader = modelLoader;
     }
 
     /// @throws UnreadableException if the value has an unsupported type
     Object copy(Object value) {
         return switch (value) {
-            case Record it -> record(it);
-            case Enum<?> it -> constant(it);
+            case Record it -> copyRecord(it);
+            case Enum<?> it -> copyEnumConstant(it);
             case Optional<?> it -> it.map(this::copy);
-            case SortedMap<?, ?> it -> sorted(it);
+            case SortedMap<?, ?> it -> copySorted(it);
             case Map<?, ?> it -> map(it);
-            case SortedSet<?> it -> sorted(it);
-            case Collection<?> it -> collection(it);
+            case SortedSet<?> it -> copySorted(it);
+            case Collection<?> it -> copyCollection(it);
             default -> requireImmutable(value);
         };
     }
@@ -70,32 +70,32 @@ final class ValueCopier {
                 "read tracking does not support values of " + value.getClass());
     }
 
-    private Object record(Record value) {
+    private Object copyRecord(Record value) {
         var type = value.getClass();
-        boolean isModelClass = model.copies(type);
+        boolean isModelClass = modelLoader.copies(type);
         var shape = shapes.computeIfAbsent(type, this::shapeOf);
         var components = new Object[shape.components.size()];
-        boolean unchanged = !isModelClass;
+        boolean canReuseOriginal = !isModelClass;
         for (int i = 0; i < components.length; i++) {
             var component = Records.get(shape.components.get(i), value);
             components[i] = copy(component);
-            unchanged &= components[i] == component;
+            canReuseOriginal &= components[i] == component;
         }
-        return unchanged ? value : construct(shape, components);
+        return canReuseOriginal ? value : construct(shape, components);
     }
 
-    /// Constructs the copy of a record, and rejects it if the constructor changes an argument
-    /// or substitutes a shared constant. Reads of such a copy could not be attributed to one
-    /// path.
+    /// Constructs the copy of a record from copied components. Throws if the constructor does
+    /// not store its arguments as given, because field reads on the copy could then not be
+    /// traced back to the original fields.
     private Object construct(Shape shape, Object[] components) {
         var copy = Records.construct(shape.constructor, components);
-        var declared = Records.components(copy.getClass());
+        var declaredComponents = Records.components(copy.getClass());
         for (int i = 0; i < components.length; i++) {
-            var stored = Records.get(declared.get(i), copy);
-            if (stored != components[i]
-                    && (stored instanceof Record || !components[i].equals(stored))) {
+            var storedValue = Records.get(declaredComponents.get(i), copy);
+            if (storedValue != components[i]
+                    && (storedValue instanceof Record || !components[i].equals(storedValue))) {
                 throw new UnreadableException(
-                        "the constructor changes a component: " + declared.get(i));
+                        "the constructor changes a component: " + declaredComponents.get(i));
             }
         }
         return copy;
@@ -106,26 +106,28 @@ final class ValueCopier {
     }
 
     private Shape shapeOf(Class<?> type) {
-        var copied = model.copies(type) ? model.copyOf(type) : type;
-        return new Shape(Records.components(type), Records.constructor(copied));
+        var copyClass = modelLoader.copies(type) ? modelLoader.copyOf(type) : type;
+        return new Shape(Records.components(type), Records.constructor(copyClass));
     }
 
-    private Object constant(Enum<?> value) {
+    private Object copyEnumConstant(Enum<?> value) {
         var type = value.getDeclaringClass();
-        return model.copies(type) ? model.copyOf(type).getEnumConstants()[value.ordinal()] : value;
+        return modelLoader.copies(type)
+                ? modelLoader.copyOf(type).getEnumConstants()[value.ordinal()]
+                : value;
     }
 
     /// Copies a collection, preserving its iteration order although the copied elements may
     /// hash differently.
-    private Object collection(Collection<?> values) {
+    private Object copyCollection(Collection<?> values) {
         var copies = new ArrayList<@Nullable Object>(values.size());
-        boolean unchanged = true;
+        boolean canReuseOriginal = true;
         for (var value : values) {
             var copy = copyOrNull(value);
-            unchanged &= copy == value;
+            canReuseOriginal &= copy == value;
             copies.add(copy);
         }
-        if (unchanged) {
+        if (canReuseOriginal) {
             return values;
         }
         return switch (values) {
@@ -149,19 +151,20 @@ final class ValueCopier {
                 : Collections.unmodifiableMap(copies);
     }
 
-    /// Copies the entries, and returns true if none needed conversion.
+    /// Puts a copy of each map entry into `into`. Returns true if copying left all keys and
+    /// values identical, so that the original map can be reused.
     private boolean copyEntries(Map<?, ?> values, Map<@Nullable Object, @Nullable Object> into) {
-        boolean unchanged = true;
+        boolean canReuseOriginal = true;
         for (var entry : values.entrySet()) {
             var key = copyOrNull(entry.getKey());
             var value = copyOrNull(entry.getValue());
-            unchanged &= key == entry.getKey() && value == entry.getValue();
+            canReuseOriginal &= key == entry.getKey() && value == entry.getValue();
             into.put(key, value);
         }
-        return unchanged;
+        return canReuseOriginal;
     }
 
-    private Object sorted(SortedMap<?, ?> values) {
+    private Object copySorted(SortedMap<?, ?> values) {
         var copies = new LinkedHashMap<@Nullable Object, @Nullable Object>();
         if (copyEntries(values, copies)) {
             return values;
@@ -175,7 +178,7 @@ final class ValueCopier {
         return Collections.unmodifiableSortedMap(sorted);
     }
 
-    private Object sorted(SortedSet<?> values) {
+    private Object copySorted(SortedSet<?> values) {
         var copies = values.stream().<Object>map(this::copy).toList();
         var order = naturalOrder(values.comparator());
         if (values instanceof ImmutableSortedSet<?>) {

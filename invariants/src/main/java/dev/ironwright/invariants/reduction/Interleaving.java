@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
 /// no receive event.
 public final class Interleaving {
 
-    private final boolean consumes;
+    private final boolean receiveRemovesPacket;
     private final List<IoEvent> events = new ArrayList<>();
 
     /// For each event, the indices of the events that must precede it.
@@ -31,15 +31,15 @@ public final class Interleaving {
 
     private final Map<String, Integer> lastEventOfHost = new HashMap<>();
     private final Map<String, Integer> stepCounts = new HashMap<>();
-    private final Map<Parcel, List<Integer>> sends = new HashMap<>();
-    private final Map<Parcel, Integer> received = new HashMap<>();
-    private final Map<Parcel, Integer> initially = new HashMap<>();
+    private final Map<Parcel, List<Integer>> sendEventsByPacket = new HashMap<>();
+    private final Map<Parcel, Integer> receiveCounts = new HashMap<>();
+    private final Map<Parcel, Integer> initialCopyCounts = new HashMap<>();
 
     private Interleaving(Trace trace, Network network) {
-        consumes = network.consumes();
+        receiveRemovesPacket = network.consumes();
         trace.initial()
                 .network()
-                .forEach(packet -> initially.merge(parcel(packet), 1, Integer::sum));
+                .forEach(packet -> initialCopyCounts.merge(parcel(packet), 1, Integer::sum));
         trace.transitions().forEach(each -> add(each.step()));
     }
 
@@ -76,37 +76,41 @@ public final class Interleaving {
     /// @throws IllegalArgumentException when there is a [#refusal]
     public static EventLog of(Trace trace, Network network, RandomGenerator random) {
         refusal(trace, network)
-                .ifPresent(why -> {
+                .ifPresent(reason -> {
                     throw new IllegalArgumentException(
-                            "cannot split the trace into sends and receives: " + why);
+                            "cannot split the trace into sends and receives: " + reason);
                 });
         var interleaving = new Interleaving(trace, network);
-        return new EventLog(interleaving.initially.keySet(), interleaving.randomOrder(random));
+        return new EventLog(
+                interleaving.initialCopyCounts.keySet(), interleaving.randomOrder(random));
     }
 
     private void add(Step step) {
         if (step instanceof Step.Taken taken) {
             var host = taken.host().toString();
-            int number = stepCounts.merge(host, 1, Integer::sum);
-            taken.received().ifPresent(packet -> receive(host, number, parcel(packet)));
-            taken.sent().forEach(packet -> send(host, number, parcel(packet)));
+            int stepNumber = stepCounts.merge(host, 1, Integer::sum);
+            taken.received().ifPresent(packet -> receive(host, stepNumber, parcel(packet)));
+            taken.sent().forEach(packet -> send(host, stepNumber, parcel(packet)));
         }
     }
 
-    private void receive(String host, int number, Parcel packet) {
-        int index = add(new Received(host, number, packet));
-        int initialCopies = initially.getOrDefault(packet, 0);
-        int occurrence = consumes ? received.merge(packet, 1, Integer::sum) : 1;
+    private void receive(String host, int stepNumber, Parcel packet) {
+        int index = add(new Received(host, stepNumber, packet));
+        int initialCopies = initialCopyCounts.getOrDefault(packet, 0);
+        int occurrence = receiveRemovesPacket ? receiveCounts.merge(packet, 1, Integer::sum) : 1;
         if (occurrence > initialCopies) {
             prerequisites
                     .get(index)
-                    .add(sends.getOrDefault(packet, List.of()).get(occurrence - initialCopies - 1));
+                    .add(
+                            sendEventsByPacket
+                                    .getOrDefault(packet, List.of())
+                                    .get(occurrence - initialCopies - 1));
         }
     }
 
-    private void send(String host, int number, Parcel packet) {
-        int index = add(new Sent(host, number, packet));
-        sends.computeIfAbsent(packet, _ -> new ArrayList<>()).add(index);
+    private void send(String host, int stepNumber, Parcel packet) {
+        int index = add(new Sent(host, stepNumber, packet));
+        sendEventsByPacket.computeIfAbsent(packet, _ -> new ArrayList<>()).add(index);
     }
 
     private int add(IoEvent event) {
@@ -118,20 +122,20 @@ public final class Interleaving {
     }
 
     private List<IoEvent> randomOrder(RandomGenerator random) {
-        var remaining = new ArrayList<Integer>();
+        var remainingEvents = new ArrayList<Integer>();
         for (int index = 0; index < events.size(); index++) {
-            remaining.add(index);
+            remainingEvents.add(index);
         }
-        var emitted = new HashSet<Integer>();
+        var emittedEvents = new HashSet<Integer>();
         var order = new ArrayList<IoEvent>();
-        while (!remaining.isEmpty()) {
-            var ready =
-                    remaining.stream()
-                            .filter(index -> emitted.containsAll(prerequisites.get(index)))
+        while (!remainingEvents.isEmpty()) {
+            var readyEvents =
+                    remainingEvents.stream()
+                            .filter(index -> emittedEvents.containsAll(prerequisites.get(index)))
                             .toList();
-            var next = ready.get(random.nextInt(ready.size()));
-            remaining.remove((Object) next);
-            emitted.add(next);
+            var next = readyEvents.get(random.nextInt(readyEvents.size()));
+            remainingEvents.remove((Object) next);
+            emittedEvents.add(next);
             order.add(events.get(next));
         }
         return order;

@@ -71,31 +71,34 @@ public final class LiptonReduction {
         return new Reduced(reduction.moves, reduction.steps());
     }
 
-    /// Moves each receive right to the next event of its step, unless that event is a send.
+    /// Moves each receive later in the log, until it is adjacent to the next event of the same
+    /// atomic step. A receive whose next event is a send stays in place.
     private void moveReceives() {
         for (int index = events.size() - 1; index >= 0; index--) {
             var receive = events.get(index);
-            int next = index + 1;
-            while (next < events.size() && !events.get(next).isOfSameStep(receive)) {
-                next++;
+            int nextIndex = index + 1;
+            while (nextIndex < events.size() && !events.get(nextIndex).isOfSameStep(receive)) {
+                nextIndex++;
             }
-            boolean precedesCommitPoint = next < events.size() && !events.get(next).movesLeft();
+            boolean precedesCommitPoint =
+                    nextIndex < events.size() && !events.get(nextIndex).movesLeft();
             if (receive.movesRight() && precedesCommitPoint) {
-                move(index, next - 1);
+                move(index, nextIndex - 1);
             }
         }
     }
 
-    /// Moves each send left to the previous event of its step, if there is one.
+    /// Moves each send earlier in the log, until it is adjacent to the previous event of the
+    /// same atomic step. A send that begins its step stays in place.
     private void moveSends() {
         for (int index = 0; index < events.size(); index++) {
             var send = events.get(index);
-            int before = index - 1;
-            while (before >= 0 && !events.get(before).isOfSameStep(send)) {
-                before--;
+            int previousIndex = index - 1;
+            while (previousIndex >= 0 && !events.get(previousIndex).isOfSameStep(send)) {
+                previousIndex--;
             }
-            if (send.movesLeft() && before >= 0) {
-                move(index, before + 1);
+            if (send.movesLeft() && previousIndex >= 0) {
+                move(index, previousIndex + 1);
             }
         }
     }
@@ -113,12 +116,14 @@ public final class LiptonReduction {
 
     private List<AtomicStep> steps() {
         var steps = new ArrayList<AtomicStep>();
-        int begin = 0;
+        int stepStart = 0;
         for (int index = 1; index <= events.size(); index++) {
-            var first = events.get(begin);
+            var first = events.get(stepStart);
             if (index == events.size() || !events.get(index).isOfSameStep(first)) {
-                steps.add(new AtomicStep(first.host(), first.step(), events.subList(begin, index)));
-                begin = index;
+                steps.add(
+                        new AtomicStep(
+                                first.host(), first.step(), events.subList(stepStart, index)));
+                stepStart = index;
             }
         }
         return steps;

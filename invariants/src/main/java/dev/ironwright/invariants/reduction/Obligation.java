@@ -26,12 +26,12 @@ public final class Obligation {
     private final EventLog log;
     private final Set<String> hosts;
     private final Map<String, Integer> lastEventOfHost = new HashMap<>();
-    private final Set<Parcel> sent;
+    private final Set<Parcel> sentPackets;
 
     private Obligation(EventLog log) {
         this.log = log;
         hosts = log.events().stream().map(IoEvent::host).collect(Collectors.toSet());
-        sent = new HashSet<>(log.initially());
+        sentPackets = new HashSet<>(log.initially());
     }
 
     /// Returns the first violation of the obligation in a log, if any.
@@ -48,7 +48,7 @@ public final class Obligation {
             var event = log.events().get(index);
             lastEventOfHost.put(event.host(), index);
             if (event instanceof Sent(var _, var _, var packet)) {
-                sent.add(packet);
+                sentPackets.add(packet);
             }
         }
         return Optional.empty();
@@ -75,18 +75,18 @@ public final class Obligation {
                 : Optional.of(new ReductionViolation(Rule.OWN_PACKETS, event, index, event, index));
     }
 
-    /// Reports a receive of a packet that has not been sent yet, together with its later send
-    /// if the log has one.
+    /// Returns a violation if the event receives a packet that has not been sent yet. If the
+    /// packet is sent later in the log, the violation also names that send.
     private Optional<ReductionViolation> checkSentBeforeReceived(IoEvent event, int index) {
         if (!(event instanceof Received(var _, var _, var packet))
-                || sent.contains(packet)
+                || sentPackets.contains(packet)
                 || !hosts.contains(packet.source())) {
             return Optional.empty();
         }
-        int lateSend = index;
+        int laterSendIndex = index;
         for (int i = log.events().size() - 1; i > index; i--) {
             if (log.events().get(i) instanceof Sent it && it.packet().equals(packet)) {
-                lateSend = i;
+                laterSendIndex = i;
             }
         }
         return Optional.of(
@@ -94,17 +94,20 @@ public final class Obligation {
                         Rule.SENT_BEFORE_RECEIVED,
                         event,
                         index,
-                        log.events().get(lateSend),
-                        lateSend));
+                        log.events().get(laterSendIndex),
+                        laterSendIndex));
     }
 
     private Optional<ReductionViolation> checkOrder(int previousIndex, int index) {
-        var earlier = log.events().get(previousIndex);
+        var previousEvent = log.events().get(previousIndex);
         var event = log.events().get(index);
-        if (earlier.step() > event.step()) {
+        if (previousEvent.step() > event.step()) {
             return violation(Rule.ONE_STEP_AFTER_THE_OTHER, previousIndex, index);
         }
-        boolean inOrder = !earlier.isOfSameStep(event) || earlier.movesRight() || event.movesLeft();
+        boolean inOrder =
+                !previousEvent.isOfSameStep(event)
+                        || previousEvent.movesRight()
+                        || event.movesLeft();
         return inOrder
                 ? Optional.empty()
                 : violation(Rule.RECEIVES_THEN_CLOCK_THEN_SENDS, previousIndex, index);

@@ -24,11 +24,11 @@ public enum Reducibility {
             "reads and writes shared variables",
             "access to shared variables cannot be expressed as sends and receives");
 
-    private final String words;
+    private final String description;
     private final String refusal;
 
-    Reducibility(String words, String refusal) {
-        this.words = words;
+    Reducibility(String description, String refusal) {
+        this.description = description;
         this.refusal = refusal;
     }
 
@@ -53,7 +53,7 @@ public enum Reducibility {
 
     /// Describes the operations of such a step, in order.
     public String words() {
-        return words;
+        return description;
     }
 
     /// Returns the reason why such a step cannot be split into sends and receives, if any.

@@ -44,26 +44,30 @@ public final class ReductionReplay {
         return Optional.of(trace).filter(it -> it.last().hosts().equals(original.last().hosts()));
     }
 
-    /// Inserts the steps that neither send nor receive, and are therefore absent from the
-    /// log, before the next logged step of their host.
+    /// Returns the logged steps with the silent steps added back. A silent step neither sends
+    /// nor receives, so it is missing from the log. Each is inserted before its host's next
+    /// logged step.
     private static List<AtomicStep> withSilentSteps(
             Map<String, List<Trace.Transition>> stepsByHost, List<AtomicStep> steps) {
         var lastStepOfHost = new HashMap<String, Integer>();
-        var merged = new ArrayList<AtomicStep>();
+        var mergedSteps = new ArrayList<AtomicStep>();
         for (var step : steps) {
-            addSilentSteps(step.host(), lastStepOfHost, step.step() - 1, merged);
-            merged.add(step);
+            addSilentSteps(step.host(), lastStepOfHost, step.step() - 1, mergedSteps);
+            mergedSteps.add(step);
             lastStepOfHost.put(step.host(), step.step());
         }
         stepsByHost.forEach((host, hostSteps) ->
-                addSilentSteps(host, lastStepOfHost, hostSteps.size(), merged));
-        return merged;
+                addSilentSteps(host, lastStepOfHost, hostSteps.size(), mergedSteps));
+        return mergedSteps;
     }
 
     private static void addSilentSteps(
-            String host, Map<String, Integer> lastStepOfHost, int last, List<AtomicStep> into) {
+            String host,
+            Map<String, Integer> lastStepOfHost,
+            int last,
+            List<AtomicStep> targetList) {
         for (int step = lastStepOfHost.getOrDefault(host, 0) + 1; step <= last; step++) {
-            into.add(new AtomicStep(host, step, List.of()));
+            targetList.add(new AtomicStep(host, step, List.of()));
         }
     }
 
@@ -76,13 +80,14 @@ public final class ReductionReplay {
     }
 
     private static Map<String, List<Trace.Transition>> byHost(Trace trace) {
-        var grouped = new LinkedHashMap<String, List<Trace.Transition>>();
+        var transitionsByHost = new LinkedHashMap<String, List<Trace.Transition>>();
         for (var transition : trace.transitions()) {
-            if (transition.step() instanceof Step.Taken stepsByHost) {
-                grouped.computeIfAbsent(stepsByHost.host().toString(), _ -> new ArrayList<>())
+            if (transition.step() instanceof Step.Taken hostStep) {
+                transitionsByHost
+                        .computeIfAbsent(hostStep.host().toString(), _ -> new ArrayList<>())
                         .add(transition);
             }
         }
-        return grouped;
+        return transitionsByHost;
     }
 }

@@ -19,10 +19,10 @@ public record ReductionViolation(
                 "a host must be the source of the packets it sends and the destination of"
                         + " those it receives");
 
-        private final String words;
+        private final String description;
 
-        Rule(String words) {
-            this.words = words;
+        Rule(String description) {
+            this.description = description;
         }
 
         /// The rule's name in reports, such as `own-packets`.
@@ -32,7 +32,7 @@ public record ReductionViolation(
 
         /// The rule in words.
         public String words() {
-            return words;
+            return description;
         }
     }
 }

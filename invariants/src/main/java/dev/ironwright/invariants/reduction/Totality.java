@@ -48,10 +48,10 @@ public record Totality(
                     .forEach(it ->
                             counts.computeIfAbsent(it.action().type(), _ -> new Counts()).add(it));
         }
-        for (var cell : cells) {
-            var type = types.get(cell.action().getClass());
+        for (var evaluation : cells) {
+            var type = types.get(evaluation.action().getClass());
             if (type != null) {
-                counts.computeIfAbsent(type, _ -> new Counts()).add(cell.outcome());
+                counts.computeIfAbsent(type, _ -> new Counts()).add(evaluation.outcome());
             }
         }
         return counts.entrySet().stream()
@@ -61,8 +61,9 @@ public record Totality(
 
     /// Returns whether an error in this action ended the search.
     private static boolean fails(ActionType type, Report report) {
-        return report.verdict() instanceof Verdict.Failed(var mistake, var _)
-                && mistake.site()
+        return report.verdict() instanceof Verdict.Failed(var modelError, var _)
+                && modelError
+                        .site()
                         .action()
                         .filter(it -> it.equals(type.name()) || it.startsWith(type.name() + "["))
                         .isPresent();
@@ -87,15 +88,16 @@ public record Totality(
             }
         }
 
-        void add(ActionCounts direct) {
-            moves += direct.evaluations() - direct.stays();
-            stays += direct.stays();
-            direct.skips()
-                    .forEach((reason, times) -> {
-                        moves -= times;
+        void add(ActionCounts uncachedCounts) {
+            moves += uncachedCounts.evaluations() - uncachedCounts.stays();
+            stays += uncachedCounts.stays();
+            uncachedCounts
+                    .skips()
+                    .forEach((reason, skipCount) -> {
+                        moves -= skipCount;
                         skips.merge(
                                 reason.equals(StepMistakes.NO_OUTCOMES) ? NO_MOVE : reason,
-                                times,
+                                skipCount,
                                 Long::sum);
                     });
         }

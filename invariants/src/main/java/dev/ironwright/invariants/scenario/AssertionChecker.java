@@ -40,8 +40,9 @@ final class AssertionChecker {
         var state = trace.last();
         return switch (assertion) {
             case Assertion.OfState stateAssertion -> stateAssertion.failure(state);
-            case Assertion.Enabled(var move) -> checkEnabled(state, move);
-            case Assertion.NotEnabled(var move, var reason) -> checkDisabled(state, move, reason);
+            case Assertion.Enabled(var stepPattern) -> checkEnabled(state, stepPattern);
+            case Assertion.NotEnabled(var stepPattern, var reason) ->
+                    checkDisabled(state, stepPattern, reason);
             case Assertion.Reaches(var goal) -> checkGoal(state, goal);
             case Assertion.Violates(var claim) -> checkViolated(trace, claim);
             case Assertion.Holds(var claim) ->
@@ -54,24 +55,26 @@ final class AssertionChecker {
         };
     }
 
-    private Optional<String> checkEnabled(GlobalState state, StepPattern move) {
-        return switch (resolver.choose(state, move)) {
+    private Optional<String> checkEnabled(GlobalState state, StepPattern stepPattern) {
+        return switch (resolver.choose(state, stepPattern)) {
             case StepResolver.Choice.One _ -> Optional.empty();
-            case StepResolver.Choice.None(var why, var _) ->
-                    resolver.enabled(state, move) ? Optional.empty() : Optional.of(why);
+            case StepResolver.Choice.None(var failureReason, var _) ->
+                    resolver.enabled(state, stepPattern)
+                            ? Optional.empty()
+                            : Optional.of(failureReason);
         };
     }
 
     private Optional<String> checkDisabled(
-            GlobalState state, StepPattern move, Optional<String> reason) {
-        var nameError = resolver.findUnknownName(move);
+            GlobalState state, StepPattern stepPattern, Optional<String> reason) {
+        var nameError = resolver.findUnknownName(stepPattern);
         if (nameError.isPresent()) {
             return nameError;
         }
-        if (resolver.enabled(state, move)) {
+        if (resolver.enabled(state, stepPattern)) {
             return Optional.of("the step is enabled");
         }
-        var reasons = resolver.reasons(state, move);
+        var reasons = resolver.reasons(state, stepPattern);
         return reason.isEmpty() || reasons.contains(reason.get())
                 ? Optional.empty()
                 : Optional.of(

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// `ask:` question.
 final class HiddenStates {
 
-    private static final String HIDDEN =
+    private static final String HIDDEN_MESSAGE =
             "details are hidden until the preceding question is answered correctly";
 
     private HiddenStates() {}
@@ -21,11 +21,13 @@ final class HiddenStates {
                 .orElse(result);
     }
 
-    /// Returns the last position that may be shown: that of the previous question, or the
-    /// start.
+    /// Returns the index of the last trace state that can be shown without revealing the
+    /// answer to an exercise question. This is the state of the preceding question, or else
+    /// the initial state.
     ///
-    /// @param next the position of the first question without a right answer
-    /// @return the position, or -1 if even the initial state is hidden
+    /// @param next the index of the state that the first unsolved question asks about
+    ///
+    /// @return the index, or -1 if even the initial state must be hidden
     private static int lastVisiblePosition(ReplayResult result, int next) {
         return result.questions().stream()
                 .mapToInt(ReplayResult.Question::position)
@@ -34,41 +36,52 @@ final class HiddenStates {
                 .orElse(next == 0 ? -1 : 0);
     }
 
-    private static ReplayResult truncate(ReplayResult result, int last) {
+    private static ReplayResult truncate(ReplayResult result, int lastVisible) {
         return new ReplayResult(
                 result.scenario(),
-                result.trace().flatMap(trace -> prefix(trace, last)),
+                result.trace().flatMap(trace -> prefix(trace, lastVisible)),
                 result.notes(),
                 result.checks().stream()
                         .map(each ->
-                                each.position() <= last || each.passed()
+                                each.position() <= lastVisible || each.passed()
                                         ? each
                                         : new ReplayResult.CheckResult(
-                                                each.position(), each.line(), Optional.of(HIDDEN)))
+                                                each.position(),
+                                                each.line(),
+                                                Optional.of(HIDDEN_MESSAGE)))
                         .toList(),
                 result.questions(),
                 result.broken().stream()
                         .map(each ->
-                                each.position() <= last
+                                each.position() <= lastVisible
                                         ? each
                                         : new ReplayResult.Broken(
-                                                each.position(), each.line(), each.claim(), HIDDEN))
+                                                each.position(),
+                                                each.line(),
+                                                each.claim(),
+                                                HIDDEN_MESSAGE))
                         .toList(),
                 result.stop()
                         .map(stop ->
-                                stop.position() <= last
+                                stop.position() <= lastVisible
                                         ? stop
                                         : new ReplayResult.Stop(
-                                                stop.position(), stop.line(), HIDDEN, List.of())));
+                                                stop.position(),
+                                                stop.line(),
+                                                HIDDEN_MESSAGE,
+                                                List.of())));
     }
 
-    private static Optional<Trace> prefix(Trace trace, int last) {
-        return last < 0
+    private static Optional<Trace> prefix(Trace trace, int lastVisible) {
+        return lastVisible < 0
                 ? Optional.empty()
                 : Optional.of(
                         new Trace(
                                 trace.initial(),
                                 trace.transitions()
-                                        .subList(0, Math.min(last, trace.transitions().size()))));
+                                        .subList(
+                                                0,
+                                                Math.min(
+                                                        lastVisible, trace.transitions().size()))));
     }
 }

@@ -22,27 +22,28 @@ import java.util.stream.Stream;
 ///
 /// Bounds that the setup assumes stay, and so do fault budgets, because safety can depend on them.
 public final class LiftedBounds {
-    private static final int MORE_TICKS = 50;
+    private static final int EXTRA_TICKS = 50;
 
     private LiftedBounds() {}
 
     /// Returns the instance without those bounds, or the argument itself if it has none.
     ///
     /// @throws IllegalArgumentException if the model rejects an [Exploring] value
-    public static Instance of(Instance checked) {
-        var raised = withExploringValues(checked);
-        var setup = raised.setup();
+    public static Instance of(Instance boundedInstance) {
+        var relaxedInstance = withExploringValues(boundedInstance);
+        var setup = relaxedInstance.setup();
         var clocks =
                 setup.faults()
                         .clocks()
                         .filter(_ -> AssumedBound.reasonForLastTick(setup).isEmpty());
         return withoutConstraints(
-                clocks.map(it -> raised.withClocksTo(it.last() + MORE_TICKS)).orElse(raised));
+                clocks.map(it -> relaxedInstance.withClocksTo(it.last() + EXTRA_TICKS))
+                        .orElse(relaxedInstance));
     }
 
-    private static Instance withExploringValues(Instance checked) {
-        var type = checked.model().bounds();
-        var values = type.values(checked.bounds());
+    private static Instance withExploringValues(Instance boundedInstance) {
+        var type = boundedInstance.model().bounds();
+        var values = type.values(boundedInstance.bounds());
         var settings = new LinkedHashMap<String, String>();
         values.forEach((name, value) -> settings.put(name, BoundsType.setting(value)));
         for (var bound : type.bounds()) {
@@ -50,30 +51,32 @@ public final class LiftedBounds {
             var exploring = component.getAnnotation(Exploring.class);
             if (exploring != null) {
                 var value = values.get(bound.name());
-                boolean isHigher =
+                boolean exceedsExploringValue =
                         value instanceof Number current
-                                && bound.parse(exploring.value()) instanceof Number lifted
-                                && current.longValue() > lifted.longValue();
+                                && bound.parse(exploring.value()) instanceof Number exploringValue
+                                && current.longValue() > exploringValue.longValue();
                 // A protocol parameter that the user has set is deliberate.
-                boolean isChosen =
+                boolean isSetByUser =
                         component.getDeclaringRecord() != type.record()
                                 && !bound.parse(bound.initial()).equals(value);
-                if (!isHigher && !isChosen) {
+                if (!exceedsExploringValue && !isSetByUser) {
                     settings.put(bound.name(), exploring.value());
                 }
             }
         }
         try {
-            if (type.read(settings).equals(checked.bounds())) {
-                return checked;
+            if (type.read(settings).equals(boundedInstance.bounds())) {
+                return boundedInstance;
             }
-            var raised =
-                    checked.model()
-                            .within(settings, Optional.of(checked.setup().network()))
-                            .joinedBy(checked.hosts());
+            var relaxedInstance =
+                    boundedInstance
+                            .model()
+                            .within(settings, Optional.of(boundedInstance.setup().network()))
+                            .joinedBy(boundedInstance.hosts());
             Preconditions.checkArgument(
-                    raised.hosts().equals(checked.hosts()), "they change the hosts");
-            return raised;
+                    relaxedInstance.hosts().equals(boundedInstance.hosts()),
+                    "they change the hosts");
+            return relaxedInstance;
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "the @Exploring values of the bounds are invalid: " + e.getMessage(), e);
@@ -95,7 +98,7 @@ public final class LiftedBounds {
                 type.bounds().stream()
                         .anyMatch(it ->
                                 component(type, it.name()).isAnnotationPresent(Exploring.class));
-        var kept =
+        var keptConstraints =
                 model.limits().stream()
                         .filter(limit ->
                                 AssumedBound.reasonFor(instance.setup(), limit.record()).isPresent()
@@ -104,7 +107,7 @@ public final class LiftedBounds {
                                                         .anyMatch(it ->
                                                                 it.getType() == type.record()))
                         .toList();
-        if (kept.equals(model.limits())) {
+        if (keptConstraints.equals(model.limits())) {
             return instance;
         }
         return new Instance(
@@ -113,7 +116,7 @@ public final class LiftedBounds {
                         model.bounds(),
                         model.actions(),
                         model.claims(),
-                        kept,
+                        keptConstraints,
                         model.pictures(),
                         model.protocol()),
                 instance.bounds(),

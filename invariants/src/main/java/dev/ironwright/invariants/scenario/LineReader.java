@@ -16,11 +16,11 @@ final class LineReader {
     private static final String PATH_DESCRIPTION = "a host and its field, such as replica0.log";
 
     private final Cursor cursor;
-    private final ValuePatternReader values;
+    private final ValuePatternReader valueReader;
 
     private LineReader(Cursor cursor) {
         this.cursor = cursor;
-        values = new ValuePatternReader(cursor);
+        valueReader = new ValuePatternReader(cursor);
     }
 
     /// @throws ScenarioException if the line is malformed
@@ -53,22 +53,24 @@ final class LineReader {
         if (cursor.take("ask:")) {
             return question(number);
         }
-        var move = move();
+        var stepPattern = stepPattern();
         cursor.expectEnd(STEP_SYNTAX_HINT);
-        return new Line.Play(number, move);
+        return new Line.Play(number, stepPattern);
     }
 
     private Line.Ask question(int number) {
         var path = cursor.path(PATH_DESCRIPTION);
         var answer =
-                cursor.take("==") ? Optional.of(values.read()) : Optional.<ValuePattern>empty();
+                cursor.take("==")
+                        ? Optional.of(valueReader.read())
+                        : Optional.<ValuePattern>empty();
         cursor.expectEnd(
                 "write a question as `ask: replica0.log`, or with its answer as `ask:"
                         + " replica0.log == [1, 2]`");
         return new Line.Ask(number, path, answer);
     }
 
-    private StepPattern move() {
+    private StepPattern stepPattern() {
         if (cursor.take("lose:")) {
             return new StepPattern.Lose(packetPattern(), queuePosition());
         }
@@ -92,7 +94,7 @@ final class LineReader {
                             + STEP_SYNTAX_HINT);
         }
         var action = cursor.word("an action");
-        var parameters = cursor.take("(") ? values.fields(")") : List.<Field>of();
+        var parameters = cursor.take("(") ? valueReader.fields(")") : List.<Field>of();
         var received =
                 cursor.take("<-") ? Optional.of(packetPattern()) : Optional.<PacketPattern>empty();
         var effects = cursor.take("=>") ? effects() : List.<StepPattern.Effect>of();
@@ -146,7 +148,8 @@ final class LineReader {
         return new StepPattern.Effect.Sends(to, message());
     }
 
-    /// Consumes a host name, which begins with a lowercase letter, if one comes next.
+    /// Consumes and returns the next word if it is a host name. A word that begins with an
+    /// uppercase letter is a message type, and is not consumed.
     private Optional<String> host() {
         return cursor.nextIsWord() && !cursor.nextIsUpperCase()
                 ? Optional.of(cursor.word("a host"))
@@ -154,7 +157,7 @@ final class LineReader {
     }
 
     private Optional<ValuePattern> message() {
-        return cursor.nextIsUpperCase() ? Optional.of(values.read()) : Optional.empty();
+        return cursor.nextIsUpperCase() ? Optional.of(valueReader.read()) : Optional.empty();
     }
 
     private PacketPattern packetPattern() {
@@ -173,11 +176,11 @@ final class LineReader {
 
     private Assertion assertion() {
         if (cursor.takeWord("not enabled")) {
-            var move = move();
+            var stepPattern = stepPattern();
             var reason = cursor.takeWord("because") ? cursor.rest() : "";
             cursor.expectEnd(STEP_SYNTAX_HINT);
             return new Assertion.NotEnabled(
-                    move, Optional.of(reason).filter(why -> !why.isEmpty()));
+                    stepPattern, Optional.of(reason).filter(reasonText -> !reasonText.isEmpty()));
         }
         var assertion = positiveAssertion();
         cursor.expectEnd(
@@ -187,7 +190,7 @@ final class LineReader {
 
     private Assertion positiveAssertion() {
         if (cursor.takeWord("enabled")) {
-            return new Assertion.Enabled(move());
+            return new Assertion.Enabled(stepPattern());
         }
         if (cursor.takeWord("reaches")) {
             return new Assertion.Reaches(cursor.word("a goal"));
@@ -205,11 +208,11 @@ final class LineReader {
     }
 
     private Assertion.OfState stateAssertion() {
-        var parts = new ArrayList<Assertion.OfState>();
+        var conjuncts = new ArrayList<Assertion.OfState>();
         do {
-            parts.add(conjunct());
+            conjuncts.add(conjunct());
         } while (cursor.takeWord("and"));
-        return parts.size() == 1 ? parts.getFirst() : new Assertion.All(parts);
+        return conjuncts.size() == 1 ? conjuncts.getFirst() : new Assertion.All(conjuncts);
     }
 
     private Assertion.OfState conjunct() {
@@ -232,14 +235,14 @@ final class LineReader {
                         Comparison.LESS,
                         Comparison.MORE)) {
             if (cursor.take(comparison.toString())) {
-                return new Condition(path, comparison, values.read());
+                return new Condition(path, comparison, valueReader.read());
             }
         }
         if (cursor.takeWord("has no")) {
-            return new Condition(path, Comparison.HAS_NO, values.read());
+            return new Condition(path, Comparison.HAS_NO, valueReader.read());
         }
         if (cursor.takeWord("has")) {
-            return new Condition(path, Comparison.HAS, values.read());
+            return new Condition(path, Comparison.HAS, valueReader.read());
         }
         throw cursor.syntaxError(
                 "expected a comparison after %s; use ==, !=, <, <=, >, >=, has or has no"

@@ -77,8 +77,8 @@ final class Lookup {
         };
     }
 
-    /// Returns whether a value matches a pattern. A pattern that is itself a path matches the
-    /// value at that path.
+    /// Returns whether a value matches a pattern. If the pattern is a field path such as
+    /// `replica0.log`, the value is also compared with that field of the current state.
     private boolean isEqual(ValuePattern pattern, Object value) {
         return pattern.matches(value)
                 || pattern instanceof ValuePattern.Word(var path)
@@ -89,7 +89,7 @@ final class Lookup {
 
     private static boolean contains(ValuePattern pattern, Object value) {
         return switch (unwrapped(value)) {
-            case Collection<?> all -> all.stream().anyMatch(pattern::matches);
+            case Collection<?> elements -> elements.stream().anyMatch(pattern::matches);
             case Map<?, ?> map -> map.keySet().stream().anyMatch(pattern::matches);
             default -> false;
         };
@@ -100,12 +100,12 @@ final class Lookup {
                 || !(pattern instanceof ValuePattern.Word(var text))) {
             return Optional.empty();
         }
-        var other =
-                resolve(text) instanceof Resolution.Value(var found)
-                        ? unwrapped(found).toString()
+        var operandText =
+                resolve(text) instanceof Resolution.Value(var resolvedValue)
+                        ? unwrapped(resolvedValue).toString()
                         : text;
         try {
-            return Optional.of(Long.compare(number.longValue(), Long.parseLong(other)));
+            return Optional.of(Long.compare(number.longValue(), Long.parseLong(operandText)));
         } catch (NumberFormatException _) {
             return Optional.empty();
         }
@@ -123,16 +123,16 @@ final class Lookup {
 
     private Resolution resolve(String path) {
         var end = path.split("[.\\[]", 2)[0].length();
-        var resolved = resolveRoot(path.substring(0, end));
+        var resolution = resolveRoot(path.substring(0, end));
         var segments = PATH_SEGMENT.matcher(path).region(end, path.length());
-        while (segments.lookingAt() && resolved instanceof Resolution.Value(var value)) {
-            resolved =
+        while (segments.lookingAt() && resolution instanceof Resolution.Value(var value)) {
+            resolution =
                     segments.group(1) == null
                             ? element(unwrapped(value), segments.group(2))
                             : member(unwrapped(value), segments.group(1));
             segments.region(segments.end(), path.length());
         }
-        return resolved;
+        return resolution;
     }
 
     private Resolution resolveRoot(String name) {
@@ -168,7 +168,8 @@ final class Lookup {
 
     private static Resolution member(Object value, String name) {
         return switch (value) {
-            case Collection<?> all when name.equals("size") -> new Resolution.Value(all.size());
+            case Collection<?> elements when name.equals("size") ->
+                    new Resolution.Value(elements.size());
             case Map<?, ?> map when name.equals("size") -> new Resolution.Value(map.size());
             case Map<?, ?> map when name.equals("keys") -> new Resolution.Value(map.keySet());
             case List<?> list when name.equals("last") && !list.isEmpty() ->

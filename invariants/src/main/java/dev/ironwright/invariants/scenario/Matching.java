@@ -29,19 +29,20 @@ record Matching(boolean whole) {
 
     boolean matches(ValuePattern pattern, Object value) {
         if (value instanceof Optional<?> optional) {
-            return optional.map(some -> matches(pattern, some)).orElseGet(() -> isNone(pattern));
+            return optional.map(presentValue -> matches(pattern, presentValue))
+                    .orElseGet(() -> isNone(pattern));
         }
         return switch (pattern) {
-            case ValuePattern.Word(var text) -> isWord(text, value);
-            case ValuePattern.Text(var text) -> isWord(text, value);
+            case ValuePattern.Word(var text) -> matchesWord(text, value);
+            case ValuePattern.Text(var text) -> matchesWord(text, value);
             case ValuePattern.Fields(var name, var fields) ->
                     value instanceof Record record
                             && name.stream().allMatch(it -> it.equals(nameOf(record)))
                             && matchesFields(record, fields);
             case ValuePattern.Sequence(var elements) ->
-                    value instanceof List<?> list && inOrder(elements, list);
+                    value instanceof List<?> list && matchesInOrder(elements, list);
             case ValuePattern.Group(var elements) ->
-                    value instanceof Set<?> set && inAnyOrder(elements, set)
+                    value instanceof Set<?> set && matchesInAnyOrder(elements, set)
                             || value instanceof Map<?, ?> map
                                     && elements.isEmpty()
                                     && map.isEmpty();
@@ -55,7 +56,7 @@ record Matching(boolean whole) {
                 && text.toLowerCase(Locale.ROOT).equals(NONE);
     }
 
-    private boolean isWord(String text, Object value) {
+    private boolean matchesWord(String text, Object value) {
         return value.toString().equals(text)
                 || value instanceof Enum<?> constant && constant.name().equals(text)
                 || value instanceof Record record
@@ -67,7 +68,9 @@ record Matching(boolean whole) {
         return record.getClass().getSimpleName();
     }
 
-    /// Counts the components that a complete value must name.
+    /// Returns the number of fields that a pattern must list to specify the record completely.
+    /// A field that is omitted from the record's printed form counts only if the pattern lists
+    /// it.
     private static long requiredFieldCount(Record record, List<Field> fields) {
         return Records.components(record.getClass()).stream()
                 .filter(each ->
@@ -98,7 +101,7 @@ record Matching(boolean whole) {
                 .map((RecordComponent component) -> Records.get(component, record));
     }
 
-    private boolean inOrder(List<ValuePattern> patterns, List<?> values) {
+    private boolean matchesInOrder(List<ValuePattern> patterns, List<?> values) {
         if (patterns.size() != values.size()) {
             return false;
         }
@@ -106,19 +109,21 @@ record Matching(boolean whole) {
         return patterns.stream().allMatch(each -> matches(each, value.next()));
     }
 
-    /// Matches each pattern to a distinct value. Matching is greedy, so more specific
-    /// patterns must be written first.
-    private boolean inAnyOrder(List<ValuePattern> patterns, Collection<?> values) {
+    /// Returns true if the patterns match the values one to one, in any order. Each pattern
+    /// takes the first unused value that it matches, so more specific patterns must come
+    /// first.
+    private boolean matchesInAnyOrder(List<ValuePattern> patterns, Collection<?> values) {
         if (patterns.size() != values.size()) {
             return false;
         }
-        var unmatched = new ArrayList<Object>(values);
+        var unmatchedValues = new ArrayList<Object>(values);
         for (var each : patterns) {
-            var found = unmatched.stream().filter(value -> matches(each, value)).findFirst();
-            if (found.isEmpty()) {
+            var matchedValue =
+                    unmatchedValues.stream().filter(value -> matches(each, value)).findFirst();
+            if (matchedValue.isEmpty()) {
                 return false;
             }
-            unmatched.remove(found.get());
+            unmatchedValues.remove(matchedValue.get());
         }
         return true;
     }

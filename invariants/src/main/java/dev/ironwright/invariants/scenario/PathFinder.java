@@ -102,7 +102,7 @@ public final class PathFinder {
     private Way toGoal(Tables tables, String goal, Control control, Progress.Listener listener) {
         var claims = Monitors.of(tables);
         return search(
-                tables, searchUntil(tables, goal, s -> claims.meets(0, s), control), listener);
+                tables, searchForTarget(tables, goal, s -> claims.meets(0, s), control), listener);
     }
 
     /// Finds a shortest path to a state that satisfies an assertion.
@@ -114,9 +114,10 @@ public final class PathFinder {
             Progress.Listener listener) {
         var tables = tables(from, List.of());
         var values = new Values(tables);
-        Predicate<Arrival> reached =
+        Predicate<Arrival> isTarget =
                 arrival -> target.failure(values.of(arrival.state())).isEmpty();
-        return search(tables, searchUntil(tables, target.toString(), reached, control), listener);
+        return search(
+                tables, searchForTarget(tables, target.toString(), isTarget, control), listener);
     }
 
     /// Finds a shortest path to a state or step that violates one of the given claims.
@@ -131,7 +132,7 @@ public final class PathFinder {
                         ? instance.model().claims().stream().map(ClaimType::name).toList()
                         : claims;
         var tables = tables(from, selectedClaims);
-        return search(tables, searchUntil(tables, "", _ -> false, control), listener);
+        return search(tables, searchForTarget(tables, "", _ -> false, control), listener);
     }
 
     private Tables tables(GlobalState from, List<String> claims) {
@@ -142,11 +143,11 @@ public final class PathFinder {
     /// search.
     private record Search(TargetMonitor monitor, Control control) {}
 
-    private static Search searchUntil(
-            Tables tables, String target, Predicate<Arrival> reached, Control control) {
+    private static Search searchForTarget(
+            Tables tables, String target, Predicate<Arrival> isTarget, Control control) {
         var types = tables.instance().model().claims();
         return new Search(
-                new TargetMonitor(Monitors.of(tables), types, target, reached, control::stop),
+                new TargetMonitor(Monitors.of(tables), types, target, isTarget, control::stop),
                 control);
     }
 
@@ -161,7 +162,7 @@ public final class PathFinder {
                     new Way.Found(violated.trace(), Optional.of(violated));
             case Verdict.HoldsWithin(var limit, var _, var _) ->
                     new Way.Unknown(limit, report.census());
-            case Verdict.Failed(var mistake, var trace) -> new Way.Failed(mistake, trace);
+            case Verdict.Failed(var modelError, var trace) -> new Way.Failed(modelError, trace);
             case Verdict.Holds _,
                     Verdict.Unreached _,
                     Verdict.Deadlock _,

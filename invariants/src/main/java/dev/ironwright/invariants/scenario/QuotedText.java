@@ -43,9 +43,8 @@ final class QuotedText {
     }
 
     /// Returns whether a code point is a control character, line separator, format character
-    /// or lone surrogate. Joiners are exempt, because scripts and emoji need them.
-    ///
-    /// The joiners stay: scripts and emoji are written with them.
+    /// or lone surrogate. The zero-width joiner and non-joiner are not counted, because some
+    /// writing systems and emoji need them.
     private static boolean isInvisible(int codePoint) {
         return switch (Character.getType(codePoint)) {
             case Character.CONTROL,

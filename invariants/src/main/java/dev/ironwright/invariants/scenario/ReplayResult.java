@@ -121,10 +121,10 @@ public record ReplayResult(
     }
 
     private static String describe(Stop stop) {
-        var words = "%s is not possible: %s".formatted(stop.line(), stop.why());
+        var message = "%s is not possible: %s".formatted(stop.line(), stop.why());
         return stop.instead().isEmpty()
-                ? words
-                : words + "; try one of:\n    " + String.join("\n    ", stop.instead());
+                ? message
+                : message + "; try one of:\n    " + String.join("\n    ", stop.instead());
     }
 
     private String location(int line) {

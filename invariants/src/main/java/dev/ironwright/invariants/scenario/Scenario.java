@@ -62,7 +62,7 @@ public record Scenario(
     /// @param model the model's name, as on the command line
     public static Scenario of(
             String title, String story, String model, Instance instance, Trace trace) {
-        var head =
+        var emptyScenario =
                 new Scenario(
                         "scenario",
                         title.isBlank() ? "Untitled" : title.strip().replaceAll("\\R", " "),
@@ -71,7 +71,7 @@ public record Scenario(
                         ScenarioWriter.settings(model, instance),
                         ScenarioWriter.network(instance),
                         List.of());
-        return head.withLines(new ScenarioWriter(instance).lines(trace));
+        return emptyScenario.withLines(new ScenarioWriter(instance).lines(trace));
     }
 
     /// Returns the scenario's text, which [#parse] reads back.
@@ -91,21 +91,21 @@ public record Scenario(
         return text.toString();
     }
 
-    /// Indents the description's lines that begin with `model:`, which would otherwise be
-    /// parsed as the header.
+    /// Indents each line of the scenario's description that begins with `model:`. The parser
+    /// would otherwise take such a line for the start of the file's header.
     private static String escapeModelLines(String story) {
         return story.replaceAll("(?m)^model:", " model:");
     }
 
     /// Returns a copy with other lines, renumbered to match its text.
     public Scenario withLines(List<Line> newLines) {
-        var changed = new Scenario(name, title, story, model, settings, network, newLines);
-        return parse(name, changed.text());
+        var updatedScenario = new Scenario(name, title, story, model, settings, network, newLines);
+        return parse(name, updatedScenario.text());
     }
 
     /// Returns a copy with the bounds and network of an instance.
     public Scenario within(Instance instance) {
-        var changed =
+        var updatedScenario =
                 new Scenario(
                         name,
                         title,
@@ -114,7 +114,7 @@ public record Scenario(
                         ScenarioWriter.settings(model, instance),
                         ScenarioWriter.network(instance),
                         lines);
-        return parse(name, changed.text());
+        return parse(name, updatedScenario.text());
     }
 
     /// Returns the number of steps before the `lift bounds` line, if there is one.
@@ -147,18 +147,19 @@ public record Scenario(
 
     /// Returns a copy with another title and description.
     public Scenario told(String newTitle, String newStory) {
-        var changed = new Scenario(name, newTitle, newStory, model, settings, network, lines);
-        return parse(name, changed.text());
+        var updatedScenario =
+                new Scenario(name, newTitle, newStory, model, settings, network, lines);
+        return parse(name, updatedScenario.text());
     }
 
     /// Instantiates a model with this scenario's bounds and network.
     ///
-    /// @param suggested defaults for the bounds that the scenario omits, such as those of a
+    /// @param defaultSettings defaults for the bounds that the scenario omits, such as those of a
     ///   variant
     /// @throws IllegalArgumentException when a setting is unknown, unreadable or out of range
-    public Instance instance(Model loadedModel, Map<String, String> suggested) {
-        var merged = new LinkedHashMap<>(suggested);
-        merged.putAll(settings);
-        return loadedModel.within(merged, network);
+    public Instance instance(Model loadedModel, Map<String, String> defaultSettings) {
+        var mergedSettings = new LinkedHashMap<>(defaultSettings);
+        mergedSettings.putAll(settings);
+        return loadedModel.within(mergedSettings, network);
     }
 }

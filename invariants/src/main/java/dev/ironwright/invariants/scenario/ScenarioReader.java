@@ -94,13 +94,13 @@ final class ScenarioReader {
         settings.put(setting[0].strip(), decodeSetting(setting[1].strip()));
     }
 
-    /// Decodes a bound's value that [#setting] wrote. Quotes are removed only if the value
-    /// contains an escape.
-    private static String decodeSetting(String written) {
-        var quoted = QuotedText.PATTERN.matcher(written);
-        return written.contains("\\") && quoted.matches()
+    /// Decodes the value on a `set:` line of a scenario file. A quoted value that contains a
+    /// backslash is unquoted and unescaped; any other value is returned unchanged.
+    private static String decodeSetting(String encodedValue) {
+        var quoted = QuotedText.PATTERN.matcher(encodedValue);
+        return encodedValue.contains("\\") && quoted.matches()
                 ? QuotedText.unescape(quoted.group(1))
-                : written;
+                : encodedValue;
     }
 
     /// Encodes a bound's value on one line, quoting it only if it would not be read back
@@ -142,7 +142,8 @@ final class ScenarioReader {
         body.add(LineReader.read(file, lineNumber, text.toString()));
     }
 
-    /// Returns the index after a note's last indented line. Blank lines may separate such lines.
+    /// Returns the index of the first line after the current `note:`. A note continues over
+    /// indented lines, including any blank lines between them.
     private int endOfNote() {
         int end = lineIndex;
         for (int next = lineIndex; next < lines.size(); next++) {

@@ -58,8 +58,8 @@ public final class ScenarioReplayer {
     /// Returns the transition from a state that a step pattern selects.
     ///
     /// @return the transition, or empty unless exactly one matches
-    public Optional<Trace.Transition> step(GlobalState state, StepPattern move) {
-        return defaultResolver.choose(state, move)
+    public Optional<Trace.Transition> step(GlobalState state, StepPattern stepPattern) {
+        return defaultResolver.choose(state, stepPattern)
                         instanceof StepResolver.Choice.One(var transition)
                 ? Optional.of(transition)
                 : Optional.empty();
@@ -76,27 +76,29 @@ public final class ScenarioReplayer {
         private final List<ReplayResult.Note> notes = new ArrayList<>();
         private final List<ReplayResult.CheckResult> checks = new ArrayList<>();
         private final List<ReplayResult.Question> questions = new ArrayList<>();
-        private final List<ReplayResult.Broken> broken = new ArrayList<>();
+        private final List<ReplayResult.Broken> unexpectedViolations = new ArrayList<>();
 
         ReplayRun(Scenario scenario) {
             this.scenario = scenario;
         }
 
         ReplayResult run() {
-            var starts = matchingInitialStates();
-            if (starts.size() != 1) {
-                return result(Optional.empty(), Optional.of(ambiguousStart(starts)));
+            var startStates = matchingInitialStates();
+            if (startStates.size() != 1) {
+                return result(Optional.empty(), Optional.of(startSelectionError(startStates)));
             }
-            var trace = new Trace(starts.getFirst(), List.of());
+            var trace = new Trace(startStates.getFirst(), List.of());
             int lastStepLine = 1;
             for (var line : scenario.lines()) {
-                if (line instanceof Line.Play(var lineNumber, var move)) {
+                if (line instanceof Line.Play(var lineNumber, var stepPattern)) {
                     recordViolations(trace, lastStepLine);
                     lastStepLine = lineNumber;
-                    switch (resolver.choose(trace.last(), move)) {
+                    switch (resolver.choose(trace.last(), stepPattern)) {
                         case StepResolver.Choice.One(var next) -> trace = trace.then(next);
-                        case StepResolver.Choice.None(var why, var instead) -> {
-                            var stop = new ReplayResult.Stop(steps(trace), line, why, instead);
+                        case StepResolver.Choice.None(var reason, var suggestions) -> {
+                            var stop =
+                                    new ReplayResult.Stop(
+                                            stepCount(trace), line, reason, suggestions);
                             return result(Optional.of(trace), Optional.of(stop));
                         }
                     }
@@ -110,23 +112,28 @@ public final class ScenarioReplayer {
 
         private void processAnnotation(Line line, Trace trace) {
             switch (line) {
-                case Line.Note note -> notes.add(new ReplayResult.Note(steps(trace), note));
+                case Line.Note note -> notes.add(new ReplayResult.Note(stepCount(trace), note));
                 case Line.Check check ->
                         checks.add(
                                 new ReplayResult.CheckResult(
-                                        steps(trace),
+                                        stepCount(trace),
                                         check,
                                         checker.failure(check.assertion(), trace)));
                 case Line.Ask ask ->
                         questions.add(
                                 new ReplayResult.Question(
-                                        steps(trace), ask, new Lookup(trace.last()).answer(ask)));
+                                        stepCount(trace),
+                                        ask,
+                                        new Lookup(trace.last()).answer(ask)));
                 case Line.Lift _ -> {
-                    var lifted = new ScenarioReplayer(LiftedBounds.of(instance));
-                    resolver = lifted.defaultResolver;
+                    var unboundedReplayer = new ScenarioReplayer(LiftedBounds.of(instance));
+                    resolver = unboundedReplayer.defaultResolver;
                     checker =
                             new AssertionChecker(
-                                    lifted.instance, lifted.stepper, resolver, expectedViolations);
+                                    unboundedReplayer.instance,
+                                    unboundedReplayer.stepper,
+                                    resolver,
+                                    expectedViolations);
                 }
                 case Line.Start _, Line.Play _, Line.Blank _ -> {}
             }
@@ -135,9 +142,12 @@ public final class ScenarioReplayer {
         private void recordViolations(Trace trace, int line) {
             checker.newViolations(trace)
                     .forEach(it ->
-                            broken.add(
+                            unexpectedViolations.add(
                                     new ReplayResult.Broken(
-                                            steps(trace), line, it.property(), checker.text(it))));
+                                            stepCount(trace),
+                                            line,
+                                            it.property(),
+                                            checker.text(it))));
         }
 
         private List<GlobalState> matchingInitialStates() {
@@ -150,45 +160,47 @@ public final class ScenarioReplayer {
                     .toList();
         }
 
-        private ReplayResult.Stop ambiguousStart(List<GlobalState> starts) {
+        private ReplayResult.Stop startSelectionError(List<GlobalState> startStates) {
             var initialStates = stepper.initial();
             var line =
                     scenario.lines().stream()
                             .filter(Line.Start.class::isInstance)
                             .findFirst()
                             .orElseGet(() -> new Line.Blank(1, "the start"));
-            return starts.isEmpty()
+            return startStates.isEmpty()
                     ? new ReplayResult.Stop(
                             0, line, "no initial state matches the `start:` conditions", List.of())
                     : new ReplayResult.Stop(
                             0,
                             line,
                             "%d of %d initial states match; select one with `start:` lines"
-                                    .formatted(starts.size(), initialStates.size()),
-                            new ScenarioWriter(instance).startsOf(starts));
+                                    .formatted(startStates.size(), initialStates.size()),
+                            new ScenarioWriter(instance).startsOf(startStates));
         }
 
         private ReplayResult result(Optional<Trace> trace, Optional<ReplayResult.Stop> stop) {
             questions.addAll(unreachedQuestions());
-            return new ReplayResult(scenario, trace, notes, checks, questions, broken, stop);
+            return new ReplayResult(
+                    scenario, trace, notes, checks, questions, unexpectedViolations, stop);
         }
 
-        /// Returns the questions after the line at which the replay stopped.
+        /// Returns the scenario's `ask:` questions that were not reached because the replay
+        /// stopped early.
         private List<ReplayResult.Question> unreachedQuestions() {
-            var declared = new ArrayList<ReplayResult.Question>();
+            var allQuestions = new ArrayList<ReplayResult.Question>();
             int position = 0;
             for (var line : scenario.lines()) {
                 if (line instanceof Line.Play) {
                     position++;
                 } else if (line instanceof Line.Ask ask) {
-                    declared.add(new ReplayResult.Question(position, ask, AnswerGrade.OPEN));
+                    allQuestions.add(new ReplayResult.Question(position, ask, AnswerGrade.OPEN));
                 }
             }
-            return declared.subList(questions.size(), declared.size());
+            return allQuestions.subList(questions.size(), allQuestions.size());
         }
     }
 
-    private static int steps(Trace trace) {
+    private static int stepCount(Trace trace) {
         return trace.transitions().size();
     }
 }

@@ -43,8 +43,8 @@ final class ScenarioWriter {
         var lines = new ArrayList<Line>();
         var state = trace.initial();
         for (var transition : trace.transitions()) {
-            var move = writer.write(transition, stepper.successors(state));
-            lines.add(new Line.Play(0, move));
+            var stepPattern = writer.write(transition, stepper.successors(state));
+            lines.add(new Line.Play(0, stepPattern));
             state = transition.after();
         }
         return lines;
@@ -63,24 +63,25 @@ final class ScenarioWriter {
 
     /// Returns assertions whose conjunction holds in this initial state and in no other.
     private List<Assertion.OfState> startAssertions(GlobalState initial) {
-        var others = new ArrayList<>(stepper.initial());
-        others.remove(initial);
-        var chosen = new ArrayList<Assertion.OfState>();
-        for (var each : assertions(initial)) {
-            Predicate<GlobalState> excluded = other -> each.failure(other).isPresent();
-            if (others.stream().anyMatch(excluded)) {
-                others.removeIf(excluded);
-                chosen.add(each);
+        var otherInitialStates = new ArrayList<>(stepper.initial());
+        otherInitialStates.remove(initial);
+        var chosenAssertions = new ArrayList<Assertion.OfState>();
+        for (var each : candidateAssertions(initial)) {
+            Predicate<GlobalState> isExcluded = other -> each.failure(other).isPresent();
+            if (otherInitialStates.stream().anyMatch(isExcluded)) {
+                otherInitialStates.removeIf(isExcluded);
+                chosenAssertions.add(each);
             }
         }
-        return chosen;
+        return chosenAssertions;
     }
 
     /// Returns all assertions that could distinguish an initial state from the others.
-    private List<Assertion.OfState> assertions(GlobalState state) {
+    private List<Assertion.OfState> candidateAssertions(GlobalState state) {
         var candidates = new ArrayList<Assertion.OfState>();
-        state.hosts().forEach(at -> candidates.addAll(fields(at.id().toString(), at.state())));
-        state.shared().ifPresent(shared -> candidates.addAll(fields("shared", shared)));
+        state.hosts()
+                .forEach(at -> candidates.addAll(fieldAssertions(at.id().toString(), at.state())));
+        state.shared().ifPresent(shared -> candidates.addAll(fieldAssertions("shared", shared)));
         state.network()
                 .forEach(packet ->
                         candidates.add(new Assertion.InNetwork(PacketPattern.of(packet))));
@@ -93,7 +94,7 @@ final class ScenarioWriter {
         return candidates;
     }
 
-    private static List<Assertion.OfState> fields(String path, Object value) {
+    private static List<Assertion.OfState> fieldAssertions(String path, Object value) {
         return value instanceof Record record
                 ? Records.components(record.getClass()).stream()
                         .map(c ->

@@ -105,13 +105,13 @@ public sealed interface StepPattern {
                 case Step.Restart(var host) -> Optional.of(new Happens("restart", host.toString()));
                 case Step.Tick(var host) -> Optional.of(new Happens("tick", host.toString()));
                 case Step.Partition(var groups) ->
-                        Optional.of(new Happens("partition", words(groups)));
+                        Optional.of(new Happens("partition", describePartition(groups)));
                 case Step.Heal() -> Optional.of(new Happens("heal", ""));
                 case Step.Drop _, Step.Duplicate _ -> Optional.empty();
             };
         }
 
-        private static String words(Set<Set<HostId>> groups) {
+        private static String describePartition(Set<Set<HostId>> groups) {
             return groups.stream()
                     .map(group -> group.stream().map(HostId::toString).collect(joining(" ")))
                     .collect(joining(" | "));

@@ -33,23 +33,44 @@ public final class StepPatternWriter {
 
     /// Returns the pattern that identifies a transition.
     ///
-    /// @param enabled all transitions that are enabled in the preceding state
-    public StepPattern write(Trace.Transition transition, List<Trace.Transition> enabled) {
+    /// @param enabledTransitions all transitions that are enabled in the preceding state
+    public StepPattern write(
+            Trace.Transition transition, List<Trace.Transition> enabledTransitions) {
         return switch (transition.step()) {
             case Step.Drop(var packet, var position) ->
-                    packetFault(packet, position, transition, enabled, StepPattern.Lose::new);
+                    packetFault(
+                            packet,
+                            position,
+                            transition,
+                            enabledTransitions,
+                            StepPattern.Lose::new);
             case Step.Duplicate(var packet, var position) ->
-                    packetFault(packet, position, transition, enabled, StepPattern.Doubled::new);
+                    packetFault(
+                            packet,
+                            position,
+                            transition,
+                            enabledTransitions,
+                            StepPattern.Doubled::new);
             case Step.Crash(var host) ->
-                    withEffects(
+                    withDistinguishingEffects(
                             effects -> new StepPattern.Happens("crash", host.toString(), effects),
                             transition,
-                            enabled);
+                            enabledTransitions);
             case Step.Environmental step -> StepPattern.Happens.of(step).orElseThrow();
             case Step.Shared(var action) ->
-                    actionStep(Optional.empty(), action, Optional.empty(), transition, enabled);
+                    actionStep(
+                            Optional.empty(),
+                            action,
+                            Optional.empty(),
+                            transition,
+                            enabledTransitions);
             case Step.Taken(var host, var action, var received, var _) ->
-                    actionStep(Optional.of(host.toString()), action, received, transition, enabled);
+                    actionStep(
+                            Optional.of(host.toString()),
+                            action,
+                            received,
+                            transition,
+                            enabledTransitions);
         };
     }
 
@@ -57,13 +78,13 @@ public final class StepPatternWriter {
             Packet<?> packet,
             int position,
             Trace.Transition transition,
-            List<Trace.Transition> enabled,
-            BiFunction<PacketPattern, Optional<Integer>, StepPattern> move) {
+            List<Trace.Transition> enabledTransitions,
+            BiFunction<PacketPattern, Optional<Integer>, StepPattern> patternFactory) {
         var pattern = PacketPattern.of(packet);
-        var withoutPosition = move.apply(pattern, Optional.empty());
-        return isUnique(withoutPosition, transition, enabled)
+        var withoutPosition = patternFactory.apply(pattern, Optional.empty());
+        return isUnique(withoutPosition, transition, enabledTransitions)
                 ? withoutPosition
-                : move.apply(pattern, Optional.of(position));
+                : patternFactory.apply(pattern, Optional.of(position));
     }
 
     private StepPattern actionStep(
@@ -71,21 +92,24 @@ public final class StepPatternWriter {
             Action<?> action,
             Optional<Packet<?>> received,
             Trace.Transition transition,
-            List<Trace.Transition> enabled) {
+            List<Trace.Transition> enabledTransitions) {
         var name = action.getClass().getSimpleName();
         var parameters = parameters(action);
-        var moves =
+        var candidatePatterns =
                 packetPatterns(received).stream()
                         .map(packetPattern ->
                                 new StepPattern.Act(
                                         host, name, parameters, packetPattern, List.of()))
                         .toList();
         var mostSpecific =
-                moves.stream().min(Comparator.comparingLong(move -> countMatches(move, enabled)));
-        return withEffects(
+                candidatePatterns.stream()
+                        .min(
+                                Comparator.comparingLong(stepPattern ->
+                                        countMatches(stepPattern, enabledTransitions)));
+        return withDistinguishingEffects(
                 effects -> replaceEffects(mostSpecific.orElseThrow(), effects),
                 transition,
-                enabled);
+                enabledTransitions);
     }
 
     /// Returns the parameters of an action, omitting the model's bounds.
@@ -96,7 +120,8 @@ public final class StepPatternWriter {
                 .toList();
     }
 
-    /// Returns the candidate patterns for a received packet, shortest first.
+    /// Returns the patterns that could identify a received packet in a scenario file, from the
+    /// shortest (sender and message type) to the longest (with all message fields).
     private static List<Optional<PacketPattern>> packetPatterns(Optional<Packet<?>> received) {
         if (received.isEmpty()) {
             return List.of(Optional.empty());
@@ -131,58 +156,62 @@ public final class StepPatternWriter {
                         Optional.of(message)));
     }
 
-    private static StepPattern withEffects(
-            Function<List<StepPattern.Effect>, StepPattern> move,
+    private static StepPattern withDistinguishingEffects(
+            Function<List<StepPattern.Effect>, StepPattern> patternFactory,
             Trace.Transition transition,
-            List<Trace.Transition> enabled) {
-        if (isUnique(move.apply(List.of()), transition, enabled)) {
-            return move.apply(List.of());
+            List<Trace.Transition> enabledTransitions) {
+        if (isUnique(patternFactory.apply(List.of()), transition, enabledTransitions)) {
+            return patternFactory.apply(List.of());
         }
         var effects = new ArrayList<StepPattern.Effect>();
         for (var effect : effects(transition)) {
-            long before = countMatches(move.apply(effects), enabled);
+            long matchesBefore = countMatches(patternFactory.apply(effects), enabledTransitions);
             effects.add(effect);
-            long after = countMatches(move.apply(effects), enabled);
-            if (after == before) {
+            long matchesAfter = countMatches(patternFactory.apply(effects), enabledTransitions);
+            if (matchesAfter == matchesBefore) {
                 effects.removeLast();
-            } else if (after == 1) {
+            } else if (matchesAfter == 1) {
                 break;
             }
         }
-        return move.apply(effects);
+        return patternFactory.apply(effects);
     }
 
     private static StepPattern.Act replaceEffects(
-            StepPattern.Act move, List<StepPattern.Effect> effects) {
+            StepPattern.Act stepPattern, List<StepPattern.Effect> effects) {
         return new StepPattern.Act(
-                move.host(), move.action(), move.parameters(), move.received(), effects);
+                stepPattern.host(),
+                stepPattern.action(),
+                stepPattern.parameters(),
+                stepPattern.received(),
+                effects);
     }
 
     /// Returns all postconditions that could distinguish a transition from other outcomes of
     /// the same action.
     private static List<StepPattern.Effect> effects(Trace.Transition transition) {
         var effects = new ArrayList<StepPattern.Effect>();
-        var after = transition.after();
+        var nextState = transition.after();
         if (transition.step() instanceof Step.Crash(var host)) {
-            effects.addAll(fieldsOf(host, after));
+            effects.addAll(hostFieldEffects(host, nextState));
         }
         if (transition.step() instanceof Step.Taken taken) {
-            effects.addAll(fieldsOf(taken.host(), after));
-            taken.sent().forEach(packet -> effects.add(sends(packet)));
+            effects.addAll(hostFieldEffects(taken.host(), nextState));
+            taken.sent().forEach(packet -> effects.add(sendEffect(packet)));
             effects.add(new StepPattern.Effect.SendsInAll(taken.sent().size()));
         }
-        after.shared().ifPresent(shared -> effects.addAll(fields("shared", shared)));
+        nextState.shared().ifPresent(shared -> effects.addAll(fields("shared", shared)));
         return effects;
     }
 
-    private static List<StepPattern.Effect> fieldsOf(HostId host, GlobalState state) {
+    private static List<StepPattern.Effect> hostFieldEffects(HostId host, GlobalState state) {
         return state.hosts().stream()
                 .filter(at -> at.id().equals(host))
                 .flatMap(at -> fields(host.toString(), at.state()).stream())
                 .toList();
     }
 
-    private static StepPattern.Effect sends(Packet<?> packet) {
+    private static StepPattern.Effect sendEffect(Packet<?> packet) {
         return new StepPattern.Effect.Sends(
                 Optional.of(packet.destination().toString()),
                 Optional.of(ValuePattern.of(packet.message())));
@@ -204,13 +233,19 @@ public final class StepPatternWriter {
     }
 
     private static boolean isUnique(
-            StepPattern move, Trace.Transition transition, List<Trace.Transition> enabled) {
-        return enabled.stream()
-                .filter(each -> StepResolver.matches(move, each))
+            StepPattern stepPattern,
+            Trace.Transition transition,
+            List<Trace.Transition> enabledTransitions) {
+        return enabledTransitions.stream()
+                .filter(each -> StepResolver.matches(stepPattern, each))
                 .allMatch(transition::equals);
     }
 
-    private static long countMatches(StepPattern move, List<Trace.Transition> enabled) {
-        return enabled.stream().filter(each -> StepResolver.matches(move, each)).distinct().count();
+    private static long countMatches(
+            StepPattern stepPattern, List<Trace.Transition> enabledTransitions) {
+        return enabledTransitions.stream()
+                .filter(each -> StepResolver.matches(stepPattern, each))
+                .distinct()
+                .count();
     }
 }

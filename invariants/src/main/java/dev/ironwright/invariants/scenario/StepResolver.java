@@ -47,43 +47,45 @@ final class StepResolver {
         }
     }
 
-    Choice choose(GlobalState state, StepPattern move) {
-        var nameError = findUnknownName(move);
+    Choice choose(GlobalState state, StepPattern stepPattern) {
+        var nameError = findUnknownName(stepPattern);
         if (nameError.isPresent()) {
             return Choice.None.of(nameError.get());
         }
         var enabled = stepper.successors(state);
-        var matching = enabled.stream().filter(each -> matches(move, each)).distinct().toList();
-        if (matching.size() == 1) {
-            return new Choice.One(matching.getFirst());
+        var matchingTransitions =
+                enabled.stream().filter(each -> matches(stepPattern, each)).distinct().toList();
+        if (matchingTransitions.size() == 1) {
+            return new Choice.One(matchingTransitions.getFirst());
         }
-        return matching.isEmpty()
-                ? new Choice.None(describeNoMatch(state, move), suggestions(move, enabled))
+        return matchingTransitions.isEmpty()
+                ? new Choice.None(
+                        describeNoMatch(state, stepPattern), suggestions(stepPattern, enabled))
                 : new Choice.None(
                         "the line matches %d steps, so it needs more detail"
-                                .formatted(matching.size()),
-                        format(matching, enabled));
+                                .formatted(matchingTransitions.size()),
+                        format(matchingTransitions, enabled));
     }
 
     /// Returns the reasons why the steps that match a pattern are disabled.
-    List<String> reasons(GlobalState state, StepPattern move) {
-        if (!(move instanceof StepPattern.Act act)) {
-            return List.of(whyFaultIsDisabled(state, move));
+    List<String> reasons(GlobalState state, StepPattern stepPattern) {
+        if (!(stepPattern instanceof StepPattern.Act actionPattern)) {
+            return List.of(whyFaultIsDisabled(state, stepPattern));
         }
         var reasons =
                 stepper.disabled(state).stream()
-                        .filter(each -> matches(act, each))
+                        .filter(each -> matches(actionPattern, each))
                         .map(Disabled::reason)
                         .distinct()
                         .toList();
-        return reasons.isEmpty() && lacksPacket(state, act)
+        return reasons.isEmpty() && lacksPacket(state, actionPattern)
                 ? List.of("no such packet is in the network")
                 : reasons;
     }
 
-    private static String whyFaultIsDisabled(GlobalState state, StepPattern move) {
+    private static String whyFaultIsDisabled(GlobalState state, StepPattern stepPattern) {
         var budgets = state.environment().map(Environment::left);
-        return switch (move) {
+        return switch (stepPattern) {
             case StepPattern.Lose _ ->
                     budgets.filter(it -> it.drops() == 0).isPresent()
                             ? "the packet cannot be lost, because the drops budget is exhausted"
@@ -102,152 +104,172 @@ final class StepResolver {
     }
 
     /// Returns whether a step that matches the pattern is enabled.
-    boolean enabled(GlobalState state, StepPattern move) {
-        return stepper.successors(state).stream().anyMatch(each -> matches(move, each));
+    boolean enabled(GlobalState state, StepPattern stepPattern) {
+        return stepper.successors(state).stream().anyMatch(each -> matches(stepPattern, each));
     }
 
     /// Returns an error message if the pattern names a host, action, parameter or fault that
     /// the model does not have.
-    Optional<String> findUnknownName(StepPattern move) {
-        return switch (move) {
-            case StepPattern.Doubled(var packet, var _) -> unknownHostIn(packet);
+    Optional<String> findUnknownName(StepPattern stepPattern) {
+        return switch (stepPattern) {
+            case StepPattern.Doubled(var packet, var _) -> unknownHostErrorIn(packet);
             case StepPattern.Happens _ -> Optional.empty();
             case StepPattern.Lose(var packet, var _) ->
-                    instance.setup().network().loses() || mayBeLost()
-                            ? unknownHostIn(packet)
+                    instance.setup().network().loses() || faultsCanDropPackets()
+                            ? unknownHostErrorIn(packet)
                             : Optional.of(
                                     ("the %s network does not lose packets; select a"
                                                             + " lossy network")
                                                     .formatted(instance.setup().network().label())
                                             + " with a `network:` line");
-            case StepPattern.Act act ->
-                    act.host()
-                            .flatMap(this::unknownHost)
-                            .or(() -> act.received().flatMap(this::unknownHostIn))
-                            .or(() -> unknownAction(act));
+            case StepPattern.Act actionPattern ->
+                    actionPattern
+                            .host()
+                            .flatMap(this::unknownHostError)
+                            .or(() -> actionPattern.received().flatMap(this::unknownHostErrorIn))
+                            .or(() -> unknownActionError(actionPattern));
         };
     }
 
-    private boolean mayBeLost() {
+    private boolean faultsCanDropPackets() {
         var faults = instance.setup().faults();
         return faults.drops() + faults.partitions() > 0;
     }
 
-    private Optional<String> unknownHostIn(PacketPattern pattern) {
+    private Optional<String> unknownHostErrorIn(PacketPattern pattern) {
         return pattern.source()
-                .flatMap(this::unknownHost)
-                .or(() -> pattern.destination().flatMap(this::unknownHost));
+                .flatMap(this::unknownHostError)
+                .or(() -> pattern.destination().flatMap(this::unknownHostError));
     }
 
-    private Optional<String> unknownHost(String name) {
+    private Optional<String> unknownHostError(String name) {
         return instance.hosts().stream().anyMatch(host -> host.toString().equals(name))
                 ? Optional.empty()
                 : Optional.of("unknown host %s; use one of %s".formatted(name, instance.hosts()));
     }
 
-    private Optional<String> unknownAction(StepPattern.Act act) {
-        var type = instance.model().action(act.action());
+    private Optional<String> unknownActionError(StepPattern.Act actionPattern) {
+        var type = instance.model().action(actionPattern.action());
         if (type.isEmpty()) {
             return Optional.of(
                     "unknown action %s; use one of %s"
                             .formatted(
-                                    act.action(),
+                                    actionPattern.action(),
                                     instance.model().actions().stream()
                                             .map(ActionType::name)
                                             .toList()));
         }
-        return act.parameters().stream()
+        return actionPattern.parameters().stream()
                 .map(ValuePattern.Field::name)
                 .filter(name ->
                         type.get().parameters().stream().noneMatch(p -> p.name().equals(name)))
                 .findFirst()
-                .map(name -> "action %s has no parameter named %s".formatted(act.action(), name));
+                .map(name ->
+                        "action %s has no parameter named %s"
+                                .formatted(actionPattern.action(), name));
     }
 
-    private String describeNoMatch(GlobalState state, StepPattern move) {
-        var reasons = reasons(state, move);
+    private String describeNoMatch(GlobalState state, StepPattern stepPattern) {
+        var reasons = reasons(state, stepPattern);
         return reasons.isEmpty()
                 ? "no enabled step matches the line"
                 : "the step is not enabled: " + String.join("; ", reasons);
     }
 
-    /// Returns whether the step must receive a packet that is not in the network.
-    private static boolean lacksPacket(GlobalState state, StepPattern.Act act) {
-        return act.received().stream()
+    /// Returns true if the scenario step names a packet to receive, but the network holds no
+    /// such packet for the step's host.
+    private static boolean lacksPacket(GlobalState state, StepPattern.Act actionPattern) {
+        return actionPattern.received().stream()
                 .anyMatch(pattern ->
                         state.network().stream()
-                                .filter(p -> isReceiver(act, p.destination()))
+                                .filter(p -> isReceiver(actionPattern, p.destination()))
                                 .noneMatch(pattern::matches));
     }
 
-    private static boolean isReceiver(StepPattern.Act act, HostId destination) {
-        return act.host().stream().allMatch(destination.toString()::equals);
+    private static boolean isReceiver(StepPattern.Act actionPattern, HostId destination) {
+        return actionPattern.host().stream().allMatch(destination.toString()::equals);
     }
 
     /// Suggests the enabled steps that the author probably meant: those with the same host
     /// and action, or else all steps of the host.
-    private List<String> suggestions(StepPattern move, List<Trace.Transition> all) {
-        return switch (move) {
+    private List<String> suggestions(
+            StepPattern stepPattern, List<Trace.Transition> enabledTransitions) {
+        return switch (stepPattern) {
             case StepPattern.Lose _ ->
-                    format(all.stream().filter(t -> t.step() instanceof Step.Drop).toList(), all);
+                    format(
+                            enabledTransitions.stream()
+                                    .filter(t -> t.step() instanceof Step.Drop)
+                                    .toList(),
+                            enabledTransitions);
             case StepPattern.Doubled _, StepPattern.Happens _ ->
                     format(
-                            all.stream()
+                            enabledTransitions.stream()
                                     .filter(t -> t.step() instanceof Step.Environmental)
                                     .toList(),
-                            all);
-            case StepPattern.Act act -> {
-                var ofHost = all.stream().filter(t -> hostIs(act, t.step())).toList();
-                var ofAction =
-                        ofHost.stream().filter(t -> nameOf(t.step()).equals(act.action())).toList();
-                yield format(ofAction.isEmpty() ? ofHost : ofAction, all);
+                            enabledTransitions);
+            case StepPattern.Act actionPattern -> {
+                var stepsOfHost =
+                        enabledTransitions.stream()
+                                .filter(t -> matchesHost(actionPattern, t.step()))
+                                .toList();
+                var stepsOfAction =
+                        stepsOfHost.stream()
+                                .filter(t -> actionName(t.step()).equals(actionPattern.action()))
+                                .toList();
+                yield format(
+                        stepsOfAction.isEmpty() ? stepsOfHost : stepsOfAction, enabledTransitions);
             }
         };
     }
 
-    private List<String> format(List<Trace.Transition> transitions, List<Trace.Transition> all) {
+    private List<String> format(
+            List<Trace.Transition> transitions, List<Trace.Transition> enabledTransitions) {
         var lines = new ArrayList<String>();
         for (var each : transitions) {
             if (lines.size() == MAX_SUGGESTIONS) {
                 lines.add("and %d more".formatted(transitions.size() - MAX_SUGGESTIONS));
                 return lines;
             }
-            lines.add(writer.write(each, all).toString());
+            lines.add(writer.write(each, enabledTransitions).toString());
         }
         return lines;
     }
 
-    static boolean matches(StepPattern move, Trace.Transition transition) {
-        return switch (move) {
+    static boolean matches(StepPattern stepPattern, Trace.Transition transition) {
+        return switch (stepPattern) {
             case StepPattern.Lose(var packet, var queuePosition) ->
-                    transition.step() instanceof Step.Drop(var lost, var position)
-                            && packet.matches(lost)
+                    transition.step() instanceof Step.Drop(var lostPacket, var position)
+                            && packet.matches(lostPacket)
                             && queuePosition.stream().allMatch(at -> at == position);
             case StepPattern.Doubled(var packet, var queuePosition) ->
-                    transition.step() instanceof Step.Duplicate(var doubled, var position)
-                            && packet.matches(doubled)
+                    transition.step() instanceof Step.Duplicate(var duplicatedPacket, var position)
+                            && packet.matches(duplicatedPacket)
                             && queuePosition.stream().allMatch(at -> at == position);
-            case StepPattern.Happens(var kind, var about, var effects) ->
+            case StepPattern.Happens(var kind, var affectedHosts, var effects) ->
                     transition.step() instanceof Step.Environmental step
                             && StepPattern.Happens.of(step)
-                                    .equals(Optional.of(new StepPattern.Happens(kind, about)))
+                                    .equals(
+                                            Optional.of(
+                                                    new StepPattern.Happens(kind, affectedHosts)))
                             && effects.stream().allMatch(e -> satisfies(e, transition));
-            case StepPattern.Act act ->
-                    hostIs(act, transition.step())
-                            && actionIs(act, transition.step())
-                            && act.effects().stream().allMatch(e -> satisfies(e, transition));
+            case StepPattern.Act actionPattern ->
+                    matchesHost(actionPattern, transition.step())
+                            && matchesActionAndPacket(actionPattern, transition.step())
+                            && actionPattern.effects().stream()
+                                    .allMatch(e -> satisfies(e, transition));
         };
     }
 
-    private static boolean hostIs(StepPattern.Act act, Step step) {
+    private static boolean matchesHost(StepPattern.Act actionPattern, Step step) {
         return switch (step) {
-            case Step.Taken taken -> act.host().stream().anyMatch(taken.host().toString()::equals);
-            case Step.Shared _ -> act.host().isEmpty();
+            case Step.Taken taken ->
+                    actionPattern.host().stream().anyMatch(taken.host().toString()::equals);
+            case Step.Shared _ -> actionPattern.host().isEmpty();
             case Step.Environmental _ -> false;
         };
     }
 
-    private static String nameOf(Step step) {
+    private static String actionName(Step step) {
         return switch (step) {
             case Step.Taken taken -> taken.action().getClass().getSimpleName();
             case Step.Shared(var action) -> action.getClass().getSimpleName();
@@ -255,22 +277,22 @@ final class StepResolver {
         };
     }
 
-    private static boolean actionIs(StepPattern.Act act, Step step) {
+    private static boolean matchesActionAndPacket(StepPattern.Act actionPattern, Step step) {
         return switch (step) {
             case Step.Taken(var _, var action, var received, var _) ->
-                    matchesAction(act, action)
-                            && act.received().stream()
+                    matchesAction(actionPattern, action)
+                            && actionPattern.received().stream()
                                     .allMatch(pattern ->
                                             received.filter(pattern::matches).isPresent());
-            case Step.Shared(var action) -> matchesAction(act, action);
+            case Step.Shared(var action) -> matchesAction(actionPattern, action);
             case Step.Environmental _ -> false;
         };
     }
 
-    private static boolean matchesAction(StepPattern.Act act, Action<?> action) {
-        return action.getClass().getSimpleName().equals(act.action())
+    private static boolean matchesAction(StepPattern.Act actionPattern, Action<?> action) {
+        return action.getClass().getSimpleName().equals(actionPattern.action())
                 && action instanceof Record record
-                && Matching.LOOSE.matchesFields(record, act.parameters());
+                && Matching.LOOSE.matchesFields(record, actionPattern.parameters());
     }
 
     private static boolean satisfies(StepPattern.Effect effect, Trace.Transition transition) {
@@ -288,10 +310,10 @@ final class StepResolver {
         };
     }
 
-    private static boolean matches(StepPattern.Act act, Disabled disabled) {
-        return act.host().equals(disabled.host().map(Object::toString))
-                && matchesAction(act, disabled.action())
-                && act.received().stream()
+    private static boolean matches(StepPattern.Act actionPattern, Disabled disabled) {
+        return actionPattern.host().equals(disabled.host().map(Object::toString))
+                && matchesAction(actionPattern, disabled.action())
+                && actionPattern.received().stream()
                         .allMatch(pattern ->
                                 disabled.packet().stream().allMatch(p -> pattern.matches(p)));
     }

@@ -21,7 +21,7 @@ final class ValueWriter {
     static ValuePattern of(Object value) {
         return switch (value) {
             case Optional<?> optional ->
-                    optional.map(some -> of(some))
+                    optional.map(presentValue -> of(presentValue))
                             .orElseGet(() -> new ValuePattern.Word(Matching.NONE));
             case String text when text.equalsIgnoreCase(Matching.NONE) ->
                     new ValuePattern.Text(text);
@@ -72,8 +72,8 @@ final class ValueWriter {
                 .toList();
     }
 
-    /// Returns whether a record's class must be written, because it is a message or a case of
-    /// a sealed type.
+    /// Returns true if a record must be printed with its type name. This applies to messages
+    /// and to implementations of sealed interfaces.
     private static boolean needsTypeName(Class<?> type) {
         return Message.class.isAssignableFrom(type)
                 || Arrays.stream(type.getInterfaces()).anyMatch(Class::isSealed);

@@ -52,9 +52,9 @@ sealed interface ClaimCacheKey {
         }
 
         /// Returns true if the key accounts for all of these reads.
-        boolean covers(List<ReadSet> read, boolean needsComparison) {
-            for (int i = 0; i < read.size(); i++) {
-                if (!projections.get(i).read().covers(read.get(i))) {
+        boolean covers(List<ReadSet> readSets, boolean needsComparison) {
+            for (int i = 0; i < readSets.size(); i++) {
+                if (!projections.get(i).read().covers(readSets.get(i))) {
                     return false;
                 }
             }
@@ -80,19 +80,19 @@ sealed interface ClaimCacheKey {
             return !projections.getFirst().haveEqualValues(before[slot], state[slot]);
         }
 
-        private int internPair(int prefixId, int next) {
-            int cached = pairIds.get(prefixId, next);
-            return cached == PairMap.ABSENT ? internNewPair(prefixId, next) : cached;
+        private int internPair(int prefixId, int nextId) {
+            int cachedId = pairIds.get(prefixId, nextId);
+            return cachedId == PairMap.ABSENT ? internNewPair(prefixId, nextId) : cachedId;
         }
 
-        private int internNewPair(int prefixId, int next) {
+        private int internNewPair(int prefixId, int nextId) {
             synchronized (tables) {
-                int cached = pairIds.get(prefixId, next);
-                if (cached == PairMap.ABSENT) {
-                    cached = pairIds.size();
-                    pairIds.put(prefixId, next, cached);
+                int cachedId = pairIds.get(prefixId, nextId);
+                if (cachedId == PairMap.ABSENT) {
+                    cachedId = pairIds.size();
+                    pairIds.put(prefixId, nextId, cachedId);
                 }
-                return cached;
+                return cachedId;
             }
         }
 

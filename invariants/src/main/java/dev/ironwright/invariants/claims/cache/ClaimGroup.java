@@ -41,7 +41,7 @@ final class ClaimGroup {
     private final boolean[] repeatedParts;
 
     /// Whether one lookup covers all tuples: there are at most two parts, each single-valued.
-    private final boolean singleLookup;
+    private final boolean usesSingleLookup;
 
     private final List<PairMap> pairResults;
 
@@ -54,7 +54,7 @@ final class ClaimGroup {
     /// Evaluates a group with a single lookup once its cache has proved useless.
     private @Nullable SearchMemo searchMemo;
 
-    private volatile boolean bypassed;
+    private volatile boolean isCacheBypassed;
     private final CacheSettings settings;
 
     /// @param parts the parts that the state-dependent components range over
@@ -73,12 +73,12 @@ final class ClaimGroup {
         this.candidates = candidates.orElse(null);
         partsAndCandidates = Stream.concat(parts.stream(), candidates.stream()).toList();
         tuples = new GroupTuples(tables, parts, this.candidates);
-        singleLookup =
+        usesSingleLookup =
                 parts.isEmpty()
                         || partsAndCandidates.size() == parts.size()
                                 && parts.size() <= 2
                                 && parts.stream().noneMatch(ObservedPart::isMultiValued);
-        hasOnlyPairs = candidates.isEmpty() && !singleLookup;
+        hasOnlyPairs = candidates.isEmpty() && !usesSingleLookup;
         pairResults = parts.stream().map(_ -> new PairMap()).toList();
         this.repeatedParts = new boolean[parts.size()];
         repeatedParts.forEach(partIndex -> this.repeatedParts[parts.indexOf(partIndex)] = true);
@@ -95,7 +95,7 @@ final class ClaimGroup {
         assert cachePolicy.cache().size() == 0 : "the cached results would not cover the new claim";
         hasOnlyPairs &= partOfComponent.size() == 2;
         tuples.assign(evaluator, partOfComponent);
-        if (singleLookup && searchMemo == null) {
+        if (usesSingleLookup && searchMemo == null) {
             searchMemo = new SearchMemo(tables, evaluator.type(), parts, settings);
         }
     }
@@ -131,7 +131,7 @@ final class ClaimGroup {
             return true;
         }
         boolean holds =
-                singleLookup
+                usesSingleLookup
                         ? holdsFromScratch(before, state)
                         : newTuplesHold(cachePolicy.cache(), before, state);
         if (holds
@@ -143,8 +143,8 @@ final class ClaimGroup {
     }
 
     private boolean hasNoTuple(int[] state) {
-        for (var partIndex : parts) {
-            if (partIndex.isMultiValued() && partIndex.isEmpty(partIndex.view(state, state))) {
+        for (var part : parts) {
+            if (part.isMultiValued() && part.isEmpty(part.view(state, state))) {
                 return true;
             }
         }
@@ -153,13 +153,15 @@ final class ClaimGroup {
 
     /// Returns true if the result depends only on this host's state.
     boolean dependsOnlyOn(int host) {
-        return singleLookup
+        return usesSingleLookup
                 && parts.size() == 1
                 && parts.getFirst().slots().stream().anyMatch(part -> part.slot() == host)
                 && parts.getFirst().slots().stream().allMatch(part -> part.slot() == host);
     }
 
-    /// Checks the tuples that contain a value that is in `state` but not in `before`.
+    /// Returns true if the claims hold for each combination of quantified values that the step
+    /// from `before` to `state` introduces. Combinations that existed before are not checked
+    /// again.
     private boolean newTuplesHold(GroupResultCache cache, int[] before, int[] state) {
         int candidatesIndex = parts.size();
         if (candidates != null
@@ -170,9 +172,10 @@ final class ClaimGroup {
         for (int partIndex = 0; partIndex < parts.size(); partIndex++) {
             var part = parts.get(partIndex);
             if (part.isMultiValued()) {
-                var added = part.newElements(part.view(before, before), part.view(before, state));
-                for (int i = 0; i < added.length(); i++) {
-                    if (!holds(partIndex, added.get(i), before, state, true)) {
+                var addedElements =
+                        part.newElements(part.view(before, before), part.view(before, state));
+                for (int i = 0; i < addedElements.length(); i++) {
+                    if (!holds(partIndex, addedElements.get(i), before, state, true)) {
                         return false;
                     }
                 }
@@ -204,43 +207,46 @@ final class ClaimGroup {
         return checkAllTuples(state, state, false);
     }
 
-    /// Returns true if all tuples hold. On a cache miss, evaluates the claims if `evaluate`
-    /// is true, and otherwise returns false.
-    private boolean checkAllTuples(int[] before, int[] state, boolean evaluate) {
+    /// Returns true if the claims hold for all combinations of their quantified values.
+    ///
+    /// @param evaluateOnMiss whether to evaluate the claims on a cache miss; if false, a miss makes
+    /// this method return false
+    private boolean checkAllTuples(int[] before, int[] state, boolean evaluateOnMiss) {
         if (passingPairs != null && passingPairs.has(before, state)) {
             cachePolicy.countLookup();
             return true;
         }
-        if (singleLookup && bypassesCache()) {
-            return evaluate && holdsWithoutCache(before, state);
+        if (usesSingleLookup && bypassesCache()) {
+            return evaluateOnMiss && holdsWithoutCache(before, state);
         }
-        if (singleLookup || !parts.getFirst().isMultiValued()) {
-            return holds(0, 0, before, state, evaluate);
+        if (usesSingleLookup || !parts.getFirst().isMultiValued()) {
+            return holds(0, 0, before, state, evaluateOnMiss);
         }
         var elements = parts.getFirst().elements(parts.getFirst().view(before, state));
         for (int i = 0; i < elements.length(); i++) {
-            if (!holds(0, elements.get(i), before, state, evaluate)) {
+            if (!holds(0, elements.get(i), before, state, evaluateOnMiss)) {
                 return false;
             }
         }
         return true;
     }
 
-    /// Returns true if the result cache should be skipped because its hit rate is low. Once
-    /// skipped, it is tried again only if caching by packet searches does not help either.
+    /// Returns true if the result cache should be skipped because its hit rate is low. A
+    /// skipped cache stays skipped for as long as the fallback cache, [#searchMemo], is
+    /// effective.
     private boolean bypassesCache() {
-        if (bypassed && Objects.requireNonNull(searchMemo).isUseful()) {
+        if (isCacheBypassed && Objects.requireNonNull(searchMemo).isUseful()) {
             return true;
         }
-        boolean useless = cachePolicy.isUseless();
-        if (useless != bypassed) {
-            bypassed = useless;
+        boolean isCacheUseless = cachePolicy.isUseless();
+        if (isCacheUseless != isCacheBypassed) {
+            isCacheBypassed = isCacheUseless;
         }
-        return useless;
+        return isCacheUseless;
     }
 
     private boolean holdsWithoutCache(int[] before, int[] state) {
-        assert singleLookup : "only single-valued parts can be evaluated without the lock";
+        assert usesSingleLookup : "only single-valued parts can be evaluated without the lock";
         var witnesses = tuples.candidates(before, state);
         var memo = Objects.requireNonNull(searchMemo);
         int result =
@@ -256,32 +262,39 @@ final class ClaimGroup {
                 : result == 1;
     }
 
-    /// Checks the tuples that contain one element of one part.
+    /// Returns true if the claims hold for all combinations of quantified values that include
+    /// one given value, such as a new packet. Consults the result cache first.
     ///
-    /// @param element the element's id; ignored if the part is single-valued
-    private boolean holds(int partIndex, int element, int[] before, int[] state, boolean evaluate) {
+    /// @param partIndex the index of the host, channel or other state part that has the value
+    ///
+    /// @param element the id of the value; ignored if that part always has exactly one value
+    private boolean holds(
+            int partIndex, int element, int[] before, int[] state, boolean evaluateOnMiss) {
         var cache = cachePolicy.cache();
         cachePolicy.countLookup();
-        int cached = cache.get(partIndex, key(cache, partIndex, element, before, state));
-        return cached == GroupResultCache.UNKNOWN
-                ? evaluate && evaluate(partIndex, element, before, state)
-                : cached == GroupResultCache.HOLDS;
+        int cachedResult = cache.get(partIndex, key(cache, partIndex, element, before, state));
+        return cachedResult == GroupResultCache.UNKNOWN
+                ? evaluateOnMiss && evaluate(partIndex, element, before, state)
+                : cachedResult == GroupResultCache.HOLDS;
     }
 
-    /// Combines the element and the ids of the other parts into a cache key.
+    /// Builds the result-cache key for checking one quantified value, such as a new packet.
+    /// The key combines that value's id with the ids of the rest of the state that the claims
+    /// read.
     private long key(
             GroupResultCache cache, int partIndex, int element, int[] before, int[] state) {
-        if (singleLookup) {
+        if (usesSingleLookup) {
             return cache.keyOfAll(before, state);
         }
         int prefixId =
                 parts.get(partIndex).isMultiValued()
                         ? element
                         : cache.keyOf(partIndex, before, state);
-        for (int other = 0; other < parts.size(); other++) {
-            if (other != partIndex || repeatedParts[partIndex]) {
-                int otherKey = cache.keyOf(other, before, state);
-                if (parts.get(other).isMultiValued() && parts.get(other).isEmpty(otherKey)) {
+        for (int otherPartIndex = 0; otherPartIndex < parts.size(); otherPartIndex++) {
+            if (otherPartIndex != partIndex || repeatedParts[partIndex]) {
+                int otherKey = cache.keyOf(otherPartIndex, before, state);
+                if (parts.get(otherPartIndex).isMultiValued()
+                        && parts.get(otherPartIndex).isEmpty(otherKey)) {
                     return GroupResultCache.NO_TUPLES;
                 }
                 prefixId = cache.internPair(prefixId, otherKey);
@@ -294,13 +307,13 @@ final class ClaimGroup {
     private boolean evaluate(int partIndex, int element, int[] before, int[] state) {
         synchronized (tables) {
             var cache = cachePolicy.cache();
-            int cached = cache.get(partIndex, key(cache, partIndex, element, before, state));
-            if (cached != GroupResultCache.UNKNOWN) {
-                return cached == GroupResultCache.HOLDS;
+            int cachedResult = cache.get(partIndex, key(cache, partIndex, element, before, state));
+            if (cachedResult != GroupResultCache.UNKNOWN) {
+                return cachedResult == GroupResultCache.HOLDS;
             }
             boolean holds = evaluateTuples(partIndex, element, before, state);
             cachePolicy.recordEvaluation(
-                    singleLookup ? GroupTuples.ALL : partIndex, element, before, state, holds);
+                    usesSingleLookup ? GroupTuples.ALL : partIndex, element, before, state, holds);
             if (settings.uses(ClaimCache.GROUP_RESULTS)) {
                 var currentCache = cachePolicy.cache();
                 currentCache.put(
@@ -312,7 +325,7 @@ final class ClaimGroup {
 
     private boolean evaluateTuples(int partIndex, int element, int[] before, int[] state) {
         assert Thread.holdsLock(tables);
-        if (singleLookup) {
+        if (usesSingleLookup) {
             return tuples.holds(before, state);
         }
         int elementId = tuples.elementOf(partIndex, element, before, state);
@@ -321,26 +334,27 @@ final class ClaimGroup {
                 : tuples.holds(partIndex, elementId, before, state);
     }
 
-    /// Returns true if the claims hold for the given element paired with each element of the
-    /// other observed part.
+    /// Checks claims that have two quantified variables. Fixes one variable to `element`, and
+    /// returns true if the claims hold for every value of the second variable.
     private boolean holdsInAllPairs(int partIndex, int element, int[] before, int[] state) {
-        int other = parts.size() - 1 - partIndex;
-        var part = parts.get(other);
+        int otherPartIndex = parts.size() - 1 - partIndex;
+        var part = parts.get(otherPartIndex);
         return part.elements(part.view(before, state)).stream()
-                .allMatch(each -> holdsForPair(partIndex, element, other, each));
+                .allMatch(each -> holdsForPair(partIndex, element, otherPartIndex, each));
     }
 
-    private boolean holdsForPair(int partIndex, int element, int other, int otherElement) {
-        int cached = pairResults.get(partIndex).get(element, otherElement);
-        if (cached == PairMap.ABSENT) {
-            cached = tuples.failsForPair(partIndex, element, other, otherElement) ? 1 : 0;
-            pairResults.get(partIndex).put(element, otherElement, cached);
+    private boolean holdsForPair(int partIndex, int element, int otherPartIndex, int otherElement) {
+        int cachedResult = pairResults.get(partIndex).get(element, otherElement);
+        if (cachedResult == PairMap.ABSENT) {
+            cachedResult =
+                    tuples.failsForPair(partIndex, element, otherPartIndex, otherElement) ? 1 : 0;
+            pairResults.get(partIndex).put(element, otherElement, cachedResult);
         }
-        return cached == 0;
+        return cachedResult == 0;
     }
 
     /// Reports every failing tuple.
-    void failures(int[] before, int[] state, Consumer<FalseTuple> into) {
-        tuples.failures(before, state, into);
+    void failures(int[] before, int[] state, Consumer<FalseTuple> failureConsumer) {
+        tuples.failures(before, state, failureConsumer);
     }
 }

@@ -26,7 +26,7 @@ final class ClaimGrouping {
 
     private final Tables tables;
     private final CacheContext context;
-    private final List<Member> members;
+    private final List<Member> groupedClaims;
     private final Map<ObservedPart, Integer> partIndices = new HashMap<>();
     private final Map<Key, ClaimGroup> groups = new HashMap<>();
 
@@ -73,7 +73,7 @@ final class ClaimGrouping {
     ClaimGrouping(Tables tables, CacheContext context, List<PreparedClaim> claims) {
         this.tables = tables;
         this.context = context;
-        members =
+        groupedClaims =
                 claims.stream()
                         .map(claim ->
                                 new Member(claim.type(), claim.evaluator(), claim.candidates()))
@@ -83,53 +83,62 @@ final class ClaimGrouping {
     /// Returns the groups added since the last call.
     List<ClaimGroup> newGroups() {
         assert Thread.holdsLock(tables);
-        var added = new ArrayList<ClaimGroup>();
-        for (var member : members) {
-            if (refreshParts(member)) {
+        var addedGroups = new ArrayList<ClaimGroup>();
+        for (var groupedClaim : groupedClaims) {
+            if (refreshQuantifiedParts(groupedClaim)) {
                 var assignments = new LinkedHashMap<ImmutableIntArray, List<List<ObservedPart>>>();
-                assign(member, assignments);
-                assignments.forEach(
-                        (partSet, chosenParts) -> addToGroup(member, partSet, chosenParts, added));
+                assign(groupedClaim, assignments);
+                assignments.forEach((partSet, chosenParts) ->
+                        addToGroup(groupedClaim, partSet, chosenParts, addedGroups));
             }
         }
-        return added;
+        return addedGroups;
     }
 
-    /// Updates the parts of the state that a claim quantifies over, and returns true if any
-    /// of them is new.
-    private boolean refreshParts(Member member) {
-        boolean added = !member.initialized;
-        member.initialized = true;
-        for (int i = 0; i < member.currentParts.size(); i++) {
-            member.groupedParts.get(i).addAll(member.currentParts.get(i));
-            int component = member.evaluator.stateComponents().get(i);
-            member.currentParts.set(i, context.parts().of(member.type.components().get(component)));
-            added |= member.currentParts.get(i).size() > member.groupedParts.get(i).size();
+    /// Refreshes the list of hosts, channels and variables that a claim quantifies over.
+    /// Returns true on the first call, or if the search has discovered a new channel since the
+    /// last call.
+    private boolean refreshQuantifiedParts(Member groupedClaim) {
+        boolean hasNewParts = !groupedClaim.initialized;
+        groupedClaim.initialized = true;
+        for (int i = 0; i < groupedClaim.currentParts.size(); i++) {
+            groupedClaim.groupedParts.get(i).addAll(groupedClaim.currentParts.get(i));
+            int component = groupedClaim.evaluator.stateComponents().get(i);
+            groupedClaim.currentParts.set(
+                    i, context.parts().of(groupedClaim.type.components().get(component)));
+            hasNewParts |=
+                    groupedClaim.currentParts.get(i).size()
+                            > groupedClaim.groupedParts.get(i).size();
         }
-        return added;
+        return hasNewParts;
     }
 
-    /// Enumerates every assignment of state parts to the claim's components that uses at
-    /// least one new part, and groups the assignments by the set of parts that they use.
-    private void assign(Member member, Map<ImmutableIntArray, List<List<ObservedPart>>> into) {
-        int components = member.currentParts.size();
+    /// Enumerates the new ways to bind a claim's quantified variables to hosts, channels and
+    /// other parts of the state. Bindings that use the same set of parts are stored under the
+    /// same map key.
+    private void assign(
+            Member groupedClaim,
+            Map<ImmutableIntArray, List<List<ObservedPart>>> assignmentsByPartSet) {
+        int components = groupedClaim.currentParts.size();
         if (components == 0) {
-            into.put(ImmutableIntArray.of(), List.of(List.of()));
+            assignmentsByPartSet.put(ImmutableIntArray.of(), List.of(List.of()));
         }
-        for (int firstNew = 0; firstNew < components; firstNew++) {
+        for (int firstNewComponent = 0; firstNewComponent < components; firstNewComponent++) {
             var choices = new ArrayList<List<ObservedPart>>();
             for (int i = 0; i < components; i++) {
-                var groupedParts = member.groupedParts.get(i);
-                int order = Integer.compare(i, firstNew);
+                var groupedParts = groupedClaim.groupedParts.get(i);
+                int comparedToFirstNew = Integer.compare(i, firstNewComponent);
                 choices.add(
-                        order > 0
-                                ? member.currentParts.get(i)
-                                : member.currentParts.get(i).stream()
-                                        .filter(part -> groupedParts.contains(part) == order < 0)
+                        comparedToFirstNew > 0
+                                ? groupedClaim.currentParts.get(i)
+                                : groupedClaim.currentParts.get(i).stream()
+                                        .filter(part ->
+                                                groupedParts.contains(part)
+                                                        == comparedToFirstNew < 0)
                                         .toList());
             }
             if (choices.stream().noneMatch(List::isEmpty)) {
-                enumerateAssignments(choices, new ArrayList<>(), into);
+                enumerateAssignments(choices, new ArrayList<>(), assignmentsByPartSet);
             }
         }
     }
@@ -137,20 +146,21 @@ final class ClaimGrouping {
     private void enumerateAssignments(
             List<List<ObservedPart>> choices,
             List<ObservedPart> chosenParts,
-            Map<ImmutableIntArray, List<List<ObservedPart>>> into) {
+            Map<ImmutableIntArray, List<List<ObservedPart>>> assignmentsByPartSet) {
         if (chosenParts.size() == choices.size()) {
-            into.computeIfAbsent(indicesOf(chosenParts), _ -> new ArrayList<>(2))
+            assignmentsByPartSet
+                    .computeIfAbsent(indicesOf(chosenParts), _ -> new ArrayList<>(2))
                     .add(List.copyOf(chosenParts));
             return;
         }
         for (var part : choices.get(chosenParts.size())) {
             chosenParts.add(part);
-            enumerateAssignments(choices, chosenParts, into);
+            enumerateAssignments(choices, chosenParts, assignmentsByPartSet);
             chosenParts.removeLast();
         }
     }
 
-    /// Returns the sorted, distinct indices of these parts.
+    /// Returns the indices of the given parts of the state, sorted and without duplicates.
     private ImmutableIntArray indicesOf(List<ObservedPart> parts) {
         return ImmutableIntArray.copyOf(
                 parts.stream().mapToInt(this::indexOf).sorted().distinct().toArray());
@@ -161,10 +171,10 @@ final class ClaimGrouping {
     }
 
     private void addToGroup(
-            Member member,
+            Member groupedClaim,
             ImmutableIntArray partSet,
             List<List<ObservedPart>> assignments,
-            List<ClaimGroup> added) {
+            List<ClaimGroup> addedGroups) {
         var repeatedParts = new HashSet<ObservedPart>();
         for (var assignment : assignments) {
             var distinctParts = new HashSet<ObservedPart>();
@@ -176,16 +186,18 @@ final class ClaimGrouping {
                 new Key(
                         partSet,
                         indicesOf(List.copyOf(repeatedParts)),
-                        member.candidates.map(this::indexOf).orElse(-1));
+                        groupedClaim.candidates.map(this::indexOf).orElse(-1));
         var group = groups.get(key);
         if (group == null) {
             var orderedParts = assignments.getFirst().stream().distinct().toList();
-            group = new ClaimGroup(tables, orderedParts, repeatedParts, member.candidates, context);
+            group =
+                    new ClaimGroup(
+                            tables, orderedParts, repeatedParts, groupedClaim.candidates, context);
             groups.put(key, group);
-            added.add(group);
+            addedGroups.add(group);
         }
         for (var assignment : assignments) {
-            group.assign(member.evaluator, assignment);
+            group.assign(groupedClaim.evaluator, assignment);
         }
     }
 }

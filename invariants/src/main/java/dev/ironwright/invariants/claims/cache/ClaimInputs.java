@@ -19,7 +19,7 @@ import java.util.function.IntUnaryOperator;
 /// them therefore give the same result. Otherwise the inputs grow, and the search starts
 /// over.
 final class ClaimInputs {
-    private static final IntUnaryOperator WHOLE_VALUE = IntUnaryOperator.identity();
+    private static final IntUnaryOperator ENTIRE_VALUE_KEY = IntUnaryOperator.identity();
 
     private final Tables tables;
     private final CacheContext context;
@@ -69,16 +69,16 @@ final class ClaimInputs {
     /// Runs an evaluation that records its reads, if they are tracked, and adjusts the
     /// inputs.
     void track(Consumer<GroupReadTracker> evaluation) {
-        var current = tracker;
-        if (current == null) {
+        var currentTracker = tracker;
+        if (currentTracker == null) {
             return;
         }
         synchronized (tables) {
-            evaluation.accept(current);
-            if (!current.isUsable()) {
+            evaluation.accept(currentTracker);
+            if (!currentTracker.isUsable()) {
                 widen();
-            } else if (!current.isCoveredBy(keys)) {
-                keys = current.keys();
+            } else if (!currentTracker.isCoveredBy(keys)) {
+                keys = currentTracker.keys();
                 version.incrementAndGet();
             }
         }
@@ -87,11 +87,15 @@ final class ClaimInputs {
     /// Adds the inputs of the part at an index of the shape.
     ///
     /// @param before whether the part is evaluated in the state before the step
-    /// @param restricted whether to apply the recorded reads
+    /// @param onlyFieldsRead whether to apply the recorded reads
     void addInputs(
-            int index, ObservedPart part, boolean before, boolean restricted, List<Input> inputs) {
-        var fields =
-                restricted
+            int index,
+            ObservedPart part,
+            boolean before,
+            boolean onlyFieldsRead,
+            List<Input> inputs) {
+        var fieldKey =
+                onlyFieldsRead
                                 && !keys.isEmpty()
                                 && keys.get(index) instanceof ClaimCacheKey.ByFields it
                         ? it
@@ -99,22 +103,22 @@ final class ClaimInputs {
         var slots = part.slots();
         for (int i = 0; i < slots.size(); i++) {
             int slot = slots.get(i).slot();
-            IntUnaryOperator key = WHOLE_VALUE;
-            if (fields != null) {
+            IntUnaryOperator key = ENTIRE_VALUE_KEY;
+            if (fieldKey != null) {
                 synchronized (tables) {
                     key =
                             context.instrumentedClaims()
-                                    .projection(slot, fields.projections().get(i).read());
+                                    .projection(slot, fieldKey.projections().get(i).read());
                 }
             }
             inputs.add(new Input.Value(slot, before || slots.get(i).before(), key));
         }
-        if (fields != null && fields.compared()) {
+        if (fieldKey != null && fieldKey.compared()) {
             inputs.add(new Input.Equality(slots.getFirst().slot()));
         }
         switch (part instanceof CollectionPart collection ? collection.source() : part) {
-            case ObservedPart.AllPackets all ->
-                    inputs.add(new Input.AllPackets(all.reader(), before));
+            case ObservedPart.AllPackets allPackets ->
+                    inputs.add(new Input.AllPackets(allPackets.reader(), before));
             case ObservedPart.Inbox inbox ->
                     inputs.add(new Input.AllPackets(inbox.reader(), before));
             default -> {}

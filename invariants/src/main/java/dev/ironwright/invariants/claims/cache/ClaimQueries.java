@@ -38,7 +38,7 @@ public final class ClaimQueries {
     private final Map<Abstraction, ClaimInputs> abstractions = new LinkedHashMap<>();
 
     /// The index of each component's part in the shape of [#claimInputs].
-    private final ImmutableIntArray positions;
+    private final ImmutableIntArray templateIndices;
 
     /// What a state-dependent component is assigned to.
     private sealed interface Choice {
@@ -63,7 +63,7 @@ public final class ClaimQueries {
                 choices.add(choicesOf(context, claim.type().components().get(component)));
             }
         } else {
-            track(context, context.parts().abstraction(claim.type()));
+            registerAbstraction(context, context.parts().abstraction(claim.type()));
         }
         var templateParts = new ArrayList<ObservedPart>();
         for (var each : choices) {
@@ -74,15 +74,15 @@ public final class ClaimQueries {
                             : new ObservedPart.Variables(tables, -1);
             templateParts.add(part);
             if (part instanceof ObservedPart.Abstract(var abstraction)) {
-                track(context, abstraction);
+                registerAbstraction(context, abstraction);
             }
         }
-        positions = ImmutableIntArray.copyOf(IntStream.range(0, templateParts.size()));
+        templateIndices = ImmutableIntArray.copyOf(IntStream.range(0, templateParts.size()));
         claim.candidates().ifPresent(templateParts::add);
         claimInputs = new ClaimInputs(tables, context, templateParts);
     }
 
-    private void track(CacheContext context, Abstraction abstraction) {
+    private void registerAbstraction(CacheContext context, Abstraction abstraction) {
         abstractions.put(abstraction, new ClaimInputs(tables, context, abstraction.parts()));
     }
 
@@ -134,26 +134,26 @@ public final class ClaimQueries {
             return inputs(false);
         }
 
-        private List<Input> inputs(boolean restricted) {
+        private List<Input> inputs(boolean onlyFieldsRead) {
             var inputs = new ArrayList<Input>();
             int packets = 0;
             for (int i = 0; i < assignment.size(); i++) {
                 switch (assignment.get(i)) {
                     case Choice.Part(var part) ->
-                            claimInputs.addInputs(i, part, false, restricted, inputs);
+                            claimInputs.addInputs(i, part, false, onlyFieldsRead, inputs);
                     case Choice.Sender(var message, int host) ->
                             inputs.add(new Input.EachPacket(message, host, packets++));
                 }
             }
             if (candidates != null) {
-                claimInputs.addInputs(assignment.size(), candidates, false, restricted, inputs);
+                claimInputs.addInputs(assignment.size(), candidates, false, onlyFieldsRead, inputs);
             }
             abstractions.forEach((abstraction, abstractionInputs) -> {
                 var parts = abstraction.parts();
                 for (int i = 0; i < parts.size(); i++) {
-                    abstractionInputs.addInputs(i, parts.get(i), false, restricted, inputs);
+                    abstractionInputs.addInputs(i, parts.get(i), false, onlyFieldsRead, inputs);
                     if (refinement != null) {
-                        abstractionInputs.addInputs(i, parts.get(i), true, restricted, inputs);
+                        abstractionInputs.addInputs(i, parts.get(i), true, onlyFieldsRead, inputs);
                     }
                 }
             });
@@ -183,7 +183,8 @@ public final class ClaimQueries {
                     candidates == null
                             ? List.of()
                             : (List<?>) candidates.valueIn(before, state, tables);
-            claimInputs.track(tracker -> tracker.fails(evaluator, positions, values, witnesses));
+            claimInputs.track(
+                    tracker -> tracker.fails(evaluator, templateIndices, values, witnesses));
             return version() == reportedVersion
                     && evaluator.firstFailure(values, witnesses).isPresent();
         }
@@ -203,11 +204,11 @@ public final class ClaimQueries {
 
         @Override
         public boolean narrow() {
-            boolean narrowed = claimInputs.narrow();
+            boolean anyInputsNarrowed = claimInputs.narrow();
             for (var each : abstractions.values()) {
-                narrowed |= each.narrow();
+                anyInputsNarrowed |= each.narrow();
             }
-            return narrowed;
+            return anyInputsNarrowed;
         }
 
         @Override

@@ -41,7 +41,7 @@ public final class ClaimTable {
     private final Tables tables;
     private final List<PreparedClaim> claims;
     private final ClaimGrouping grouping;
-    private final List<ClaimTuples> tuples;
+    private final List<ClaimTuples> uncachedClaims;
     private final List<PacketClaim> packetClaims = new ArrayList<>();
     private final Map<ObservedPart, Dependents> dependentsOfParts = new LinkedHashMap<>();
     private final CacheContext context;
@@ -72,8 +72,8 @@ public final class ClaimTable {
             this.part = part;
         }
 
-        void add(List<ClaimGroup> additional) {
-            groups = concat(groups, additional);
+        void add(List<ClaimGroup> additions) {
+            groups = concat(groups, additions);
         }
 
         /// Checks the groups after a change to this slot, given that they held before it.
@@ -116,17 +116,17 @@ public final class ClaimTable {
         this.tables = tables;
         this.claims = claims;
         this.context = context;
-        tuples =
+        uncachedClaims =
                 claims.stream()
                         .map(claim -> new ClaimTuples(tables, context.parts(), claim))
                         .toList();
-        var grouped = new ArrayList<PreparedClaim>();
+        var claimsToGroup = new ArrayList<PreparedClaim>();
         for (var claim : claims) {
             PacketClaim.of(claim.evaluator())
                     .filter(_ -> context.settings().uses(ClaimCache.PACKET_MASKS))
-                    .ifPresentOrElse(packetClaims::add, () -> grouped.add(claim));
+                    .ifPresentOrElse(packetClaims::add, () -> claimsToGroup.add(claim));
         }
-        grouping = new ClaimGrouping(tables, context, grouped);
+        grouping = new ClaimGrouping(tables, context, claimsToGroup);
         audit = new ClaimTableAudit(tables, context, claims);
     }
 
@@ -178,16 +178,16 @@ public final class ClaimTable {
         if (before == null || !tables.optimizations().enabled()) {
             return checkAllGroups(state.state(), state.state());
         }
-        var current = index();
+        var currentIndex = index();
         for (int i = 0; i < state.changes(); i++) {
             int slot = state.changed(i);
-            for (var dependents : current.bySlot[slot]) {
+            for (var dependents : currentIndex.bySlot[slot]) {
                 if (!dependents.holdsIfHeldBefore(slot, before, state.state())) {
                     return false;
                 }
             }
         }
-        return current.packets == null || current.packets.holdIfHeldBefore(state, before);
+        return currentIndex.packets == null || currentIndex.packets.holdIfHeldBefore(state, before);
     }
 
     /// Like [#holdsIfHeldBefore(Arrival)], with a time limit, and therefore without an audit.
@@ -213,19 +213,19 @@ public final class ClaimTable {
     }
 
     private boolean checkChangedFields(Arrival state, int[] before) {
-        var current = index();
+        var currentIndex = index();
         for (int i = 0; i < state.changes(); i++) {
             int slot = state.changed(i);
             boolean holds =
-                    slot < current.byHost.length
-                            ? current.byHost[slot].holdsIfCheckedBefore(state, before)
+                    slot < currentIndex.byHost.length
+                            ? currentIndex.byHost[slot].holdsIfCheckedBefore(state, before)
                             : holdsIfCheckedBefore(
-                                    current.bySlot[slot], slot, before, state.state());
+                                    currentIndex.bySlot[slot], slot, before, state.state());
             if (!holds) {
                 return false;
             }
         }
-        return current.packets == null || current.packets.holdIfHeldBefore(state, before);
+        return currentIndex.packets == null || currentIndex.packets.holdIfHeldBefore(state, before);
     }
 
     private static boolean holdsIfCheckedBefore(
@@ -246,13 +246,14 @@ public final class ClaimTable {
     }
 
     private boolean checkAllGroups(int[] before, int[] state) {
-        var current = index();
-        for (var group : current.all) {
+        var currentIndex = index();
+        for (var group : currentIndex.all) {
             if (!group.holdsFromScratch(before, state)) {
                 return false;
             }
         }
-        return current.packets == null || current.packets.holdFromScratch(Arrival.at(state));
+        return currentIndex.packets == null
+                || currentIndex.packets.holdFromScratch(Arrival.at(state));
     }
 
     /// Returns true if the cache shows that the claim holds for a stuttering step.
@@ -282,30 +283,32 @@ public final class ClaimTable {
 
     /// Returns all failing tuples, sorted by printed form.
     public List<FalseTuple> failures(int[] before, int[] state) {
-        var all = new LinkedHashMap<Claim, FalseTuple>();
-        Consumer<FalseTuple> into = each -> all.putIfAbsent(each.claim(), each);
-        var current = index();
-        for (var group : current.all) {
+        var failuresByClaim = new LinkedHashMap<Claim, FalseTuple>();
+        Consumer<FalseTuple> failureConsumer =
+                each -> failuresByClaim.putIfAbsent(each.claim(), each);
+        var currentIndex = index();
+        for (var group : currentIndex.all) {
             if (!group.holdsFromScratch(before, state)) {
-                group.failures(before, state, into);
+                group.failures(before, state, failureConsumer);
             }
         }
-        if (current.packets != null && !current.packets.holdFromScratch(Arrival.at(state))) {
-            tuples.forEach(each -> each.failures(before, state, into));
+        if (currentIndex.packets != null
+                && !currentIndex.packets.holdFromScratch(Arrival.at(state))) {
+            uncachedClaims.forEach(each -> each.failures(before, state, failureConsumer));
         }
-        return all.values().stream()
+        return failuresByClaim.values().stream()
                 .sorted(Comparator.comparing(each -> each.claim().toString()))
                 .toList();
     }
 
     /// Evaluates every tuple, bypassing the cache, and returns true if all hold.
     public boolean holdsWithoutCache(int[] state) {
-        return tuples.stream().allMatch(each -> each.holds(state, state, tables));
+        return uncachedClaims.stream().allMatch(each -> each.holds(state, state, tables));
     }
 
     /// Returns the uncached evaluation of the first claim of this table.
     public ClaimTuples uncached() {
-        return tuples.getFirst();
+        return uncachedClaims.getFirst();
     }
 
     /// Returns true if the first claim needs the id of a channel's content, rather than only
@@ -326,19 +329,19 @@ public final class ClaimTable {
     }
 
     private Index index() {
-        var current = index;
-        return current.channelKinds == tables.kinds() ? current : rebuild();
+        var currentIndex = index;
+        return currentIndex.channelKinds == tables.kinds() ? currentIndex : rebuildIndex();
     }
 
-    private Index rebuild() {
+    private Index rebuildIndex() {
         synchronized (tables) {
             int channelKinds = tables.kinds();
             if (index.channelKinds == channelKinds) {
                 return index;
             }
-            var additional = grouping.newGroups();
+            var additions = grouping.newGroups();
             var groupsByPart = new LinkedHashMap<ObservedPart, List<ClaimGroup>>();
-            for (var group : additional) {
+            for (var group : additions) {
                 group.observedParts()
                         .forEach(part ->
                                 groupsByPart
@@ -355,7 +358,7 @@ public final class ClaimTable {
                 }
                 dependents.add(groupsOfPart);
             });
-            var bySlot = bySlot(newDependents);
+            var bySlot = indexDependentsBySlot(newDependents);
             var packets =
                     index.packets == null && !packetClaims.isEmpty()
                             ? new PacketChecks(
@@ -364,15 +367,15 @@ public final class ClaimTable {
             index =
                     new Index(
                             channelKinds,
-                            concat(index.all, additional),
+                            concat(index.all, additions),
                             bySlot,
-                            byHost(bySlot),
+                            indexGroupsByHost(bySlot),
                             packets);
             return index;
         }
     }
 
-    private HostGroups[] byHost(Dependents[][] bySlot) {
+    private HostGroups[] indexGroupsByHost(Dependents[][] bySlot) {
         int hosts = context.settings().uses(ClaimCache.HOST_GROUPS) ? tables.hosts() : 0;
         return IntStream.range(0, hosts)
                 .mapToObj(host -> {
@@ -386,30 +389,32 @@ public final class ClaimTable {
                 .toArray(HostGroups[]::new);
     }
 
-    private static ClaimGroup[] concat(ClaimGroup[] all, List<ClaimGroup> additional) {
-        return additional.isEmpty()
+    private static ClaimGroup[] concat(ClaimGroup[] all, List<ClaimGroup> additions) {
+        return additions.isEmpty()
                 ? all
-                : ObjectArrays.concat(all, additional.toArray(ClaimGroup[]::new), ClaimGroup.class);
+                : ObjectArrays.concat(all, additions.toArray(ClaimGroup[]::new), ClaimGroup.class);
     }
 
-    /// Returns the index from slots to dependent groups, extended with the slots and the
-    /// observed parts that were added since the last rebuild.
-    private Dependents[][] bySlot(List<Dependents> newDependents) {
+    /// Returns an updated lookup table that gives, for each state-vector entry, the claim
+    /// groups to check when that entry changes. Rows of the previous table are reused.
+    private Dependents[][] indexDependentsBySlot(List<Dependents> newDependents) {
         assert Thread.holdsLock(tables);
         int indexedSlots = index.bySlot.length;
         var bySlot = Arrays.copyOf(index.bySlot, tables.slots());
         for (int slot = 0; slot < bySlot.length; slot++) {
-            int changed = slot;
-            var additional =
+            int changedSlot = slot;
+            var additions =
                     (slot < indexedSlots ? newDependents : dependentsOfParts.values())
-                            .stream().filter(dependents -> dependents.part.reads(changed)).toList();
+                            .stream()
+                                    .filter(dependents -> dependents.part.reads(changedSlot))
+                                    .toList();
             if (slot >= indexedSlots) {
-                bySlot[slot] = additional.toArray(Dependents[]::new);
-            } else if (!additional.isEmpty()) {
+                bySlot[slot] = additions.toArray(Dependents[]::new);
+            } else if (!additions.isEmpty()) {
                 bySlot[slot] =
                         ObjectArrays.concat(
                                 bySlot[slot],
-                                additional.toArray(Dependents[]::new),
+                                additions.toArray(Dependents[]::new),
                                 Dependents.class);
             }
         }

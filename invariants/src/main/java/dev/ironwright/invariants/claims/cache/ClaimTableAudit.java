@@ -59,7 +59,8 @@ final class ClaimTableAudit {
 
     /// Audits a result of [ClaimTable#holdsFromScratch].
     boolean confirmsFromScratch(boolean holds, int[] before, int[] state) {
-        return !isDue(holds) || forEachClaim(sampler, claim -> agrees(claim, holds, before, state));
+        return !isDue(holds)
+                || allClaimsPass(sampler, claim -> agrees(claim, holds, before, state));
     }
 
     /// Audits a result of [ClaimTable#holdsIfHeldBefore(Arrival)]. A search that continues
@@ -69,7 +70,7 @@ final class ClaimTableAudit {
         var before = step.before();
         var state = step.state();
         return !isDue(holds)
-                || forEachClaim(
+                || allClaimsPass(
                         sampler,
                         claim ->
                                 before != null
@@ -82,7 +83,8 @@ final class ClaimTableAudit {
     /// claim is false in `before`.
     boolean confirmsIfCheckedBefore(boolean holds, int[] before, int[] state) {
         return !isDue(holds)
-                || forEachClaim(sampler, claim -> confirmsChange(claim, holds, before, state));
+                || allClaimsPass(
+                        sampler, claim -> confirmsResultAfterStep(claim, holds, before, state));
     }
 
     /// Audits a step that the [StepCache] has cached as passing.
@@ -90,14 +92,17 @@ final class ClaimTableAudit {
     /// @param stepSampler the sampler that selected the step
     boolean confirmsPassingStep(Arrival step, CacheAudit stepSampler) {
         var before = Objects.requireNonNull(step.before());
-        return forEachClaim(
-                stepSampler, claim -> confirmsChange(claim, true, before, step.state()));
+        return allClaimsPass(
+                stepSampler, claim -> confirmsResultAfterStep(claim, true, before, step.state()));
     }
 
-    /// Returns true if the claim holds in `before` and has the cached result after the step.
-    /// Also returns true if the claim throws in `before`, because that error is already
-    /// reported.
-    private boolean confirmsChange(Reference claim, boolean holds, int[] before, int[] state) {
+    /// Verifies a cached result by evaluating the claim without caches. Returns true if the
+    /// claim holds before the step and gives the cached result after it.
+    ///
+    /// A claim that throws before the step is not compared and also yields true, because the
+    /// search has already reported that error.
+    private boolean confirmsResultAfterStep(
+            Reference claim, boolean holds, int[] before, int[] state) {
         if (CacheAudit.isTrueWithoutError(() -> holds(claim, before, before))) {
             return agrees(claim, holds, before, state);
         }
@@ -108,17 +113,17 @@ final class ClaimTableAudit {
         return (holds || auditsFalseResults) && sampler.isDue();
     }
 
-    private boolean agrees(Reference claim, boolean cached, int[] before, int[] state) {
-        return CacheAudit.agrees(cached, () -> holds(claim, before, state), claim.sources);
+    private boolean agrees(Reference claim, boolean cachedResult, int[] before, int[] state) {
+        return CacheAudit.agrees(cachedResult, () -> holds(claim, before, state), claim.sources);
     }
 
     private boolean holds(Reference claim, int[] before, int[] state) {
         return claim.tuples.holds(before, state, tables);
     }
 
-    /// Returns true if the comparison succeeds for every claim. Reports the number of
-    /// evaluated tuples to the given sampler, which postpones its next audit accordingly.
-    private boolean forEachClaim(CacheAudit auditSampler, Predicate<Reference> comparison) {
+    /// Returns true if the comparison succeeds for every claim. Also tells the sampler how
+    /// many evaluations this took, so that an expensive audit delays the next one.
+    private boolean allClaimsPass(CacheAudit auditSampler, Predicate<Reference> comparison) {
         for (var claim : references()) {
             long evaluationsBefore = claim.copy.evaluations();
             if (!comparison.test(claim)) {
@@ -130,12 +135,12 @@ final class ClaimTableAudit {
     }
 
     private List<Reference> references() {
-        var current = references;
-        if (current == null) {
-            current = claims.stream().map(this::referenceFor).toList();
-            references = current;
+        var cachedReferences = references;
+        if (cachedReferences == null) {
+            cachedReferences = claims.stream().map(this::referenceFor).toList();
+            references = cachedReferences;
         }
-        return current;
+        return cachedReferences;
     }
 
     private Reference referenceFor(PreparedClaim claim) {

@@ -59,7 +59,7 @@ final class GroupCachePolicy {
     /// The number of leading slots of a state that the claims can read.
     private final int slotsRead;
 
-    private volatile boolean counting;
+    private volatile boolean isCountingLookups;
     private int evaluations;
     private int lookups;
     private final HitRate hitRate;
@@ -84,7 +84,7 @@ final class GroupCachePolicy {
         trackingRuledOut =
                 !context.settings().uses(ClaimCache.READ_TRACKING)
                         || tables.width() > MAX_STATE_WIDTH
-                        || parts.stream().mapToInt(GroupCachePolicy::values).sum() < 2;
+                        || parts.stream().mapToInt(GroupCachePolicy::slotCount).sum() < 2;
         boolean readsChannels = parts.stream().anyMatch(part -> part.slots().isEmpty());
         var slots =
                 parts.stream()
@@ -104,7 +104,7 @@ final class GroupCachePolicy {
         cache = newCacheByValues();
     }
 
-    private static int values(ObservedPart part) {
+    private static int slotCount(ObservedPart part) {
         return Math.max(1, part.slots().size());
     }
 
@@ -125,7 +125,7 @@ final class GroupCachePolicy {
     /// Counts a cache lookup. Not synchronized, because an approximate count is sufficient.
     void countLookup() {
         hitRate.countLookup();
-        if (counting) {
+        if (isCountingLookups) {
             lookups++;
         }
     }
@@ -138,7 +138,7 @@ final class GroupCachePolicy {
     private void startCounting() {
         evaluations = 0;
         lookups = 0;
-        counting = true;
+        isCountingLookups = true;
     }
 
     /// Records an evaluation after a cache miss.
@@ -177,10 +177,11 @@ final class GroupCachePolicy {
                         <= MAX_UNTRACKED_PAIRS;
     }
 
-    /// Starts tracking which fields the claims read, unless the cache already has a good hit
-    /// rate or the symmetry check must see every tuple.
+    /// Starts tracking which fields the claims read, so that cache keys can omit all other
+    /// fields. Does not start if the hit rate is already good, or if the symmetry check needs
+    /// to observe every evaluation.
     private void startTrackingIfUseful() {
-        counting = false;
+        isCountingLookups = false;
         trackingRuledOut =
                 tuples.hasListener()
                         || lookups > GOOD_HIT_RATIO * evaluations
@@ -203,16 +204,18 @@ final class GroupCachePolicy {
         evaluationsToReplay.clear();
     }
 
-    /// Replaces the cache if its keys omit a field that a claim has now read. Stops read
-    /// tracking if it has failed or the hit rate is still low.
+    /// Replaces the result cache if a claim has read a field that the cache keys do not
+    /// include. Reverts to keys over entire values if field-read tracking has failed or has
+    /// not raised the hit rate.
     private void reviewTracking(GroupReadTracker tracker) {
-        if (counting && evaluations == tables.optimizations().threshold(TRIAL_EVALUATIONS, 64)) {
-            counting = false;
+        if (isCountingLookups
+                && evaluations == tables.optimizations().threshold(TRIAL_EVALUATIONS, 64)) {
+            isCountingLookups = false;
             trackingRuledOut = lookups < GOOD_HIT_RATIO / 2 * evaluations;
         }
         if (trackingRuledOut || !tracker.isUsable()) {
             trackingRuledOut = true;
-            counting = false;
+            isCountingLookups = false;
             activeTracker = null;
             tuples.stopTracking();
             replaceCache(newCacheByValues());
@@ -225,9 +228,9 @@ final class GroupCachePolicy {
                 : "the cache keys omit a field that a claim has read";
     }
 
-    private void replaceCache(GroupResultCache next) {
+    private void replaceCache(GroupResultCache newCache) {
         assert Thread.holdsLock(tables);
-        cache = next;
+        cache = newCache;
         context.keysChanged();
     }
 }

@@ -28,7 +28,7 @@ final class GroupReadTracker {
     private final InstrumentedClaims claims;
     private final ReadTracker readTracker;
     private final List<PartReads> partReads = new ArrayList<>();
-    private boolean usable = true;
+    private boolean isUsable = true;
 
     /// The fields read so far from one part of the state.
     private static final class PartReads {
@@ -38,7 +38,7 @@ final class GroupReadTracker {
         final int firstIndex;
 
         final List<ReadSet> readSets = new ArrayList<>();
-        boolean compared;
+        boolean comparesVersions;
 
         PartReads(ObservedPart part, int firstIndex, ReadTracker readTracker) {
             this.part = part;
@@ -61,7 +61,7 @@ final class GroupReadTracker {
 
     /// Returns false if read tracking has failed for any claim.
     boolean isUsable() {
-        return usable;
+        return isUsable;
     }
 
     /// Returns true if the instrumented claim fails for some tuple of these values.
@@ -109,7 +109,7 @@ final class GroupReadTracker {
             List<List<?>> values,
             Predicate<List<List<?>>> code) {
         assert Thread.holdsLock(tables);
-        if (!usable) {
+        if (!isUsable) {
             return false;
         }
         try {
@@ -123,25 +123,25 @@ final class GroupReadTracker {
             abandonUnless(readTracker.isComplete());
             return result;
         } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError _) {
-            usable = false;
+            isUsable = false;
             return false;
         }
     }
 
     /// Abandons read tracking if the condition is false.
     void abandonUnless(boolean condition) {
-        usable &= condition;
+        isUsable &= condition;
     }
 
-    private List<?> trackedCopy(List<?> values, PartReads reads) {
-        if (reads.readSets.isEmpty()) {
+    private List<?> trackedCopy(List<?> values, PartReads readsOfPart) {
+        if (readsOfPart.readSets.isEmpty()) {
             return readTracker.copies(values);
         }
-        var counter = new IndexCounter(reads.firstIndex);
+        var counter = new IndexCounter(readsOfPart.firstIndex);
         var copies = values.stream().<Object>map(value -> trackedCopy(value, counter)).toList();
-        if (counter.next != reads.firstIndex + reads.readSets.size()) {
+        if (counter.next != readsOfPart.firstIndex + readsOfPart.readSets.size()) {
             throw new IllegalStateException(
-                    "the number of tracked values does not match the slots of " + reads.part);
+                    "the number of tracked values does not match the slots of " + readsOfPart.part);
         }
         return copies;
     }
@@ -177,10 +177,11 @@ final class GroupReadTracker {
         return new At<>(at.id(), readTracker.watch(counter.next++, at.state()));
     }
 
-    private void collectReads(PartReads reads) {
-        for (int i = 0; i < reads.readSets.size(); i++) {
-            reads.readSets.set(i, readTracker.readOf(reads.firstIndex + i, reads.readSets.get(i)));
-            reads.compared |= readTracker.wasCompared(reads.firstIndex);
+    private void collectReads(PartReads readsOfPart) {
+        for (int i = 0; i < readsOfPart.readSets.size(); i++) {
+            readsOfPart.readSets.set(
+                    i, readTracker.readOf(readsOfPart.firstIndex + i, readsOfPart.readSets.get(i)));
+            readsOfPart.comparesVersions |= readTracker.wasCompared(readsOfPart.firstIndex);
         }
     }
 
@@ -188,9 +189,9 @@ final class GroupReadTracker {
     boolean isCoveredBy(List<ClaimCacheKey> keys) {
         assert Thread.holdsLock(tables);
         for (int i = 0; i < keys.size(); i++) {
-            var reads = partReads.get(i);
+            var readsOfPart = partReads.get(i);
             if (keys.get(i) instanceof ClaimCacheKey.ByFields parts
-                    && !parts.covers(reads.readSets, reads.compared)) {
+                    && !parts.covers(readsOfPart.readSets, readsOfPart.comparesVersions)) {
                 return false;
             }
         }
@@ -203,16 +204,16 @@ final class GroupReadTracker {
         return partReads.stream().map(this::keyOf).toList();
     }
 
-    private ClaimCacheKey keyOf(PartReads reads) {
-        if (reads.readSets.isEmpty()) {
-            return new ClaimCacheKey.ByValue(reads.part);
+    private ClaimCacheKey keyOf(PartReads readsOfPart) {
+        if (readsOfPart.readSets.isEmpty()) {
+            return new ClaimCacheKey.ByValue(readsOfPart.part);
         }
-        var parts = reads.part.slots();
+        var parts = readsOfPart.part.slots();
         var values =
                 IntStream.range(0, parts.size())
-                        .mapToObj(
-                                i -> claims.projection(parts.get(i).slot(), reads.readSets.get(i)))
+                        .mapToObj(i ->
+                                claims.projection(parts.get(i).slot(), readsOfPart.readSets.get(i)))
                         .toList();
-        return new ClaimCacheKey.ByFields(parts, values, reads.compared, tables);
+        return new ClaimCacheKey.ByFields(parts, values, readsOfPart.comparesVersions, tables);
     }
 }

@@ -57,23 +57,23 @@ final class GroupResultCache {
     }
 
     /// Interns a pair of ids as a single id.
-    int internPair(int prefixId, int next) {
-        int cached = pairIds.get(prefixId, next);
-        if (cached != PairMap.ABSENT) {
-            return cached;
+    int internPair(int prefixId, int nextId) {
+        int cachedId = pairIds.get(prefixId, nextId);
+        if (cachedId != PairMap.ABSENT) {
+            return cachedId;
         }
         synchronized (tables) {
-            cached = pairIds.get(prefixId, next);
-            if (cached == PairMap.ABSENT) {
-                cached = pairIds.size();
-                pairIds.put(prefixId, next, cached);
+            cachedId = pairIds.get(prefixId, nextId);
+            if (cachedId == PairMap.ABSENT) {
+                cachedId = pairIds.size();
+                pairIds.put(prefixId, nextId, cachedId);
             }
-            return cached;
+            return cachedId;
         }
     }
 
-    static long key(int prefixId, int last) {
-        return (long) prefixId << Integer.SIZE | last;
+    static long key(int prefixId, int lastId) {
+        return (long) prefixId << Integer.SIZE | lastId;
     }
 
     /// Returns the key for all tuples of a group that has at most two parts.

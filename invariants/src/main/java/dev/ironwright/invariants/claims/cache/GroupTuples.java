@@ -29,7 +29,7 @@ final class GroupTuples {
     private final @Nullable ObservedPart candidates;
     private final Map<ClaimEvaluator, Set<ImmutableIntArray>> assignments = new LinkedHashMap<>();
     private @Nullable GroupReadTracker activeTracker;
-    private boolean replaying;
+    private boolean isReplaying;
 
     GroupTuples(Tables tables, List<ObservedPart> parts, @Nullable ObservedPart candidates) {
         this.tables = tables;
@@ -62,7 +62,7 @@ final class GroupTuples {
             GroupReadTracker tracker, int partIndex, int element, int[] before, int[] state) {
         assert Thread.holdsLock(tables);
         activeTracker = tracker;
-        replaying = true;
+        isReplaying = true;
         boolean holds =
                 partIndex == ALL
                         ? holds(before, state)
@@ -71,7 +71,7 @@ final class GroupTuples {
                                 elementOf(partIndex, element, before, state),
                                 before,
                                 state);
-        replaying = false;
+        isReplaying = false;
         return holds;
     }
 
@@ -108,12 +108,13 @@ final class GroupTuples {
     }
 
     /// Reports every failing tuple.
-    void failures(int[] before, int[] state, Consumer<FalseTuple> into) {
+    void failures(int[] before, int[] state, Consumer<FalseTuple> failureConsumer) {
         var values = values(before, state);
         var witnesses = candidates(before, state);
-        assignments.forEach((evaluator, all) ->
-                all.forEach(assignment ->
-                        evaluator.failures(stateComponents(assignment, values), witnesses, into)));
+        assignments.forEach((evaluator, claimAssignments) ->
+                claimAssignments.forEach(assignment ->
+                        evaluator.failures(
+                                stateComponents(assignment, values), witnesses, failureConsumer)));
     }
 
     /// Returns true if all tuples that contain this element of this part hold.
@@ -145,12 +146,12 @@ final class GroupTuples {
             List<List<?>> stateComponents,
             List<?> witnesses) {
         boolean fails =
-                !replaying && evaluator.firstFailure(stateComponents, witnesses).isPresent();
+                !isReplaying && evaluator.firstFailure(stateComponents, witnesses).isPresent();
         if (activeTracker == null) {
             return fails;
         }
         boolean copyFails = activeTracker.fails(evaluator, assignment, stateComponents, witnesses);
-        if (replaying) {
+        if (isReplaying) {
             return copyFails;
         }
         activeTracker.abandonUnless(fails == copyFails);
@@ -158,10 +159,10 @@ final class GroupTuples {
     }
 
     /// Returns true if a claim with two state-dependent components fails for this pair.
-    boolean failsForPair(int partIndex, int element, int other, int otherElement) {
+    boolean failsForPair(int partIndex, int element, int otherPartIndex, int otherElement) {
         assert activeTracker == null : "the reads of this evaluation would not be tracked";
         List<?> firstValue = List.of(parts.get(partIndex).value(element));
-        List<?> secondValue = List.of(parts.get(other).value(otherElement));
+        List<?> secondValue = List.of(parts.get(otherPartIndex).value(otherElement));
         for (var each : assignments.entrySet()) {
             for (var assignment : each.getValue()) {
                 boolean inOrder = assignment.get(0) == partIndex;
@@ -169,7 +170,7 @@ final class GroupTuples {
                                 each.getKey(),
                                 inOrder ? firstValue : secondValue,
                                 inOrder ? secondValue : firstValue)
-                        || partIndex == other
+                        || partIndex == otherPartIndex
                                 && failsInOrder(each.getKey(), secondValue, firstValue)) {
                     return true;
                 }

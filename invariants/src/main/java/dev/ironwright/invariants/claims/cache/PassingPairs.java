@@ -53,11 +53,11 @@ final class PassingPairs {
     /// Returns true if all tuples of this step are known to hold.
     boolean has(int[] before, int[] state) {
         int row = rowPart.view(before, state);
-        int bit = columnPart.view(before, state);
-        if (rowPart.isEmpty(row) || columnPart.isEmpty(bit)) {
+        int column = columnPart.view(before, state);
+        if (rowPart.isEmpty(row) || columnPart.isEmpty(column)) {
             return true;
         }
-        return passed.has(row, bit);
+        return passed.has(row, column);
     }
 
     /// Records that all tuples of this step hold.

@@ -21,55 +21,57 @@ final class SlotProjection implements IntUnaryOperator {
     private final Tables tables;
     private final StateEquivalence equivalence;
     private final int slot;
-    private final ReadSet read;
+    private final ReadSet readSet;
     private final Map<Object, Integer> ids = new HashMap<>();
 
     /// For each value, the id of its projection plus 1, or 0 if not yet computed.
     private volatile int[] idsByValue = new int[16];
 
-    SlotProjection(Tables tables, int slot, ReadSet read) {
+    SlotProjection(Tables tables, int slot, ReadSet readSet) {
         this.tables = tables;
         equivalence = StateEquivalence.of(tables.instance().model());
         this.slot = slot;
-        this.read = read;
+        this.readSet = readSet;
     }
 
     ReadSet read() {
-        return read;
+        return readSet;
     }
 
     /// Returns true if the values behind two ids are equal, which different states can be.
-    boolean haveEqualValues(int one, int other) {
-        return one == other
+    boolean haveEqualValues(int firstId, int secondId) {
+        return firstId == secondId
                 || equivalence.hasDistinguished()
-                        && tables.value(slot, one).equals(tables.value(slot, other));
+                        && tables.value(slot, firstId).equals(tables.value(slot, secondId));
     }
 
     /// Returns true if two values have the same projection.
-    boolean haveSameProjection(int one, int other) {
-        return one == other || projectionId(one) == projectionId(other);
+    boolean haveSameProjection(int firstId, int secondId) {
+        return firstId == secondId || projectionId(firstId) == projectionId(secondId);
     }
 
     /// Returns the id of a value's projection.
-    int projectionId(int value) {
-        var current = idsByValue;
-        int id = value < current.length ? (int) IDS.getAcquire(current, value) - 1 : UNKNOWN;
-        return id == UNKNOWN ? project(value) : id;
+    int projectionId(int valueId) {
+        var cachedIds = idsByValue;
+        int id =
+                valueId < cachedIds.length ? (int) IDS.getAcquire(cachedIds, valueId) - 1 : UNKNOWN;
+        return id == UNKNOWN ? project(valueId) : id;
     }
 
     @Override
-    public int applyAsInt(int value) {
-        return projectionId(value);
+    public int applyAsInt(int valueId) {
+        return projectionId(valueId);
     }
 
-    private int project(int value) {
+    private int project(int valueId) {
         synchronized (tables) {
-            var fields = read.of(tables.value(slot, value));
+            var fields = readSet.of(tables.value(slot, valueId));
             int id = ids.computeIfAbsent(StateEquivalence.STRICT.wrap(fields), _ -> ids.size());
-            if (value >= idsByValue.length) {
-                idsByValue = Arrays.copyOf(idsByValue, Math.max(2 * idsByValue.length, value + 1));
+            if (valueId >= idsByValue.length) {
+                idsByValue =
+                        Arrays.copyOf(idsByValue, Math.max(2 * idsByValue.length, valueId + 1));
             }
-            IDS.setRelease(idsByValue, value, id + 1);
+            IDS.setRelease(idsByValue, valueId, id + 1);
             return id;
         }
     }

@@ -44,12 +44,12 @@ public final class StepCache {
     private final RefinementTable[] refinements;
     private final HitRate hitRate;
     private final CacheAudit audit;
-    private volatile Generation latest;
+    private volatile Generation latestGeneration;
 
     /// The cached events that an audit has withheld from the state that a thread is
     /// expanding.
     @SuppressWarnings("ThreadLocalUsage")
-    private final ThreadLocal<BitSet> withheld = ThreadLocal.withInitial(BitSet::new);
+    private final ThreadLocal<BitSet> withheldEvents = ThreadLocal.withInitial(BitSet::new);
 
     /// One generation of the step cache, valid until claims read new fields or message types.
     ///
@@ -76,7 +76,7 @@ public final class StepCache {
         audit = new CacheAudit(cacheContext.settings());
         this.refinements = refinements;
         hitRate = new HitRate(tables.optimizations(), MIN_LOOKUPS_PER_ENTRY);
-        latest =
+        latestGeneration =
                 new Generation(
                         -1, -1, 0, List.of(), List.of(), new PairMap(), new BitMatrix(MAX_WORDS));
     }
@@ -106,8 +106,10 @@ public final class StepCache {
         /// Returns the key, or [PairMap#ABSENT] if it has not been computed.
         int keyOf(int[] state) {
             int id = state[host];
-            var cached = keysByState;
-            return id < cached.length ? (int) KEYS.getAcquire(cached, id) - 1 : PairMap.ABSENT;
+            var cachedKeys = keysByState;
+            return id < cachedKeys.length
+                    ? (int) KEYS.getAcquire(cachedKeys, id) - 1
+                    : PairMap.ABSENT;
         }
 
         int computeKey(int[] state) {
@@ -115,8 +117,8 @@ public final class StepCache {
             if (!ownGroups.stream().allMatch(group -> group.holdsWhenStuttering(state))) {
                 return PairMap.ABSENT;
             }
-            var all = keys.stream().map(key -> key.keyIn(state, state)).toList();
-            int hostKey = ids.computeIfAbsent(all, _ -> ids.size());
+            var partKeys = keys.stream().map(key -> key.keyIn(state, state)).toList();
+            int hostKey = ids.computeIfAbsent(partKeys, _ -> ids.size());
             int id = state[host];
             if (id >= keysByState.length) {
                 keysByState = Arrays.copyOf(keysByState, Math.max(2 * keysByState.length, id + 1));
@@ -130,7 +132,7 @@ public final class StepCache {
     /// known.
     public int contextOf(int[] state) {
         if (CacheAudit.ENABLED) {
-            withheld.get().clear();
+            withheldEvents.get().clear();
         }
         if (hitRate.isLow()) {
             return Monitor.NONE;
@@ -164,18 +166,18 @@ public final class StepCache {
     }
 
     private int internPair(Generation generation, int prefixId, int partKey) {
-        int cached = generation.pairIds.get(prefixId, partKey);
-        if (cached != PairMap.ABSENT) {
-            return cached;
+        int cachedId = generation.pairIds.get(prefixId, partKey);
+        if (cachedId != PairMap.ABSENT) {
+            return cachedId;
         }
         synchronized (tables) {
-            cached = generation.pairIds.get(prefixId, partKey);
-            if (cached == PairMap.ABSENT) {
-                cached = generation.pairIds.size();
-                generation.pairIds.put(prefixId, partKey, cached);
+            cachedId = generation.pairIds.get(prefixId, partKey);
+            if (cachedId == PairMap.ABSENT) {
+                cachedId = generation.pairIds.size();
+                generation.pairIds.put(prefixId, partKey, cachedId);
                 hitRate.countMiss();
             }
-            return cached;
+            return cachedId;
         }
     }
 
@@ -193,7 +195,7 @@ public final class StepCache {
 
     /// See [Monitor#rightEvents].
     public long[] knownToHold(int context) {
-        var generation = latest;
+        var generation = latestGeneration;
         var events =
                 context >= generation.firstContext
                         ? generation.holds.row(context - generation.firstContext)
@@ -201,20 +203,21 @@ public final class StepCache {
         return CacheAudit.ENABLED ? withholdIfAuditIsDue(events) : events;
     }
 
-    /// Returns the cached events, or none if this state is sampled for an audit. The search
-    /// skips cached events, so only hidden ones reach [#auditIfWithheld].
+    /// Returns the given bit set of transitions that are cached as passing, or an empty set if
+    /// an audit is due. The empty set forces the search to check those transitions again, so
+    /// that [#auditIfWithheld] can compare the results.
     private long[] withholdIfAuditIsDue(long[] events) {
         if (events.length == 0 || !audit.isDue()) {
             return events;
         }
-        withheld.set(BitSet.valueOf(events));
+        withheldEvents.set(BitSet.valueOf(events));
         return Monitor.NO_EVENTS;
     }
 
     /// Returns true if the step is a cache hit that was withheld, after asserting that
     /// uncached evaluation agrees.
     public boolean auditIfWithheld(Arrival step) {
-        if (!withheld.get().get(step.event() + 1) || step.event() == Arrival.NO_EVENT) {
+        if (!withheldEvents.get().get(step.event() + 1) || step.event() == Arrival.NO_EVENT) {
             return false;
         }
         assert claims.audit().confirmsPassingStep(step, audit) : CacheAudit.MISMATCH;
@@ -232,14 +235,14 @@ public final class StepCache {
     }
 
     private boolean contains(int context, int event) {
-        var generation = latest;
+        var generation = latestGeneration;
         return context >= generation.firstContext
                 && generation.holds.has(context - generation.firstContext, event);
     }
 
     private void put(int context, int event) {
         synchronized (tables) {
-            var generation = latest;
+            var generation = latestGeneration;
             if (isCurrent(generation) && context >= generation.firstContext) {
                 generation.holds.add(context - generation.firstContext, event);
             }
@@ -252,15 +255,15 @@ public final class StepCache {
     }
 
     private Generation current() {
-        var generation = latest;
+        var generation = latestGeneration;
         return isCurrent(generation) ? generation : startGeneration();
     }
 
     private Generation startGeneration() {
         synchronized (tables) {
-            var old = latest;
-            if (isCurrent(old)) {
-                return old;
+            var oldGeneration = latestGeneration;
+            if (isCurrent(oldGeneration)) {
+                return oldGeneration;
             }
             int keyVersion = cacheContext.keyVersion();
             int channelKinds = tables.kinds();
@@ -271,18 +274,18 @@ public final class StepCache {
                             .flatMap(this::keyedParts)
                             .distinct()
                             .toList();
-            latest =
+            latestGeneration =
                     new Generation(
                             keyVersion,
                             channelKinds,
-                            old.firstContext + old.pairIds.size() + 1,
+                            oldGeneration.firstContext + oldGeneration.pairIds.size() + 1,
                             IntStream.range(0, tables.hosts())
                                     .mapToObj(host -> hostKey(host, groups, sharedParts))
                                     .toList(),
                             keys(sharedParts, -1),
                             new PairMap(),
                             new BitMatrix(MAX_WORDS));
-            return latest;
+            return latestGeneration;
         }
     }
 
@@ -294,22 +297,25 @@ public final class StepCache {
 
     private List<ClaimCacheKey> keys(List<KeyedPart> parts, int host) {
         return parts.stream()
-                .filter(keyed -> onlyHostOf(List.of(keyed.part)) == host)
+                .filter(keyedPart -> onlyHostOf(List.of(keyedPart.part)) == host)
                 .map(KeyedPart::key)
                 .toList();
     }
 
-    /// Returns each part that a group observes, with its key function. For a host, the fields
-    /// that claims read suffice, because the event determines its next state. Other parts are
-    /// keyed by their entire value, on which their next value can depend.
+    /// Pairs each part of the state that the claims read with the function that computes its
+    /// cache key.
+    ///
+    /// A host's key needs only the fields that the claims read, because the transition's id
+    /// already determines the host's next state. Any other part is keyed by its entire value,
+    /// because any field may affect its next value.
     private Stream<KeyedPart> keyedParts(ClaimGroup group) {
         var keys = group.keys();
         return IntStream.range(0, keys.size())
                 .mapToObj(i -> {
                     var part = group.observedParts().get(i);
-                    boolean hosts = slots(part).allMatch(slot -> slot < tables.hosts());
+                    boolean readsOnlyHosts = slots(part).allMatch(slot -> slot < tables.hosts());
                     return new KeyedPart(
-                            part, hosts ? keys.get(i) : new ClaimCacheKey.ByValue(part));
+                            part, readsOnlyHosts ? keys.get(i) : new ClaimCacheKey.ByValue(part));
                 });
     }
 
@@ -317,7 +323,8 @@ public final class StepCache {
         return part.slots().stream().mapToInt(ObservedPart.SlotRef::slot);
     }
 
-    /// Returns the host if these parts read one host and nothing else, otherwise -1.
+    /// Returns the index of a host if the given parts of the state consist of only that host's
+    /// local state. Otherwise returns -1.
     private int onlyHostOf(List<ObservedPart> parts) {
         if (parts.stream().anyMatch(part -> part.slots().isEmpty())) {
             return -1;

@@ -65,12 +65,12 @@ public final class Claims implements InternalMonitor {
     private final Map<Integer, RefinementTable> refinements = new TreeMap<>();
     private final RefinementTable[] allRefinements;
     private final GoalTables goals;
-    private final ClaimTable[] finals;
+    private final ClaimTable[] finalStateClaims;
     private List<Runnable> symmetryChecks = List.of();
 
     /// True while every expanded state satisfies all invariants, which [#nextViolation]
     /// relies on.
-    private volatile boolean incremental;
+    private volatile boolean canCheckIncrementally;
 
     public Claims(Tables tables) {
         this(tables, CacheSettings.of(tables.optimizations()));
@@ -80,7 +80,7 @@ public final class Claims implements InternalMonitor {
         this.tables = tables;
         cacheContext = new CacheContext(tables, settings);
         cachesSteps = settings.uses(ClaimCache.STEPS);
-        incremental = tables.optimizations().enabled();
+        canCheckIncrementally = tables.optimizations().enabled();
         claimTables =
                 tables.instance().model().claims().stream()
                         .map(type -> new ClaimTable(tables, cacheContext, type))
@@ -88,7 +88,7 @@ public final class Claims implements InternalMonitor {
         constraints = tablesOf(Constraint.class);
         constraintIndices = indicesOf(Constraint.class).boxed().toList();
         goals = new GoalTables(tablesOf(Reachable.class));
-        finals = tablesOf(Final.class);
+        finalStateClaims = tablesOf(Final.class);
         invariants =
                 IntStream.concat(indicesOf(Invariant.class), indicesOf(Witnessed.class))
                         .sorted()
@@ -154,9 +154,9 @@ public final class Claims implements InternalMonitor {
     /// Goals that have been reached are not evaluated again.
     @Override
     public boolean supportsBits() {
-        var reached = goals.reachedTables();
+        var reachedGoals = goals.reachedTables();
         return Stream.of(claimTables)
-                .filter(claim -> !claim.type().is(Temporal.class) && !reached.contains(claim))
+                .filter(claim -> !claim.type().is(Temporal.class) && !reachedGoals.contains(claim))
                 .noneMatch(ClaimTable::readsContents);
     }
 
@@ -239,15 +239,17 @@ public final class Claims implements InternalMonitor {
 
     @Override
     public int violation(Arrival state) {
-        int violated = stateViolation(state);
+        int violatedClaim = stateViolation(state);
         boolean checkInitial = state.before() == null && tables.leadIn().isEmpty();
-        return violated == NONE && checkInitial ? firstInitialViolation(state.state()) : violated;
+        return violatedClaim == NONE && checkInitial
+                ? firstInitialViolation(state.state())
+                : violatedClaim;
     }
 
     @Override
     public int nextViolation(Arrival state) {
         var before = Objects.requireNonNull(state.before());
-        return incremental && allInvariants.holdsIfCheckedBefore(state, before)
+        return canCheckIncrementally && allInvariants.holdsIfCheckedBefore(state, before)
                 ? NONE
                 : violation(state);
     }
@@ -257,7 +259,7 @@ public final class Claims implements InternalMonitor {
         if (allInvariants.holdsIfHeldBefore(state)) {
             return NONE;
         }
-        incremental = false;
+        canCheckIncrementally = false;
         return firstViolated(
                 invariants,
                 claim -> claimTables[claim].holdsFromScratch(state.state(), state.state()));
@@ -306,15 +308,16 @@ public final class Claims implements InternalMonitor {
         return goals.namesReachedIn(state);
     }
 
-    /// Returns the first violated claim, given that the conjunction of the claims is false.
+    /// Returns the index of the first claim that does not hold. The caller has already found
+    /// that one of the claims fails, so if all hold now, a nondeterministic claim is reported.
     private int firstViolated(int[] claims, IntPredicate holds) {
         return Arrays.stream(claims)
                 .filter(claim -> !holds.test(claim))
                 .findFirst()
-                .orElseThrow(() -> firstEverFailed(claims).nondeterminismError());
+                .orElseThrow(() -> firstEvaluatorWithFailure(claims).nondeterminismError());
     }
 
-    private ClaimEvaluator firstEverFailed(int[] claims) {
+    private ClaimEvaluator firstEvaluatorWithFailure(int[] claims) {
         return Arrays.stream(claims)
                 .mapToObj(claim -> claimTables[claim])
                 .filter(ClaimTable::failed)
@@ -408,7 +411,7 @@ public final class Claims implements InternalMonitor {
 
     @Override
     public boolean isFinal(int[] state) {
-        for (var each : finals) {
+        for (var each : finalStateClaims) {
             if (each.holdsFromScratch(state, state)) {
                 return true;
             }

@@ -35,8 +35,8 @@ final class DirectClaims implements DefaultMonitor {
     private final Check[] invariants;
     private final Check[] stepClaims;
     private final Check[] goals;
-    private final Check[] finals;
-    private final @Nullable Check[] byIndex;
+    private final Check[] finalStateClaims;
+    private final @Nullable Check[] checksByClaimIndex;
 
     /// One claim of the model.
     private final class Check {
@@ -45,27 +45,27 @@ final class DirectClaims implements DefaultMonitor {
         final @Nullable RefinementTable refinement;
 
         /// Whether the claim reads each slot. The last element stands for all channels.
-        final boolean[] reads;
+        final boolean[] readsSlot;
 
-        final boolean direct;
+        final boolean bypassesCache;
 
         Check(int index, int firstChannel) {
             this.index = index;
             table = claims.table(index);
             refinement = claims.refinement(index);
-            reads = new boolean[firstChannel + 1];
+            readsSlot = new boolean[firstChannel + 1];
             for (int slot = 0; slot < firstChannel; slot++) {
-                reads[slot] = table.uncached().reads(slot);
+                readsSlot[slot] = table.uncached().reads(slot);
             }
-            reads[firstChannel] = table.uncached().readsChannels();
-            direct =
+            readsSlot[firstChannel] = table.uncached().readsChannels();
+            bypassesCache =
                     IntStream.range(0, firstChannel)
-                            .anyMatch(slot -> reads[slot] && values.isDirect(slot));
+                            .anyMatch(slot -> readsSlot[slot] && values.isDirect(slot));
         }
 
         /// Checks a state, given that the claim held in its predecessor.
         boolean holds(Arrival state) {
-            return direct
+            return bypassesCache
                     ? !isAffected(state) || holdsFromScratch(state.state(), state.state())
                     : table.holdsIfHeldBefore(state);
         }
@@ -77,14 +77,14 @@ final class DirectClaims implements DefaultMonitor {
         }
 
         boolean holdsFromScratch(int[] before, int[] state) {
-            return direct
+            return bypassesCache
                     ? table.uncached().holds(before, state, values)
                     : table.holdsFromScratch(before, state);
         }
 
         private boolean isAffected(Arrival state) {
             for (int i = 0; i < state.changes(); i++) {
-                if (reads[Math.min(state.changed(i), reads.length - 1)]) {
+                if (readsSlot[Math.min(state.changed(i), readsSlot.length - 1)]) {
                     return true;
                 }
             }
@@ -96,7 +96,7 @@ final class DirectClaims implements DefaultMonitor {
         this.claims = claims;
         this.values = values;
         var types = tables.instance().model().claims();
-        byIndex = new Check[types.size()];
+        checksByClaimIndex = new Check[types.size()];
         constraints = createChecks(tables, type -> type.is(Constraint.class));
         invariants =
                 createChecks(tables, type -> type.is(Invariant.class) || type.is(Witnessed.class));
@@ -104,18 +104,18 @@ final class DirectClaims implements DefaultMonitor {
                 createChecks(
                         tables, type -> type.is(StepInvariant.class) || type.is(Refinement.class));
         goals = createChecks(tables, type -> type.is(Reachable.class));
-        finals = createChecks(tables, type -> type.is(Final.class));
+        finalStateClaims = createChecks(tables, type -> type.is(Final.class));
     }
 
     private Check[] createChecks(Tables tables, Predicate<ClaimType> filter) {
         var types = tables.instance().model().claims();
-        var found =
+        var checks =
                 IntStream.range(0, types.size())
                         .filter(i -> filter.test(types.get(i)))
                         .mapToObj(i -> new Check(i, tables.firstChannelSlot()))
                         .toArray(Check[]::new);
-        Stream.of(found).forEach(check -> byIndex[check.index] = check);
-        return found;
+        Stream.of(checks).forEach(check -> checksByClaimIndex[check.index] = check);
+        return checks;
     }
 
     @Override
@@ -154,7 +154,7 @@ final class DirectClaims implements DefaultMonitor {
 
     @Override
     public boolean breaks(int claim, Arrival state) {
-        var check = Objects.requireNonNull(byIndex[claim]);
+        var check = Objects.requireNonNull(checksByClaimIndex[claim]);
         return !(Arrays.asList(stepClaims).contains(check)
                 ? check.holdsForStep(state)
                 : check.holds(state));
@@ -177,15 +177,17 @@ final class DirectClaims implements DefaultMonitor {
 
     @Override
     public long goals(Arrival state) {
-        long reached = 0;
-        for (long open = claims.goalTables().openGoals(); open != 0; open &= open - 1) {
-            reached |=
-                    goals[Long.numberOfTrailingZeros(open)].holds(state)
+        long reachedGoals = 0;
+        for (long openGoals = claims.goalTables().openGoals();
+                openGoals != 0;
+                openGoals &= openGoals - 1) {
+            reachedGoals |=
+                    goals[Long.numberOfTrailingZeros(openGoals)].holds(state)
                             ? 0
-                            : Long.lowestOneBit(open);
+                            : Long.lowestOneBit(openGoals);
         }
-        claims.goalTables().markReached(reached);
-        return reached;
+        claims.goalTables().markReached(reachedGoals);
+        return reachedGoals;
     }
 
     @Override
@@ -195,6 +197,6 @@ final class DirectClaims implements DefaultMonitor {
 
     @Override
     public boolean isFinal(int[] state) {
-        return Stream.of(finals).anyMatch(check -> check.holdsFromScratch(state, state));
+        return Stream.of(finalStateClaims).anyMatch(check -> check.holdsFromScratch(state, state));
     }
 }

@@ -45,24 +45,25 @@ final class GoalTables {
 
     /// Returns the open goals that a state satisfies, and marks them as reached.
     long checkOpenGoals(Arrival state) {
-        long open = openGoals();
-        if (open == 0) {
+        long unreachedGoals = openGoals();
+        if (unreachedGoals == 0) {
             return 0;
         }
-        long reached = 0;
+        long newlyReachedGoals = 0;
         for (int goal = 0; goal < goals.length; goal++) {
-            boolean isOpen = (open & 1L << goal) != 0;
+            boolean isOpen = (unreachedGoals & 1L << goal) != 0;
             if (isOpen && goals[goal].isReachedIn(state)) {
-                reached |= 1L << goal;
+                newlyReachedGoals |= 1L << goal;
             }
         }
-        markReached(reached);
-        return reached;
+        markReached(newlyReachedGoals);
+        return newlyReachedGoals;
     }
 
-    void markReached(long reached) {
-        if (reached != 0) {
-            reachedGoals.accumulateAndGet(reached, (previous, found) -> previous | found);
+    void markReached(long newlyReachedGoals) {
+        if (newlyReachedGoals != 0) {
+            reachedGoals.accumulateAndGet(
+                    newlyReachedGoals, (previous, addedGoals) -> previous | addedGoals);
         }
     }
 

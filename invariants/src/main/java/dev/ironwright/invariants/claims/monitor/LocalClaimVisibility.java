@@ -45,8 +45,8 @@ final class LocalClaimVisibility implements ClaimVisibility {
     }
 
     /// A cache key: one component of a claim is bound to `host` in `state`, and the other
-    /// component to the host `other`.
-    private record Row(HostClaim claim, int component, int host, int state, int other) {}
+    /// component to the host `otherHost`.
+    private record Row(HostClaim claim, int component, int host, int state, int otherHost) {}
 
     LocalClaimVisibility(Tables tables, LocalGraph graph) {
         this.graph = graph;
@@ -113,12 +113,13 @@ final class LocalClaimVisibility implements ClaimVisibility {
                         roles.size() == 1
                                 ? IntStream.of(host)
                                 : IntStream.range(0, graph.hosts())
-                                        .filter(other -> hasRole(roles.get(1 - component), other));
+                                        .filter(otherHost ->
+                                                hasRole(roles.get(1 - component), otherHost));
                 if (!otherHosts.allMatch(
-                        other ->
+                        otherHost ->
                                 preservesViolations(
-                                        new Row(claim, component, host, before, other),
-                                        new Row(claim, component, host, after, other)))) {
+                                        new Row(claim, component, host, before, otherHost),
+                                        new Row(claim, component, host, after, otherHost)))) {
                     return false;
                 }
             }
@@ -127,32 +128,33 @@ final class LocalClaimVisibility implements ClaimVisibility {
     }
 
     private boolean preservesViolations(Row before, Row after) {
-        var violationsBefore = violations(before);
+        var violationsBefore = violatingStates(before);
         if (violationsBefore.isEmpty()) {
             return true;
         }
-        var violationsAfter = violations(after);
-        boolean sameHost = before.host == before.other;
-        return sameHost
+        var violationsAfter = violatingStates(after);
+        boolean isSameHost = before.host == before.otherHost;
+        return isSameHost
                 ? !violationsBefore.get(before.state) || violationsAfter.get(after.state)
                 : violationsBefore.stream().allMatch(violationsAfter::get);
     }
 
-    /// Returns the states of the other host for which the claim fails.
-    private BitSet violations(Row row) {
-        return violations.computeIfAbsent(row, this::evaluate);
+    /// For a claim over two hosts with the first host's state fixed, returns the local states
+    /// of the second host that violate the claim. The result is cached.
+    private BitSet violatingStates(Row hostPair) {
+        return violations.computeIfAbsent(hostPair, this::evaluate);
     }
 
-    private BitSet evaluate(Row row) {
+    private BitSet evaluate(Row hostPair) {
         var states = new BitSet();
-        boolean sameHost = row.host == row.other;
-        var one = locatedState(row.host, row.state);
-        if (sameHost) {
-            states.set(row.state, fails(row, one, one));
+        boolean isSameHost = hostPair.host == hostPair.otherHost;
+        var fixedHost = locatedState(hostPair.host, hostPair.state);
+        if (isSameHost) {
+            states.set(hostPair.state, fails(hostPair, fixedHost, fixedHost));
             return states;
         }
-        for (int state = 0; state < graph.states(row.other); state++) {
-            states.set(state, fails(row, one, locatedState(row.other, state)));
+        for (int state = 0; state < graph.states(hostPair.otherHost); state++) {
+            states.set(state, fails(hostPair, fixedHost, locatedState(hostPair.otherHost, state)));
         }
         return states;
     }
@@ -163,11 +165,11 @@ final class LocalClaimVisibility implements ClaimVisibility {
 
     /// Returns true if the claim fails for these two hosts. A claim that throws counts as
     /// failing, so that partial-order reduction preserves the error.
-    private boolean fails(Row row, At<?> one, At<?> other) {
-        var evaluator = row.claim.evaluator;
+    private boolean fails(Row hostPair, At<?> fixedHost, At<?> otherHost) {
+        var evaluator = hostPair.claim.evaluator;
         var values = new ArrayList<List<?>>();
         for (int i = 0; i < evaluator.stateComponents().size(); i++) {
-            values.add(List.of(i == row.component ? one : other));
+            values.add(List.of(i == hostPair.component ? fixedHost : otherHost));
         }
         try {
             return evaluator.firstFailure(values, List.of()).isPresent();

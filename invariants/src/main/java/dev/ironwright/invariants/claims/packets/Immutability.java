@@ -29,12 +29,12 @@ final class Immutability {
                     Double.class);
 
     private final Record bounds;
-    private final @Nullable Object input;
+    private final @Nullable Object immutableInput;
 
     /// The arguments are known to be immutable, and are not examined.
-    Immutability(Record bounds, @Nullable Object input) {
+    Immutability(Record bounds, @Nullable Object immutableInput) {
         this.bounds = bounds;
-        this.input = input;
+        this.immutableInput = immutableInput;
     }
 
     /// Returns true if a value, or everything that a lambda captures, is known to be
@@ -43,7 +43,7 @@ final class Immutability {
     boolean isImmutable(@Nullable Object value) {
         if (value == null
                 || value == bounds
-                || value == input
+                || value == immutableInput
                 || SCALARS.contains(value.getClass())
                 || value instanceof Enum<?>
                 || value instanceof Class<?>
@@ -58,7 +58,7 @@ final class Immutability {
             case Optional<?> optional -> isImmutable(optional.orElse(null));
             case StableSet<?> set -> isImmutable(StableSet.unordered(set));
             case StableMap<?, ?> map -> isImmutable(StableMap.unordered(map));
-            case Collection<?> all -> isImmutableContainer(type) && areAllImmutable(all);
+            case Collection<?> elements -> isImmutableContainer(type) && areAllImmutable(elements);
             case Map<?, ?> map ->
                     isImmutableContainer(type)
                             && areAllImmutable(map.keySet())

@@ -36,7 +36,7 @@ abstract sealed class PacketCheck permits PacketTupleCheck, PacketSetCheck {
     abstract boolean holds(PacketSet packets, Arrival state);
 
     /// Decides a pair that is not in the masks.
-    abstract boolean resolve(int row, int packet, Arrival state);
+    abstract boolean checkPacket(int row, int packet, Arrival state);
 
     /// Returns the row of the subject in a state.
     final int row(Arrival state) {
@@ -48,24 +48,30 @@ abstract sealed class PacketCheck permits PacketTupleCheck, PacketSetCheck {
 
     /// Returns true if the claims hold for a row with each of these packets.
     final boolean holds(int row, PacketSet packets, Arrival state) {
-        var mask = passed.row(row);
+        var passingPackets = passed.row(row);
         for (int i = 0; i < packets.words(); i++) {
-            long unresolved = i < mask.length ? packets.word(i) & ~mask[i] : packets.word(i);
-            if (unresolved != 0 && !resolveAll(row, i, unresolved, state)) {
+            long uncheckedPackets =
+                    i < passingPackets.length
+                            ? packets.word(i) & ~passingPackets[i]
+                            : packets.word(i);
+            if (uncheckedPackets != 0 && !checkPacketsInWord(row, i, uncheckedPackets, state)) {
                 return false;
             }
         }
         for (int i = 0; i < packets.listed(); i++) {
-            if (!resolve(row, packets.listed(i), state)) {
+            if (!checkPacket(row, packets.listed(i), state)) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean resolveAll(int row, int word, long bits, Arrival state) {
-        for (long unresolved = bits; unresolved != 0; unresolved &= unresolved - 1) {
-            if (!resolve(row, Long.SIZE * word + Long.numberOfTrailingZeros(unresolved), state)) {
+    private boolean checkPacketsInWord(int row, int word, long bits, Arrival state) {
+        for (long uncheckedPackets = bits;
+                uncheckedPackets != 0;
+                uncheckedPackets &= uncheckedPackets - 1) {
+            if (!checkPacket(
+                    row, Long.SIZE * word + Long.numberOfTrailingZeros(uncheckedPackets), state)) {
                 return false;
             }
         }

@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 public final class PacketChecks {
 
     private final Tables tables;
-    private final PacketCheck[] all;
+    private final PacketCheck[] allChecks;
 
     /// The checks whose subject reads each slot that is not a channel.
-    private final PacketCheck[][] bySlot;
+    private final PacketCheck[][] checksBySlot;
 
     /// The checks that quantify over single packets.
     private final PacketCheck[] perPacketChecks;
@@ -35,44 +35,51 @@ public final class PacketChecks {
 
     public PacketChecks(
             Tables tables,
-            ObservedParts registry,
+            ObservedParts observedParts,
             List<PacketClaim> claims,
             CacheSettings settings) {
         assert Thread.holdsLock(tables);
         this.tables = tables;
         var checks = new ArrayList<PacketCheck>();
         var readers = new LinkedHashMap<ObservedPart, List<PacketCheck>>();
-        var bySubject = new LinkedHashMap<Optional<ObservedPart>, List<PacketClaim>>();
-        var pairs = claims.stream().filter(claim -> claim.packetPositions().size() == 2).toList();
-        if (!pairs.isEmpty()) {
-            checks.add(new PacketTupleCheck(tables, null, pairs));
+        var claimsBySubject = new LinkedHashMap<Optional<ObservedPart>, List<PacketClaim>>();
+        var packetPairClaims =
+                claims.stream().filter(claim -> claim.packetPositions().size() == 2).toList();
+        if (!packetPairClaims.isEmpty()) {
+            checks.add(new PacketTupleCheck(tables, null, packetPairClaims));
         }
         for (var claim : claims) {
-            for (var subject : subjects(claim, registry)) {
+            for (var subject : subjects(claim, observedParts)) {
                 if (claim.setPosition() >= 0) {
-                    var set = registry.of(claim.components().get(claim.setPosition())).getFirst();
+                    var packetSetPart =
+                            observedParts
+                                    .of(claim.components().get(claim.setPosition()))
+                                    .getFirst();
                     checks.add(
-                            new PacketSetCheck(tables, subject.orElse(null), set, claim, settings));
-                    readers.computeIfAbsent(set, _ -> new ArrayList<>()).add(checks.getLast());
+                            new PacketSetCheck(
+                                    tables, subject.orElse(null), packetSetPart, claim, settings));
+                    readers.computeIfAbsent(packetSetPart, _ -> new ArrayList<>())
+                            .add(checks.getLast());
                 } else if (claim.packetPositions().size() == 1) {
-                    bySubject.computeIfAbsent(subject, _ -> new ArrayList<>()).add(claim);
+                    claimsBySubject.computeIfAbsent(subject, _ -> new ArrayList<>()).add(claim);
                 }
             }
         }
-        bySubject.forEach((subject, sameSubject) ->
-                checks.add(new PacketTupleCheck(tables, subject.orElse(null), sameSubject)));
+        claimsBySubject.forEach((subject, claimsWithSubject) ->
+                checks.add(new PacketTupleCheck(tables, subject.orElse(null), claimsWithSubject)));
         checks.stream()
                 .filter(check -> check.subject instanceof ObservedPart.Abstract)
                 .forEach(check ->
                         readers.computeIfAbsent(check.subject, _ -> new ArrayList<>()).add(check));
-        all = checks.toArray(PacketCheck[]::new);
-        bySlot =
+        allChecks = checks.toArray(PacketCheck[]::new);
+        checksBySlot =
                 IntStream.range(0, tables.firstChannelSlot())
                         .mapToObj(slot ->
-                                select(check -> check.subject != null && check.subject.reads(slot)))
+                                checksMatching(check ->
+                                        check.subject != null && check.subject.reads(slot)))
                         .toArray(PacketCheck[][]::new);
         perPacketChecks =
-                select(check ->
+                checksMatching(check ->
                         !(check instanceof PacketSetCheck it) || it.quantifiesOverPackets());
         channelReaders =
                 readers.entrySet().stream()
@@ -83,21 +90,21 @@ public final class PacketChecks {
     }
 
     private static List<Optional<ObservedPart>> subjects(
-            PacketClaim claim, ObservedParts registry) {
+            PacketClaim claim, ObservedParts observedParts) {
         return claim.subjectPosition() < 0
                 ? List.of(Optional.empty())
-                : registry.of(claim.components().get(claim.subjectPosition())).stream()
+                : observedParts.of(claim.components().get(claim.subjectPosition())).stream()
                         .map(Optional::of)
                         .toList();
     }
 
-    private PacketCheck[] select(Predicate<PacketCheck> filter) {
-        return Stream.of(all).filter(filter).toArray(PacketCheck[]::new);
+    private PacketCheck[] checksMatching(Predicate<PacketCheck> filter) {
+        return Stream.of(allChecks).filter(filter).toArray(PacketCheck[]::new);
     }
 
     /// Returns true if the claims hold in a state, assuming nothing about earlier states.
     public boolean holdFromScratch(Arrival state) {
-        return allHold(all, state);
+        return allHold(allChecks, state);
     }
 
     /// Returns true if the claims hold in a state, given that they held in its predecessor.
@@ -105,9 +112,9 @@ public final class PacketChecks {
         boolean channelsChanged = false;
         for (int i = 0; i < state.changes(); i++) {
             int slot = state.changed(i);
-            if (slot >= bySlot.length) {
+            if (slot >= checksBySlot.length) {
                 channelsChanged = true;
-            } else if (!allHold(bySlot[slot], state)) {
+            } else if (!allHold(checksBySlot[slot], state)) {
                 return false;
             }
         }
@@ -126,7 +133,7 @@ public final class PacketChecks {
     private boolean ignoresChange(ObservedPart part, Arrival state, int[] before) {
         for (int i = 0; i < state.changes(); i++) {
             int slot = state.changed(i);
-            if (slot >= bySlot.length && !part.ignoresChange(slot, before, state.state())) {
+            if (slot >= checksBySlot.length && !part.ignoresChange(slot, before, state.state())) {
                 return false;
             }
         }

@@ -37,23 +37,25 @@ public record PacketClaim(
         var type = evaluator.type();
         var components = evaluator.stateComponents().stream().map(type.components()::get).toList();
         var packetPositions = positions(components, Component.Packets.class::isInstance);
-        var sets = positions(components, Component.AllPackets.class::isInstance);
-        var subjects = positions(components, PacketClaim::isSubject);
-        boolean supported =
+        var setPositions = positions(components, Component.AllPackets.class::isInstance);
+        var subjectPositions = positions(components, PacketClaim::isSubject);
+        boolean isSupported =
                 packetPositions.size() == 2
                         ? components.size() == 2
                         : packetPositions.size() <= 1
-                                && sets.size() <= 1
-                                && subjects.size() <= 1
-                                && packetPositions.size() + sets.size() > 0
-                                && packetPositions.size() + sets.size() + subjects.size()
+                                && setPositions.size() <= 1
+                                && subjectPositions.size() <= 1
+                                && packetPositions.size() + setPositions.size() > 0
+                                && packetPositions.size()
+                                                + setPositions.size()
+                                                + subjectPositions.size()
                                         == components.size();
         boolean isStateClaim =
                 type.is(Invariant.class)
                         || type.is(Constraint.class)
                         || type.is(Reachable.class)
                         || type.is(Final.class);
-        return supported
+        return isSupported
                         && isStateClaim
                         && type.witness().isEmpty()
                         && !type.is(StepInvariant.class)
@@ -62,8 +64,8 @@ public record PacketClaim(
                                 evaluator,
                                 components,
                                 packetPositions,
-                                first(sets),
-                                first(subjects)))
+                                firstPositionOrNone(setPositions),
+                                firstPositionOrNone(subjectPositions)))
                 : Optional.empty();
     }
 
@@ -75,11 +77,15 @@ public record PacketClaim(
                 || component instanceof Component.Abstraction;
     }
 
-    private static List<Integer> positions(List<Component> all, Predicate<Component> filter) {
-        return IntStream.range(0, all.size()).filter(i -> filter.test(all.get(i))).boxed().toList();
+    private static List<Integer> positions(
+            List<Component> components, Predicate<Component> filter) {
+        return IntStream.range(0, components.size())
+                .filter(i -> filter.test(components.get(i)))
+                .boxed()
+                .toList();
     }
 
-    private static int first(List<Integer> positions) {
+    private static int firstPositionOrNone(List<Integer> positions) {
         return positions.isEmpty() ? -1 : positions.getFirst();
     }
 
@@ -105,7 +111,9 @@ public record PacketClaim(
     /// Evaluates the tuples with these values. A value is null if the claim has no such
     /// component.
     public boolean holds(
-            @Nullable Object subjectValue, @Nullable Packet<?> packet, @Nullable Packets<?> all) {
+            @Nullable Object subjectValue,
+            @Nullable Packet<?> packet,
+            @Nullable Packets<?> allPackets) {
         if (packet != null && !accepts(0, packet)) {
             return true;
         }
@@ -116,7 +124,7 @@ public record PacketClaim(
                             Objects.requireNonNull(
                                     i == subjectPosition
                                             ? subjectValue
-                                            : i == setPosition ? all : packet)));
+                                            : i == setPosition ? allPackets : packet)));
         }
         return evaluator.firstFailure(values, List.of()).isEmpty();
     }

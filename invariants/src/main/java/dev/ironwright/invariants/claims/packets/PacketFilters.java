@@ -48,24 +48,26 @@ final class PacketFilters {
     }
 
     /// See [PacketQuery.Test#matching]. A new evaluation of the claim reports any exception.
-    long matching(Predicate<? super Packet<?>> matches, int word, long packets) {
-        var watch = tables.invoker().watch();
-        watch.enter(claimType.record(), "holds");
+    long matching(Predicate<? super Packet<?>> predicate, int word, long packets) {
+        var watchdog = tables.invoker().watch();
+        watchdog.enter(claimType.record(), "holds");
         try {
-            long matching = 0;
-            for (long remaining = packets; remaining != 0; remaining &= remaining - 1) {
+            long matchingMask = 0;
+            for (long untestedMask = packets; untestedMask != 0; untestedMask &= untestedMask - 1) {
                 var packet =
                         tables.packetNumbers()
-                                .packet(Long.SIZE * word + Long.numberOfTrailingZeros(remaining));
-                if (messageType.isInstance(packet.message()) && matches.test(packet)) {
-                    matching |= Long.lowestOneBit(remaining);
+                                .packet(
+                                        Long.SIZE * word
+                                                + Long.numberOfTrailingZeros(untestedMask));
+                if (messageType.isInstance(packet.message()) && predicate.test(packet)) {
+                    matchingMask |= Long.lowestOneBit(untestedMask);
                 }
             }
-            return matching;
+            return matchingMask;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError _) {
             return PacketQuery.Test.FAILED;
         } finally {
-            watch.leave();
+            watchdog.leave();
         }
     }
 }

@@ -33,7 +33,7 @@ final class PacketQuery {
         long matching(int word, long packets);
     }
 
-    private final Test matches;
+    private final Test predicate;
     private final @Nullable PacketQuery coveringQuery;
     private final boolean needsAllMatches;
 
@@ -47,9 +47,9 @@ final class PacketQuery {
     ///   packet that this one does
     /// @param needsAllMatches whether the result is all matching packets, rather than whether
     ///   there is one
-    PacketQuery(Test matches, @Nullable PacketQuery coveringQuery, boolean needsAllMatches) {
+    PacketQuery(Test predicate, @Nullable PacketQuery coveringQuery, boolean needsAllMatches) {
         this.coveringQuery = coveringQuery;
-        this.matches = matches;
+        this.predicate = predicate;
         this.needsAllMatches = needsAllMatches;
     }
 
@@ -84,53 +84,54 @@ final class PacketQuery {
 
     /// Returns the packets of a word to which the predicate has been applied.
     long tested(int word) {
-        var current = masks;
-        return 2 * word < current.length ? current[2 * word] : 0;
+        var currentMasks = masks;
+        return 2 * word < currentMasks.length ? currentMasks[2 * word] : 0;
     }
 
     /// Returns the tested packets of a word that match.
     long matching(int word) {
-        var current = masks;
-        return 2 * word < current.length ? current[2 * word + 1] : 0;
+        var currentMasks = masks;
+        return 2 * word < currentMasks.length ? currentMasks[2 * word + 1] : 0;
     }
 
     private int classify(PacketSet packets) {
         int result = NO_MATCH;
         for (int i = 0; i < packets.words(); i++) {
-            long present = packets.word(i);
-            if ((present & ~tested(i)) != 0 && !test(i, present)) {
+            long presentMask = packets.word(i);
+            if ((presentMask & ~tested(i)) != 0 && !testPacketsInWord(i, presentMask)) {
                 return UNKNOWN;
             }
-            result = (present & matching(i)) != 0 ? MATCH_WITH_BIT : result;
+            result = (presentMask & matching(i)) != 0 ? MATCH_WITH_BIT : result;
         }
         for (int i = 0; i < packets.listed(); i++) {
-            long matched = matches.matching(packets.listed(i) >>> 6, 1L << packets.listed(i));
-            if (matched == Test.FAILED) {
+            long matchMask = predicate.matching(packets.listed(i) >>> 6, 1L << packets.listed(i));
+            if (matchMask == Test.FAILED) {
                 return UNKNOWN;
             }
-            result = matched != 0 ? MATCH_WITHOUT_BIT : result;
+            result = matchMask != 0 ? MATCH_WITHOUT_BIT : result;
         }
         return result;
     }
 
-    /// Applies the predicate to the untested packets in one word of the packet bit set.
-    /// Returns false if the predicate cannot be evaluated.
-    private synchronized boolean test(int word, long present) {
-        var updated = Arrays.copyOf(masks, Math.max(masks.length, 2 * word + 2));
+    /// Applies this query's predicate to the packets in one 64-bit word of a packet bit set,
+    /// and records which ones match. Packets that were tested earlier are skipped. Returns
+    /// false if the predicate cannot be evaluated.
+    private synchronized boolean testPacketsInWord(int word, long presentMask) {
+        var updatedMasks = Arrays.copyOf(masks, Math.max(masks.length, 2 * word + 2));
         if (coveringQuery != null
-                && ((present & ~coveringQuery.tested(word)) == 0
-                        || coveringQuery.test(word, present))) {
+                && ((presentMask & ~coveringQuery.tested(word)) == 0
+                        || coveringQuery.testPacketsInWord(word, presentMask))) {
             // In this order, a concurrent test can only add packets to the second mask.
-            updated[2 * word] |= coveringQuery.tested(word) & ~coveringQuery.matching(word);
+            updatedMasks[2 * word] |= coveringQuery.tested(word) & ~coveringQuery.matching(word);
         }
-        long untested = present & ~updated[2 * word];
-        long matching = untested == 0 ? 0 : matches.matching(word, untested);
-        if (matching == Test.FAILED) {
+        long untestedMask = presentMask & ~updatedMasks[2 * word];
+        long matchingMask = untestedMask == 0 ? 0 : predicate.matching(word, untestedMask);
+        if (matchingMask == Test.FAILED) {
             return false;
         }
-        updated[2 * word] |= present;
-        updated[2 * word + 1] |= matching;
-        masks = updated;
+        updatedMasks[2 * word] |= presentMask;
+        updatedMasks[2 * word + 1] |= matchingMask;
+        masks = updatedMasks;
         return true;
     }
 }

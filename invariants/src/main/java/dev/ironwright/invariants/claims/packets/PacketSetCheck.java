@@ -27,15 +27,15 @@ final class PacketSetCheck extends PacketCheck {
     private static final int VIOLATED = 1;
 
     /// The size limit of the results by set, in 32-bit words.
-    private static final int MAX_BY_SET = 1 << 22;
+    private static final int MAX_SET_CACHE_WORDS = 1 << 22;
 
     private final PacketClaim claim;
     private final ObservedPart packetsPart;
     private final boolean quantifiesOverPackets;
     private final boolean cachesSearches;
     private final PacketFilters filters;
-    private final SearchCache bySearches;
-    private final TupleMap bySet;
+    private final SearchCache resultsBySearches;
+    private final TupleMap resultsByPacketSet;
 
     /// @param packetsPart the part that the `Packets` component observes
     PacketSetCheck(
@@ -50,8 +50,9 @@ final class PacketSetCheck extends PacketCheck {
         cachesSearches = settings.uses(ClaimCache.PACKET_SEARCHES);
         quantifiesOverPackets = !claim.packetPositions().isEmpty();
         filters = new PacketFilters(tables, claim.evaluator().type(), claim.setType());
-        bySearches = new SearchCache(tables.optimizations());
-        bySet = new TupleMap(tables.optimizations().threshold(MAX_BY_SET, 256));
+        resultsBySearches = new SearchCache(tables.optimizations());
+        resultsByPacketSet =
+                new TupleMap(tables.optimizations().threshold(MAX_SET_CACHE_WORDS, 256));
     }
 
     /// Returns true if the claim also quantifies over single packets.
@@ -64,12 +65,12 @@ final class PacketSetCheck extends PacketCheck {
         int row = row(state);
         return quantifiesOverPackets
                 ? holds(row, packets, state)
-                : hasPassed(row, 0) || resolve(row, 0, state);
+                : hasPassed(row, 0) || checkPacket(row, 0, state);
     }
 
     @Override
-    boolean resolve(int row, int packet, Arrival state) {
-        int result = bySearches.get(row, packet, state.packets(tables));
+    boolean checkPacket(int row, int packet, Arrival state) {
+        int result = resultsBySearches.get(row, packet, state.packets(tables));
         if (result == PairMap.ABSENT) {
             result = evaluateWithSearches(row, packet, state);
         }
@@ -77,63 +78,69 @@ final class PacketSetCheck extends PacketCheck {
                 == HOLDS;
     }
 
-    /// Evaluates the claim while recording its packet searches, and caches the result.
-    /// Computes the arguments first, so that the lock on the tables and the lock on this
-    /// object never nest.
+    /// Evaluates the claim, records the queries that it makes on the set of in-flight packets,
+    /// and caches the result together with those queries.
+    ///
+    /// The claim's arguments are computed before locking this object, because computing them
+    /// may lock `tables`.
     private int evaluateWithSearches(int row, int packetNumber, Arrival state) {
         var packet = packet(packetNumber);
         if (packet != null && !claim.accepts(0, packet)) {
             synchronized (this) {
                 var _ =
                         recordPass(row, packetNumber)
-                                || bySearches.put(row, packetNumber, Optional.of(List.of()), HOLDS);
+                                || resultsBySearches.put(
+                                        row, packetNumber, Optional.of(List.of()), HOLDS);
             }
             return HOLDS;
         }
-        var all = (Packets<?>) packetsPart.valueIn(state.state(), state.state(), tables);
-        var value = subject == null ? null : subject.value(row);
-        var inFlight = state.packets(tables);
+        var allPackets = (Packets<?>) packetsPart.valueIn(state.state(), state.state(), tables);
+        var subjectValue = subject == null ? null : subject.value(row);
+        var packetsInFlight = state.packets(tables);
         synchronized (this) {
             int result =
                     hasPassed(row, packetNumber)
                             ? HOLDS
-                            : bySearches.get(row, packetNumber, inFlight);
+                            : resultsBySearches.get(row, packetNumber, packetsInFlight);
             if (result != PairMap.ABSENT) {
                 return result;
             }
             // The symmetry check must see the claim with every set.
             if (claim.evaluator().hasListener() || !cachesSearches) {
-                var _ = bySearches.put(row, packetNumber, Optional.empty(), HOLDS);
+                var _ = resultsBySearches.put(row, packetNumber, Optional.empty(), HOLDS);
                 return SearchCache.READS_ALL;
             }
-            var recordingList = new SearchedPackets(tables, filters, all, value);
-            result = claim.holds(value, packet, recordingList.packets()) ? HOLDS : VIOLATED;
-            var queries = recordingList.finish(inFlight);
+            var recordingList = new SearchedPackets(tables, filters, allPackets, subjectValue);
+            result = claim.holds(subjectValue, packet, recordingList.packets()) ? HOLDS : VIOLATED;
+            var queries = recordingList.finish(packetsInFlight);
             boolean holdsForEverySet = result == HOLDS && queries.filter(List::isEmpty).isPresent();
             var _ =
                     holdsForEverySet && recordPass(row, packetNumber)
-                            || bySearches.put(row, packetNumber, queries, result);
+                            || resultsBySearches.put(row, packetNumber, queries, result);
             return result;
         }
     }
 
     private int resultForSet(int row, int packetNumber, Arrival state) {
-        int view = packetsPart.view(state.state(), state.state());
+        int packetSetId = packetsPart.view(state.state(), state.state());
         var key = new TupleMap.Key(3);
         key.add(row);
         key.add(packetNumber);
-        key.add(view);
-        int result = bySet.get(key);
+        key.add(packetSetId);
+        int result = resultsByPacketSet.get(key);
         if (result != PairMap.ABSENT) {
             return result;
         }
-        var all = (Packets<?>) packetsPart.value(view);
-        var value = subject == null ? null : subject.value(row);
+        var allPackets = (Packets<?>) packetsPart.value(packetSetId);
+        var subjectValue = subject == null ? null : subject.value(row);
         synchronized (this) {
-            result = bySet.get(key);
+            result = resultsByPacketSet.get(key);
             if (result == PairMap.ABSENT) {
-                result = claim.holds(value, packet(packetNumber), all) ? HOLDS : VIOLATED;
-                var _ = bySet.put(key, result);
+                result =
+                        claim.holds(subjectValue, packet(packetNumber), allPackets)
+                                ? HOLDS
+                                : VIOLATED;
+                var _ = resultsByPacketSet.put(key, result);
             }
             return result;
         }

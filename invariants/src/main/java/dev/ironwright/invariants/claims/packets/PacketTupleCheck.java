@@ -18,7 +18,7 @@ final class PacketTupleCheck extends PacketCheck {
     private static final int VIOLATED = 1;
 
     private final List<PacketClaim> claims;
-    private final boolean overPacketPairs;
+    private final boolean quantifiesOverPacketPairs;
 
     /// The results that the masks do not contain.
     private final PairMap resultsOutsideMasks = new PairMap();
@@ -29,25 +29,28 @@ final class PacketTupleCheck extends PacketCheck {
         assert claims.stream().allMatch(claim -> claim.setPosition() < 0)
                 : "the masks ignore the other packets in flight";
         this.claims = List.copyOf(claims);
-        overPacketPairs = claims.getFirst().packetPositions().size() == 2;
+        quantifiesOverPacketPairs = claims.getFirst().packetPositions().size() == 2;
     }
 
     @Override
     boolean holds(PacketSet packets, Arrival state) {
-        return overPacketPairs ? holdsInPairs(packets, state) : holds(row(state), packets, state);
+        return quantifiesOverPacketPairs
+                ? holdsInPairs(packets, state)
+                : holds(row(state), packets, state);
     }
 
     private boolean holdsInPairs(PacketSet packets, Arrival state) {
-        var all = state.packets(tables);
+        var packetsInFlight = state.packets(tables);
         for (int i = 0; i < packets.words(); i++) {
             for (long bits = packets.word(i); bits != 0; bits &= bits - 1) {
-                if (!holds(Long.SIZE * i + Long.numberOfTrailingZeros(bits), all, state)) {
+                if (!holds(
+                        Long.SIZE * i + Long.numberOfTrailingZeros(bits), packetsInFlight, state)) {
                     return false;
                 }
             }
         }
         for (int i = 0; i < packets.listed(); i++) {
-            if (!holds(packets.listed(i), all, state)) {
+            if (!holds(packets.listed(i), packetsInFlight, state)) {
                 return false;
             }
         }
@@ -55,29 +58,32 @@ final class PacketTupleCheck extends PacketCheck {
     }
 
     @Override
-    boolean resolve(int row, int packet, Arrival state) {
-        int cached = resultsOutsideMasks.get(row, packet);
-        return cached == PairMap.ABSENT ? evaluate(row, packet) : cached == HOLDS;
+    boolean checkPacket(int row, int packet, Arrival state) {
+        int cachedResult = resultsOutsideMasks.get(row, packet);
+        return cachedResult == PairMap.ABSENT ? evaluate(row, packet) : cachedResult == HOLDS;
     }
 
     private synchronized boolean evaluate(int row, int packet) {
-        int cached = resultsOutsideMasks.get(row, packet);
-        if (cached != PairMap.ABSENT || hasPassed(row, packet)) {
-            return cached != VIOLATED;
+        int cachedResult = resultsOutsideMasks.get(row, packet);
+        if (cachedResult != PairMap.ABSENT || hasPassed(row, packet)) {
+            return cachedResult != VIOLATED;
         }
-        var numbers = tables.packetNumbers();
-        var other =
-                overPacketPairs ? numbers.packet(row) : subject == null ? null : subject.value(row);
+        var packetNumbers = tables.packetNumbers();
+        var subjectValue =
+                quantifiesOverPacketPairs
+                        ? packetNumbers.packet(row)
+                        : subject == null ? null : subject.value(row);
         boolean holds = true;
         for (int i = 0; holds && i < claims.size(); i++) {
             holds =
-                    overPacketPairs
+                    quantifiesOverPacketPairs
                             ? claims.get(i)
-                                    .holdsForPair(numbers.packet(row), numbers.packet(packet))
-                            : claims.get(i).holds(other, numbers.packet(packet), null);
+                                    .holdsForPair(
+                                            packetNumbers.packet(row), packetNumbers.packet(packet))
+                            : claims.get(i).holds(subjectValue, packetNumbers.packet(packet), null);
         }
         store(row, packet, holds);
-        if (overPacketPairs && row != packet) {
+        if (quantifiesOverPacketPairs && row != packet) {
             store(packet, row, holds);
         }
         return holds;

@@ -27,10 +27,10 @@ final class SearchCache {
     /// The heap per result. A result retains its functions and all that they capture.
     private static final int HEAP_PER_RESULT = 1 << 14;
 
-    private static final long[] NO_SUMMARY = {};
+    private static final long[] NO_REUSE_MASKS = {};
 
     private final long maxSize;
-    private volatile Generation current = new Generation();
+    private volatile Generation currentGeneration = new Generation();
 
     private static final class Generation {
         final PairMap ids = new PairMap();
@@ -46,7 +46,7 @@ final class SearchCache {
         /// The value that was found last, followed by a sufficient condition for it: for each
         /// word of packets, those that may be present, those that matter, and which of these
         /// are.
-        volatile long[] summary = NO_SUMMARY;
+        volatile long[] reuseMasks = NO_REUSE_MASKS;
     }
 
     private record Result(List<PacketQuery> queries, int value) {}
@@ -59,71 +59,75 @@ final class SearchCache {
     }
 
     /// Returns a cached value, [PairMap#ABSENT] or [#READS_ALL].
-    int get(int firstId, int secondId, PacketSet inFlight) {
-        var generation = current;
+    int get(int firstId, int secondId, PacketSet packetsInFlight) {
+        var generation = currentGeneration;
         int id = generation.ids.get(firstId, secondId);
         if (id == PairMap.ABSENT) {
             return id;
         }
         var entry = generation.entries.get(id);
-        var summary = entry.summary;
-        if (applies(summary, inFlight)) {
-            return (int) summary[0];
+        var reuseMasks = entry.reuseMasks;
+        if (matchesReuseMasks(reuseMasks, packetsInFlight)) {
+            return (int) reuseMasks[0];
         }
-        return entry.readsAll ? READS_ALL : findResult(entry, inFlight);
+        return entry.readsAll ? READS_ALL : findResult(entry, packetsInFlight);
     }
 
-    private static boolean applies(long[] summary, PacketSet inFlight) {
-        if (summary.length != 1 + 3 * inFlight.words() || inFlight.listed() > 0) {
+    private static boolean matchesReuseMasks(long[] reuseMasks, PacketSet packetsInFlight) {
+        if (reuseMasks.length != 1 + 3 * packetsInFlight.words() || packetsInFlight.listed() > 0) {
             return false;
         }
         long differences = 0;
-        for (int i = 0; i < inFlight.words(); i++) {
-            long present = inFlight.word(i);
+        for (int i = 0; i < packetsInFlight.words(); i++) {
+            long presentMask = packetsInFlight.word(i);
             differences |=
-                    present & ~summary[1 + 3 * i]
-                            | present & summary[2 + 3 * i] ^ summary[3 + 3 * i];
+                    presentMask & ~reuseMasks[1 + 3 * i]
+                            | presentMask & reuseMasks[2 + 3 * i] ^ reuseMasks[3 + 3 * i];
         }
         return differences == 0;
     }
 
-    private static int findResult(Entry entry, PacketSet inFlight) {
+    private static int findResult(Entry entry, PacketSet packetsInFlight) {
         for (var result : entry.results) {
-            if (hasSameResults(result, inFlight)) {
-                entry.summary = inFlight.listed() > 0 ? NO_SUMMARY : summary(result, inFlight);
+            if (hasSameResults(result, packetsInFlight)) {
+                entry.reuseMasks =
+                        packetsInFlight.listed() > 0
+                                ? NO_REUSE_MASKS
+                                : buildReuseMasks(result, packetsInFlight);
                 return result.value;
             }
         }
         return PairMap.ABSENT;
     }
 
-    private static boolean hasSameResults(Result result, PacketSet inFlight) {
+    private static boolean hasSameResults(Result result, PacketSet packetsInFlight) {
         for (var query : result.queries) {
-            if (!query.hasSameResult(inFlight)) {
+            if (!query.hasSameResult(packetsInFlight)) {
                 return false;
             }
         }
         return true;
     }
 
-    /// Builds the bit masks with which a result is reused quickly. It remains valid for any
-    /// set of packets that have all been tested, and of which exactly the same ones match.
-    private static long[] summary(Result result, PacketSet inFlight) {
-        var summary = new long[1 + 3 * inFlight.words()];
-        summary[0] = result.value;
-        for (int i = 0; i < inFlight.words(); i++) {
-            long tested = -1;
-            long matching = 0;
+    /// Builds bit masks for a fast test of whether a cached result applies to another set of
+    /// in-flight packets. It applies if the result's queries have already tested every packet
+    /// of that set, and exactly the same packets match.
+    private static long[] buildReuseMasks(Result result, PacketSet packetsInFlight) {
+        var reuseMasks = new long[1 + 3 * packetsInFlight.words()];
+        reuseMasks[0] = result.value;
+        for (int i = 0; i < packetsInFlight.words(); i++) {
+            long testedMask = -1;
+            long matchingMask = 0;
             for (var query : result.queries) {
                 // In this order, a concurrent test can only add packets to the second mask.
-                tested &= query.tested(i);
-                matching |= query.matching(i);
+                testedMask &= query.tested(i);
+                matchingMask |= query.matching(i);
             }
-            summary[1 + 3 * i] = tested;
-            summary[2 + 3 * i] = matching;
-            summary[3 + 3 * i] = inFlight.word(i) & matching;
+            reuseMasks[1 + 3 * i] = testedMask;
+            reuseMasks[2 + 3 * i] = matchingMask;
+            reuseMasks[3 + 3 * i] = packetsInFlight.word(i) & matchingMask;
         }
-        return summary;
+        return reuseMasks;
     }
 
     /// Stores the result of an evaluation.
@@ -133,15 +137,15 @@ final class SearchCache {
     synchronized boolean put(
             int firstId, int secondId, Optional<List<PacketQuery>> queries, int value) {
         assert value >= 0 : "negative values would be taken for ABSENT or READS_ALL";
-        if (current.size++ >= maxSize) {
-            current = new Generation();
+        if (currentGeneration.size++ >= maxSize) {
+            currentGeneration = new Generation();
         }
-        int id = current.ids.get(firstId, secondId);
+        int id = currentGeneration.ids.get(firstId, secondId);
         if (id == PairMap.ABSENT) {
-            id = current.entries.add(new Entry());
-            current.ids.put(firstId, secondId, id);
+            id = currentGeneration.entries.add(new Entry());
+            currentGeneration.ids.put(firstId, secondId, id);
         }
-        var entry = current.entries.get(id);
+        var entry = currentGeneration.entries.get(id);
         if (queries.isEmpty() || entry.readsAll || entry.results.length == MAX_RESULTS) {
             entry.readsAll = true;
             entry.results = new Result[0];

@@ -50,13 +50,13 @@ public final class SearchMemo {
 
         this.parts = parts;
         otherParts = parts.stream().filter(part -> packetsOf(part).isEmpty()).toList();
-        boolean supported =
+        boolean isSupported =
                 settings.uses(ClaimCache.PACKET_SEARCHES)
                         && otherParts.size() == parts.size() - 1
                         && otherParts.size() <= 2;
-        setIndex = supported ? Iterables.indexOf(parts, part -> packetsOf(part).isPresent()) : -1;
+        setIndex = isSupported ? Iterables.indexOf(parts, part -> packetsOf(part).isPresent()) : -1;
         filters =
-                supported
+                isSupported
                         ? new PacketFilters(
                                 tables,
                                 claimType,
@@ -83,54 +83,57 @@ public final class SearchMemo {
     /// [#isUseful] has returned true.
     ///
     /// @param code computes a value from a list with the value of each part
-    /// @param id converts that value to the result, which must not be negative
+    /// @param resultIdOf converts that value to the result, which must not be negative
     public <T> int evaluate(
-            int[] before, int[] state, Function<List<List<?>>, T> code, ToIntFunction<T> id) {
+            int[] before,
+            int[] state,
+            Function<List<List<?>>, T> code,
+            ToIntFunction<T> resultIdOf) {
         int firstId = otherParts.isEmpty() ? 0 : otherParts.getFirst().view(before, state);
         int secondId = otherParts.size() < 2 ? 0 : otherParts.getLast().view(before, state);
 
-        var inFlight = threadPackets.get();
-        tables.packetBits().load(state, inFlight);
+        var packetsInFlight = threadPackets.get();
+        tables.packetBits().load(state, packetsInFlight);
         hitRate.countLookup();
-        int cached = cache.get(firstId, secondId, inFlight);
-        if (cached >= 0) {
-            return cached;
+        int cachedResult = cache.get(firstId, secondId, packetsInFlight);
+        if (cachedResult >= 0) {
+            return cachedResult;
         }
         hitRate.countMiss();
-        return cached == SearchCache.READS_ALL
+        return cachedResult == SearchCache.READS_ALL
                 ? NOT_CACHED
                 : runAndCache(
                         firstId,
                         secondId,
                         ObservedPart.valuesIn(parts, before, state, tables),
-                        inFlight,
+                        packetsInFlight,
                         code,
-                        id);
+                        resultIdOf);
     }
 
     private <T> int runAndCache(
             int firstId,
             int secondId,
             List<List<?>> values,
-            PacketSet inFlight,
+            PacketSet packetsInFlight,
             Function<List<List<?>>, T> code,
-            ToIntFunction<T> id) {
+            ToIntFunction<T> resultIdOf) {
 
         assert setIndex >= 0 : "the code has no single Packets component";
-        var first = parts.size() < 2 ? null : values.get(setIndex == 0 ? 1 : 0).getFirst();
+        var otherInput = parts.size() < 2 ? null : values.get(setIndex == 0 ? 1 : 0).getFirst();
         var recordingList =
                 new SearchedPackets(
                         tables,
                         Objects.requireNonNull(filters),
                         (Packets<?>) values.get(setIndex).getFirst(),
-                        first);
-        var observed = new ArrayList<>(values);
-        observed.set(setIndex, List.of(recordingList.packets()));
-        var value = code.apply(observed);
+                        otherInput);
+        var recordingArguments = new ArrayList<>(values);
+        recordingArguments.set(setIndex, List.of(recordingList.packets()));
+        var value = code.apply(recordingArguments);
         // A value that contains the observed list reads all of it here, and is then computed again.
         var _ = Objects.hashCode(value);
-        var queries = recordingList.finish(inFlight);
-        int result = id.applyAsInt(queries.isPresent() ? value : code.apply(values));
+        var queries = recordingList.finish(packetsInFlight);
+        int result = resultIdOf.applyAsInt(queries.isPresent() ? value : code.apply(values));
         var _ = cache.put(firstId, secondId, queries, result);
         return result;
     }

@@ -66,16 +66,17 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements Recording
     Optional<List<PacketQuery>> finish(PacketSet inFlight) {
         assert !finished : "a list records a single evaluation";
         finished = true;
-        var all = List.copyOf(queries);
+        var recordedQueries = List.copyOf(queries);
         packets = List.of();
         queries = List.of();
-        boolean repeatable =
-                !readEntirely && all.stream().allMatch(it -> it.recordResult(inFlight));
-        return repeatable ? Optional.of(all) : Optional.empty();
+        boolean areQueriesRepeatable =
+                !readEntirely && recordedQueries.stream().allMatch(it -> it.recordResult(inFlight));
+        return areQueriesRepeatable ? Optional.of(recordedQueries) : Optional.empty();
     }
 
-    /// Returns the candidate packets that satisfy the predicate. Reports a failure if the
-    /// predicate itself reads this list, so that the claim is evaluated again.
+    /// Returns a bit mask of the candidate packets that satisfy the predicate. Returns
+    /// `FAILED` if the predicate itself reads this packet list, because its result then cannot
+    /// be cached per packet.
     private long matching(Predicate<Packet<?>> matches, int word, long candidates) {
         long matching = filters.matching(matches, word, candidates);
         return readEntirely ? PacketQuery.Test.FAILED : matching;
@@ -144,9 +145,9 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements Recording
         private final Stream<?> stream;
 
         /// Returns the element that a packet becomes, or [#REMOVED].
-        private final Function<Packet<?>, @Nullable Object> element;
+        private final Function<Packet<?>, @Nullable Object> packetToElement;
 
-        private final boolean filtered;
+        private final boolean hasFilter;
 
         /// A shared query that includes the remaining packets; null before the first
         /// operation.
@@ -154,13 +155,13 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements Recording
 
         Stage(
                 Stream<?> stream,
-                Function<Packet<?>, @Nullable Object> element,
-                boolean filtered,
+                Function<Packet<?>, @Nullable Object> packetToElement,
+                boolean hasFilter,
                 @Nullable PacketQuery coveringQuery) {
             this.coveringQuery = coveringQuery;
             this.stream = stream;
-            this.element = element;
-            this.filtered = filtered;
+            this.packetToElement = packetToElement;
+            this.hasFilter = hasFilter;
         }
 
         private PacketQuery coveringQuery() {
@@ -199,7 +200,7 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements Recording
                     return new Stage(
                                     stream.map(mapper),
                                     followedBy(mapper),
-                                    filtered,
+                                    hasFilter,
                                     coveringQuery())
                             .proxy();
                 }
@@ -218,13 +219,14 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements Recording
             }
         }
 
-        // Returns this stage's packet-to-element function composed with `next`. Null elements
-        // are passed on, as in an ordinary stream.
+        // Returns a function that passes a packet through the stream operations so far, and
+        // then through `next`. A packet that a filter has removed skips `next`; a null element
+        // does not.
         @SuppressWarnings({"ReferenceEquality", "NullAway"})
         private Function<Packet<?>, @Nullable Object> followedBy(Function<Object, Object> next) {
-            var previous = element; // The result must not retain the stream.
+            var previousStages = packetToElement; // The result must not retain the stream.
             return packet -> {
-                var value = previous.apply(packet);
+                var value = previousStages.apply(packet);
                 return value == REMOVED ? REMOVED : next.apply(value);
             };
         }
@@ -237,9 +239,12 @@ final class SearchedPackets extends AbstractList<Packet<?>> implements Recording
 
         @SuppressWarnings("ReferenceEquality")
         private void recordRemainingPackets() {
-            if (filtered) {
-                var remaining = element;
-                recordQuery(packet -> remaining.apply(packet) != REMOVED, coveringQuery(), true);
+            if (hasFilter) {
+                var packetToRemainingElement = packetToElement;
+                recordQuery(
+                        packet -> packetToRemainingElement.apply(packet) != REMOVED,
+                        coveringQuery(),
+                        true);
             } else {
                 readEntirely = true;
             }

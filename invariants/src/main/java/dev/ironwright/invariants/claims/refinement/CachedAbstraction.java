@@ -35,7 +35,7 @@ import java.util.function.Consumer;
 final class CachedAbstraction implements Abstraction {
 
     /// The size limit of the cache in 32-bit words, if the heap is large enough.
-    private static final int MAX_CACHE = 1 << 25;
+    private static final int MAX_CACHE_WORDS = 1 << 25;
 
     /// The usual maximum length of a key.
     private static final int KEY_LENGTH = 12;
@@ -60,14 +60,14 @@ final class CachedAbstraction implements Abstraction {
     private @Nullable Consumer<int[]> onComputed;
 
     CachedAbstraction(
-            Tables tables, ObservedParts registry, ClaimType type, CacheSettings settings) {
+            Tables tables, ObservedParts observedParts, ClaimType type, CacheSettings settings) {
         cachesResults = settings.uses(ClaimCache.REFINEMENTS);
         this.tables = tables;
         equivalence = StateEquivalence.of(tables.instance().model());
         evaluator = new ClaimEvaluator(tables, type);
         stateComponents = evaluator.stateComponents();
         for (int component : stateComponents) {
-            var componentParts = registry.of(type.components().get(component));
+            var componentParts = observedParts.of(type.components().get(component));
             if (componentParts.size() != 1 || componentParts.getFirst().isMultiValued()) {
                 throw Mistake.malformed(
                         type.record(),
@@ -90,8 +90,8 @@ final class CachedAbstraction implements Abstraction {
         readsChannels = ClaimTuples.readsChannels(type);
         searchMemo = new SearchMemo(tables, type, parts, settings);
 
-        int size = (int) Math.min(MAX_CACHE, Runtime.getRuntime().maxMemory() / 64);
-        idsByInputs = new TupleMap(tables.optimizations().isEager() ? 256 : size);
+        int cacheWords = (int) Math.min(MAX_CACHE_WORDS, Runtime.getRuntime().maxMemory() / 64);
+        idsByInputs = new TupleMap(tables.optimizations().isEager() ? 256 : cacheWords);
     }
 
     /// Registers a listener that receives the state on each cache miss.
@@ -163,9 +163,9 @@ final class CachedAbstraction implements Abstraction {
             part.addKey(state, key);
         }
 
-        int cached = idsByInputs.get(key);
-        if (cached != PairMap.ABSENT && cachesResults) {
-            return cached;
+        int cachedId = idsByInputs.get(key);
+        if (cachedId != PairMap.ABSENT && cachesResults) {
+            return cachedId;
         }
 
         int id = idOfValue(evaluate(ObservedPart.valuesIn(parts, state, state, tables)));
@@ -179,30 +179,30 @@ final class CachedAbstraction implements Abstraction {
     }
 
     private int internPair(int prefixId, int view) {
-        int next = pairIds.get(prefixId, view);
-        if (next != PairMap.ABSENT) {
-            return next;
+        int pairId = pairIds.get(prefixId, view);
+        if (pairId != PairMap.ABSENT) {
+            return pairId;
         }
         synchronized (tables) {
-            next = pairIds.get(prefixId, view);
-            if (next == PairMap.ABSENT) {
-                next = pairIds.size() + 1;
-                pairIds.put(prefixId, view, next);
+            pairId = pairIds.get(prefixId, view);
+            if (pairId == PairMap.ABSENT) {
+                pairId = pairIds.size() + 1;
+                pairIds.put(prefixId, view, pairId);
             }
-            return next;
+            return pairId;
         }
     }
 
-    private Object countAndEvaluate(List<List<?>> tuple) {
+    private Object countAndEvaluate(List<List<?>> arguments) {
         evaluations.increment();
-        return evaluate(tuple);
+        return evaluate(arguments);
     }
 
-    private Object evaluate(List<List<?>> tuple) {
-        var value = callAbstraction(evaluator.instantiateOnlyTuple(tuple));
+    private Object evaluate(List<List<?>> arguments) {
+        var value = callAbstraction(evaluator.instantiateOnlyTuple(arguments));
         if (CacheAudit.ENABLED) {
             evaluator.logEvaluation(
-                    tuple, repeatedClaim -> callAbstraction(repeatedClaim).equals(value));
+                    arguments, repeatedClaim -> callAbstraction(repeatedClaim).equals(value));
         }
         return value;
     }

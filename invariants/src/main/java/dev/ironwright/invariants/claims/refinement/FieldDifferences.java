@@ -14,14 +14,14 @@ import java.util.Set;
 /// Compares two values recursively and lists the innermost fields and elements that differ.
 final class FieldDifferences {
 
-    private final List<Difference> found = new ArrayList<>();
+    private final List<Difference> differences = new ArrayList<>();
 
     private FieldDifferences() {}
 
-    static List<Difference> between(Object allowed, Object found) {
-        var differences = new FieldDifferences();
-        differences.compare("", allowed, found);
-        return List.copyOf(differences.found);
+    static List<Difference> between(Object allowed, Object actual) {
+        var comparison = new FieldDifferences();
+        comparison.compare("", allowed, actual);
+        return List.copyOf(comparison.differences);
     }
 
     private void compare(String path, Object allowed, Object actual) {
@@ -37,13 +37,13 @@ final class FieldDifferences {
         } else if (allowed instanceof List<?> first && actual instanceof List<?> second) {
             compareElements(path, first, second);
         } else if (allowed instanceof Set<?> first && actual instanceof Set<?> second) {
-            found.add(
+            differences.add(
                     new Difference(
                             path,
                             describeExtraElements(first, second),
                             describeExtraElements(second, first)));
         } else {
-            found.add(new Difference(path, String.valueOf(allowed), String.valueOf(actual)));
+            differences.add(new Difference(path, String.valueOf(allowed), String.valueOf(actual)));
         }
     }
 
@@ -73,7 +73,7 @@ final class FieldDifferences {
             compare(path + "[" + i + "]", first.get(i), second.get(i));
         }
         if (first.size() != second.size()) {
-            found.add(
+            differences.add(
                     new Difference(
                             path + "[" + commonLength + "…]",
                             first.subList(commonLength, first.size()).toString(),
@@ -83,8 +83,8 @@ final class FieldDifferences {
 
     /// Describes the elements that are only in the first collection.
     private static String describeExtraElements(Collection<?> first, Collection<?> second) {
-        var extra = first.stream().filter(element -> !second.contains(element)).toList();
-        return extra.isEmpty() ? "nothing more" : "also " + extra;
+        var extraElements = first.stream().filter(element -> !second.contains(element)).toList();
+        return extraElements.isEmpty() ? "nothing more" : "also " + extraElements;
     }
 
     private static String childPath(String path, String name) {

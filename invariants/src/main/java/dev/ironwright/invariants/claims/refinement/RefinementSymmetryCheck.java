@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 final class RefinementSymmetryCheck implements Runnable {
 
     /// The maximum number of states and steps to check beyond those that the search visited.
-    private static final int MAX_EXTRA = 500;
+    private static final int MAX_EXTRA_CHECKS = 500;
 
     private final Tables tables;
     private final RefinementTable refinement;
@@ -81,11 +81,12 @@ final class RefinementSymmetryCheck implements Runnable {
         drain(checkedSteps, this::compareStep);
     }
 
-    /// Applies the comparison to each queued element, and to a limited number of the elements
-    /// that the comparisons themselves add. Then empties the queue.
+    /// Passes each queued element to `compare`, and leaves the queue empty. `compare` may
+    /// enqueue further elements; at most [#MAX_EXTRA_CHECKS] of those are processed over all
+    /// calls.
     private <T> void drain(Queue<T> queue, Consumer<T> compare) {
         int remainingFromSearch = queue.size();
-        while (!queue.isEmpty() && (remainingFromSearch > 0 || extraChecks < MAX_EXTRA)) {
+        while (!queue.isEmpty() && (remainingFromSearch > 0 || extraChecks < MAX_EXTRA_CHECKS)) {
             extraChecks += remainingFromSearch > 0 ? 0 : 1;
             remainingFromSearch--;
             compare.accept(queue.remove());
@@ -93,7 +94,7 @@ final class RefinementSymmetryCheck implements Runnable {
         queue.clear();
     }
 
-    private int[] image(int[] state, Exchange exchange) {
+    private int[] permutedState(int[] state, Exchange exchange) {
         var image = new int[tables.width()];
         exchange.images().of(state, image);
         return image;
@@ -101,7 +102,7 @@ final class RefinementSymmetryCheck implements Runnable {
 
     private void compareState(int[] state) {
         for (var exchange : exchanges) {
-            var image = image(state, exchange);
+            var image = permutedState(state, exchange);
             try {
                 compareState(state, image, exchange);
             } catch (MistakeException e) {
@@ -119,26 +120,26 @@ final class RefinementSymmetryCheck implements Runnable {
 
     private void compareState(int[] state, int[] image, Exchange exchange) {
         int abstractState = abstraction.idOf(state);
-        int other = abstraction.idOf(image);
-        var earlierImage = images.putIfAbsent(new ImageKey(exchange, abstractState), other);
+        int abstractImage = abstraction.idOf(image);
+        var earlierImage = images.putIfAbsent(new ImageKey(exchange, abstractState), abstractImage);
         boolean permutesConsistently =
                 !claimsReadAbstractState
                         || abstraction
-                                .value(other)
+                                .value(abstractImage)
                                 .equals(exchange.images().of(abstraction.value(abstractState)));
-        if (earlierImage != null && earlierImage != other || !permutesConsistently) {
+        if (earlierImage != null && earlierImage != abstractImage || !permutesConsistently) {
             throw asymmetryError(
                     "the abstraction function gives inconsistent results when"
                             + " interchangeable hosts or values are swapped",
                     exchange,
                     describe(state) + " maps to " + abstraction.value(abstractState),
-                    describe(image) + " maps to " + abstraction.value(other));
+                    describe(image) + " maps to " + abstraction.value(abstractImage));
         }
     }
 
     private void compareInitial(int[] state) {
         for (var exchange : exchanges) {
-            var image = image(state, exchange);
+            var image = permutedState(state, exchange);
             if (refinement.mapsToInitial(state) != refinement.mapsToInitial(image)) {
                 throw asymmetryError(
                         "swapping interchangeable hosts or values changes whether the"
@@ -151,11 +152,11 @@ final class RefinementSymmetryCheck implements Runnable {
     }
 
     private void compareStep(CheckedStep step) {
-        boolean allowed = refinement.allows(step.before, step.after);
+        boolean isAllowed = refinement.allows(step.before, step.after);
         for (var exchange : exchanges) {
-            var before = image(step.before, exchange);
-            var after = image(step.after, exchange);
-            if (refinement.allows(before, after) != allowed) {
+            var before = permutedState(step.before, exchange);
+            var after = permutedState(step.after, exchange);
+            if (refinement.allows(before, after) != isAllowed) {
                 throw asymmetryError(
                         "swapping interchangeable hosts or values changes whether the"
                                 + " specification allows a step",
@@ -167,9 +168,9 @@ final class RefinementSymmetryCheck implements Runnable {
     }
 
     private MistakeException asymmetryError(
-            String rule, Exchange exchange, String one, String image) {
-        var name = tables.instance().model().type();
-        return AsymmetryMistake.differs(name, rule, exchange.words(), one, image);
+            String problem, Exchange exchange, String original, String image) {
+        var modelClass = tables.instance().model().type();
+        return AsymmetryMistake.differs(modelClass, problem, exchange.words(), original, image);
     }
 
     private String describe(int[] state) {

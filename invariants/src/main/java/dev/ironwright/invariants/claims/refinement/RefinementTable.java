@@ -55,7 +55,7 @@ public final class RefinementTable {
     private final CacheAudit audit;
 
     /// The uncached table with which results are compared. Created on the first audit.
-    private final Supplier<RefinementTable> reference;
+    private final Supplier<RefinementTable> uncachedTable;
 
     private final PairMap stepResults = new PairMap();
     private final Map<Object, Map<Object, Action<?>>> successors = new HashMap<>();
@@ -68,7 +68,7 @@ public final class RefinementTable {
         abstraction = abstractions.of(type);
         cachesResults = abstractions.settings().uses(ClaimCache.REFINEMENTS);
         audit = new CacheAudit(abstractions.settings());
-        reference =
+        uncachedTable =
                 Suppliers.memoize(() -> new RefinementTable(tables, abstractions.uncached(), type));
     }
 
@@ -109,8 +109,8 @@ public final class RefinementTable {
     }
 
     /// Returns true if every refinement allows the step.
-    public static boolean allAllow(RefinementTable[] all, Arrival step) {
-        for (var refinement : all) {
+    public static boolean allAllow(RefinementTable[] refinements, Arrival step) {
+        for (var refinement : refinements) {
             if (!refinement.allows(step)) {
                 return false;
             }
@@ -125,21 +125,21 @@ public final class RefinementTable {
 
     /// Like [#allows(Arrival)], for states that may have temporary ids.
     public boolean allows(Arrival step, SlotValues decoder) {
-        boolean allowed = checkStep(step, decoder);
-        assert !audit.isDue() || confirms(allowed, step, decoder) : CacheAudit.MISMATCH;
-        return allowed;
+        boolean isAllowed = checkStep(step, decoder);
+        assert !audit.isDue() || confirms(isAllowed, step, decoder) : CacheAudit.MISMATCH;
+        return isAllowed;
     }
 
     /// Returns true if a cached result for a step equals the result of uncached evaluation.
-    public boolean confirms(boolean allowed, Arrival step, SlotValues decoder) {
+    public boolean confirms(boolean isAllowed, Arrival step, SlotValues decoder) {
         var before = step.before();
         if (before == null || !changesInputs(step)) {
-            return allowed;
+            return isAllowed;
         }
         audit.countEvaluations(AUDIT_COST);
         return CacheAudit.agrees(
-                allowed,
-                () -> reference.get().allows(before, step.state(), decoder),
+                isAllowed,
+                () -> uncachedTable.get().allows(before, step.state(), decoder),
                 List.of(abstraction.evaluator()));
     }
 
@@ -211,9 +211,10 @@ public final class RefinementTable {
         }
     }
 
-    /// Returns a shortest path between two specification states.
+    /// Returns a shortest sequence of specification actions from one abstract state to
+    /// another, or empty if there is none within the refinement's step limit.
     ///
-    /// @param claim the refinement, instantiated in any protocol state
+    /// @param claim supplies the specification and the step limit
     private Optional<List<Action<?>>> shortestPath(Object from, Object to, Refinement<?> claim) {
         assert Thread.holdsLock(tables);
         if (from.equals(to)) {
@@ -235,25 +236,25 @@ public final class RefinementTable {
     }
 
     private static List<Action<?>> append(List<Action<?>> prefix, Action<?> action) {
-        var extended = new ArrayList<>(prefix);
-        extended.add(action);
-        return List.copyOf(extended);
+        var extendedPath = new ArrayList<>(prefix);
+        extendedPath.add(action);
+        return List.copyOf(extendedPath);
     }
 
     private Map<Object, Action<?>> successors(Object abstractState, Refinement<?> claim) {
         var key = StateEquivalence.STRICT.wrap(abstractState);
-        var cached = successors.get(key);
-        if (cached != null) {
-            return cached;
+        var cachedSuccessors = successors.get(key);
+        if (cachedSuccessors != null) {
+            return cachedSuccessors;
         }
-        var found = new LinkedHashMap<Object, Action<?>>();
+        var actionsBySuccessor = new LinkedHashMap<Object, Action<?>>();
         for (var transition : specification(claim).successors(asState(abstractState))) {
             if (transition.step() instanceof Step.Shared(var action)) {
-                found.putIfAbsent(transition.after().shared().orElseThrow(), action);
+                actionsBySuccessor.putIfAbsent(transition.after().shared().orElseThrow(), action);
             }
         }
-        successors.put(key, found);
-        return found;
+        successors.put(key, actionsBySuccessor);
+        return actionsBySuccessor;
     }
 
     private static GlobalState asState(Object value) {
@@ -269,10 +270,11 @@ public final class RefinementTable {
     private Stepper specification(Refinement<?> claim) {
         assert Thread.holdsLock(tables);
         if (specification == null) {
-            var specified = claim.specification();
+            var specificationWithBounds = claim.specification();
             var model =
-                    Model.of(specified.specification().getClass()).using(specified.specification());
-            specification = new Stepper(model.within(specified.bounds()));
+                    Model.of(specificationWithBounds.specification().getClass())
+                            .using(specificationWithBounds.specification());
+            specification = new Stepper(model.within(specificationWithBounds.bounds()));
         }
         return specification;
     }
@@ -293,17 +295,17 @@ public final class RefinementTable {
     }
 
     private List<AbstractRun.Attempt> closestAttempts(List<Object> values, int[] state) {
-        var found = values.getLast();
+        var actualState = values.getLast();
         var attempts = new ArrayList<AbstractRun.Attempt>();
         if (values.size() == 1) {
             initialAbstractStates(claim(state))
-                    .forEach(it -> attempts.add(attempt(List.of(), it, found)));
+                    .forEach(it -> attempts.add(attempt(List.of(), it, actualState)));
         } else {
             var before = values.get(values.size() - 2);
-            attempts.add(attempt(List.of(), before, found));
+            attempts.add(attempt(List.of(), before, actualState));
             successors(before, claim(state))
                     .forEach((after, action) ->
-                            attempts.add(attempt(List.of(action), after, found)));
+                            attempts.add(attempt(List.of(action), after, actualState)));
         }
         return attempts.stream()
                 .sorted(Comparator.comparingInt(each -> each.differences().size()))
@@ -312,7 +314,8 @@ public final class RefinementTable {
     }
 
     private static AbstractRun.Attempt attempt(
-            List<Action<?>> actions, Object after, Object found) {
-        return new AbstractRun.Attempt(actions, after, FieldDifferences.between(after, found));
+            List<Action<?>> actions, Object after, Object actualState) {
+        return new AbstractRun.Attempt(
+                actions, after, FieldDifferences.between(after, actualState));
     }
 }

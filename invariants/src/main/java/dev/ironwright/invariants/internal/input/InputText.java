@@ -20,7 +20,7 @@ public final class InputText {
     /// Describes a value that exceeds [#MAX_DEPTH].
     public static final String TOO_DEEP = "values are nested deeper than the limit of " + MAX_DEPTH;
 
-    private static final int EXCERPT = 200;
+    private static final int MAX_EXCERPT_LENGTH = 200;
 
     private InputText() {}
 
@@ -63,8 +63,8 @@ public final class InputText {
     /// Returns the beginning of a value's text, for an error message.
     public static String excerpt(Object value) {
         var text = value.toString();
-        return text.codePointCount(0, text.length()) <= EXCERPT
+        return text.codePointCount(0, text.length()) <= MAX_EXCERPT_LENGTH
                 ? text
-                : text.substring(0, text.offsetByCodePoints(0, EXCERPT)) + "…";
+                : text.substring(0, text.offsetByCodePoints(0, MAX_EXCERPT_LENGTH)) + "…";
     }
 }
