@@ -58,15 +58,16 @@ final class AdminClient implements AutoCloseable {
     /// Returns the states that the reachable servers had at one moment: all of them pause before
     /// the first one resumes.
     ///
-    /// @param fenced servers whose incarnation is replaced at that moment
-    Map<HostName, ServerImage> capture(Map<HostName, Long> fenced)
+    /// @param newIncarnations servers whose incarnation is replaced at that moment
+    Map<HostName, ServerImage> capture(Map<HostName, Long> newIncarnations)
             throws IOException, InterruptedException {
-        var pause = AdminConnection.request(AdminService.PAUSE);
-        unreachable.keySet().forEach(pause::putName);
-        var capture = AdminConnection.request(AdminService.CAPTURE);
-        fenced.forEach((server, incarnation) -> capture.putName(server).putLong(incarnation));
-        broadcast(pause.finish());
-        broadcast(capture.finish());
+        var pauseRequest = AdminConnection.request(AdminService.PAUSE);
+        unreachable.keySet().forEach(pauseRequest::putName);
+        var captureRequest = AdminConnection.request(AdminService.CAPTURE);
+        newIncarnations.forEach(
+                (server, incarnation) -> captureRequest.putName(server).putLong(incarnation));
+        broadcast(pauseRequest.finish());
+        broadcast(captureRequest.finish());
         var images = new LinkedHashMap<HostName, ServerImage>();
         for (var entry : connections.entrySet()) {
             images.put(entry.getKey(), entry.getValue().download());

@@ -30,7 +30,7 @@ final class AdminConnection implements Connection.Owner, AutoCloseable {
     private final Duration timeout;
     private final Endpoint endpoint;
     private final Greeting greeting;
-    private final CompletableFuture<Connection> opened = new CompletableFuture<>();
+    private final CompletableFuture<Connection> connectionFuture = new CompletableFuture<>();
     private final BlockingQueue<byte[]> responses = new LinkedBlockingQueue<>();
 
     /// Starts connecting. A failure is reported by [#receive].
@@ -62,7 +62,7 @@ final class AdminConnection implements Connection.Owner, AutoCloseable {
 
     void send(byte[] request) {
         var _ =
-                opened.thenAcceptAsync(
+                connectionFuture.thenAcceptAsync(
                         connection -> {
                             connection.send(AdminService.CHANNEL, request);
                             connection.flush();
@@ -94,7 +94,7 @@ final class AdminConnection implements Connection.Owner, AutoCloseable {
     }
 
     private void fail(String reason) {
-        opened.cancel(false);
+        connectionFuture.cancel(false);
         responses.add(
                 new ByteWriter(64)
                         .put(AdminService.FAILED)
@@ -103,11 +103,11 @@ final class AdminConnection implements Connection.Owner, AutoCloseable {
     }
 
     @Override
-    public int greeted(Connection connection, Greeting other) throws RefusedException {
-        greeting.checkSameCluster(other);
-        other.checkSender(server);
+    public int greeted(Connection connection, Greeting peerGreeting) throws RefusedException {
+        greeting.checkSameCluster(peerGreeting);
+        peerGreeting.checkSender(server);
         Tls.checkName(connection.channel(), server);
-        opened.complete(connection);
+        connectionFuture.complete(connection);
         return TcpTransport.CLIENT_FRAME;
     }
 

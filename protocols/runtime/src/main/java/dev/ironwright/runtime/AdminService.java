@@ -120,9 +120,9 @@ final class AdminService {
     private void respond(Connection connection, byte[] frame) {
         var _ =
                 transport.submit(() -> {
-                    boolean sent = connection.send(CHANNEL, frame);
+                    boolean wasSent = connection.send(CHANNEL, frame);
                     connection.flush();
-                    return sent;
+                    return wasSent;
                 });
     }
 
@@ -163,12 +163,12 @@ final class AdminService {
         if (pausedBy != null) {
             throw new IOException("another backup or replacement is in progress. Try again.");
         }
-        var absent = new HashSet<HostName>();
+        var absentServers = new HashSet<HostName>();
         while (in.hasMore()) {
-            absent.add(in.readName());
+            absentServers.add(in.readName());
         }
         for (var peer : status.peers().entrySet()) {
-            if (peer.getValue() == absent.contains(peer.getKey())) {
+            if (peer.getValue() == absentServers.contains(peer.getKey())) {
                 throw new IOException(
                         peer.getKey()
                                 + (peer.getValue()
@@ -197,11 +197,11 @@ final class AdminService {
         pausedBy = null;
         var host = loop.durable();
         while (in.hasMore()) {
-            var lost = in.readName();
-            loop.fence(lost, in.readLong());
+            var lostServer = in.readName();
+            loop.fence(lostServer, in.readLong());
             log.accept(
                     "%s is being replaced; its previous data directory is rejected from now on"
-                            .formatted(lost));
+                            .formatted(lostServer));
         }
         var state = host.state();
         var properties = host.setup().identity(configuration.name());

@@ -64,7 +64,7 @@ final class BackupFile {
             throw new IllegalArgumentException("no such file: " + file);
         }
         var checksum = new CRC32C();
-        var parts = new ArrayList<byte[]>();
+        var serializedImages = new ArrayList<byte[]>();
         try (var in =
                 new DataInputStream(new CheckedInputStream(Files.newInputStream(file), checksum))) {
             if (!Arrays.equals(HEADER, in.readNBytes(HEADER.length))) {
@@ -76,18 +76,18 @@ final class BackupFile {
                 if (length <= 0) {
                     throw damagedFileError(file);
                 }
-                parts.add(in.readNBytes(length));
+                serializedImages.add(in.readNBytes(length));
             }
-            int expected = (int) checksum.getValue();
-            if (in.readInt() != expected || in.read() >= 0 || parts.isEmpty()) {
+            int expectedChecksum = (int) checksum.getValue();
+            if (in.readInt() != expectedChecksum || in.read() >= 0 || serializedImages.isEmpty()) {
                 throw damagedFileError(file);
             }
         } catch (EOFException _) {
             throw damagedFileError(file);
         }
         var images = new ArrayList<ServerImage>();
-        for (var part : parts) {
-            images.add(ServerImage.read(part));
+        for (var serializedImage : serializedImages) {
+            images.add(ServerImage.read(serializedImage));
         }
         return images;
     }

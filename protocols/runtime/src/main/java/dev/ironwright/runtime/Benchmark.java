@@ -45,8 +45,8 @@ public final class Benchmark {
     private final SplittableRandom random = new SplittableRandom(1);
     private final Histogram latencies = new Histogram(MAX_LATENCY_NANOS, SIGNIFICANT_DIGITS);
     private final LongAdder responses = new LongAdder();
-    private volatile boolean measuring;
-    private volatile boolean finished;
+    private volatile boolean isMeasuring;
+    private volatile boolean isFinished;
 
     private Benchmark(List<Client> clients, Workload workload) {
         this.clients = clients;
@@ -110,13 +110,13 @@ public final class Benchmark {
             HostCode code, ClusterConfiguration configuration, Workload workload, Load load)
             throws IOException, InterruptedException, TimeoutException {
         int clientsPerConnection = Math.ceilDiv(load.clients, load.connections);
-        try (var first = Client.connect(code, configuration, clientsPerConnection)) {
-            var clients = new ArrayList<>(List.of(first));
+        try (var firstClient = Client.connect(code, configuration, clientsPerConnection)) {
+            var clients = new ArrayList<>(List.of(firstClient));
             while (clients.size() < load.connections) {
-                clients.add(first.newSibling());
+                clients.add(firstClient.newSibling());
             }
             var benchmark = new Benchmark(clients, workload);
-            var _ = first.ask(workload.next(benchmark.random), FIRST_RESPONSE_TIMEOUT);
+            var _ = firstClient.ask(workload.next(benchmark.random), FIRST_RESPONSE_TIMEOUT);
             benchmark.connectAll();
             return benchmark.measure(configuration, load);
         }
@@ -146,54 +146,57 @@ public final class Benchmark {
                     }
                 });
         warmUp(load.warmUp);
-        var before = ClusterResourceUsage.now(configuration);
-        long begin = System.nanoTime();
-        measuring = true;
+        var usageBefore = ClusterResourceUsage.now(configuration);
+        long startNanos = System.nanoTime();
+        isMeasuring = true;
         Thread.sleep(load.time);
-        measuring = false;
-        double nanos = System.nanoTime() - begin;
-        var after = ClusterResourceUsage.now(configuration);
-        finished = true;
+        isMeasuring = false;
+        double nanos = System.nanoTime() - startNanos;
+        var usageAfter = ClusterResourceUsage.now(configuration);
+        isFinished = true;
         clients.getFirst().close();
         long requests = latencies.getTotalCount();
         return new Result(
                 requests * TimeUnit.SECONDS.toNanos(1) / nanos,
                 latencies.getValueAtPercentile(50) / NANOS_PER_MILLI,
                 latencies.getValueAtPercentile(99) / NANOS_PER_MILLI,
-                before.flatMap(then -> after.map(now -> cpuMicrosPerRequest(then, now, requests))),
-                after.map(use -> use.residentBytes() / BYTES_PER_MEGABYTE));
+                usageBefore.flatMap(startUsage ->
+                        usageAfter.map(now -> cpuMicrosPerRequest(startUsage, now, requests))),
+                usageAfter.map(use -> use.residentBytes() / BYTES_PER_MEGABYTE));
     }
 
-    /// Waits for JIT compilation in the servers to settle.
+    /// Waits until throughput stops growing, which shows that the servers' JIT compilers have
+    /// finished warming up.
     private void warmUp(Duration maxDuration) throws InterruptedException {
-        long best = 0;
+        long bestThroughput = 0;
         int steadySeconds = 0;
         for (long second = 0;
                 second < maxDuration.toSeconds() && steadySeconds < STEADY_SECONDS;
                 second++) {
             responses.reset();
             Thread.sleep(Duration.ofSeconds(1));
-            steadySeconds = responses.sum() > best * MIN_GROWTH ? 0 : steadySeconds + 1;
-            best = Math.max(best, responses.sum());
+            steadySeconds = responses.sum() > bestThroughput * MIN_GROWTH ? 0 : steadySeconds + 1;
+            bestThroughput = Math.max(bestThroughput, responses.sum());
         }
     }
 
     private static double cpuMicrosPerRequest(
-            ClusterResourceUsage then, ClusterResourceUsage now, long requests) {
-        return (double) (now.processorMicros() - then.processorMicros()) / Math.max(1, requests);
+            ClusterResourceUsage startUsage, ClusterResourceUsage now, long requests) {
+        return (double) (now.processorMicros() - startUsage.processorMicros())
+                / Math.max(1, requests);
     }
 
     private void sendNextRequest(Client client) {
-        long begin = System.nanoTime();
+        long startNanos = System.nanoTime();
         var _ =
                 client.ask(workload.next(random))
                         .whenComplete((_, failure) -> {
                             responses.increment();
-                            if (measuring && failure == null) {
-                                long latency = System.nanoTime() - begin;
+                            if (isMeasuring && failure == null) {
+                                long latency = System.nanoTime() - startNanos;
                                 latencies.recordValue(Math.min(latency, MAX_LATENCY_NANOS));
                             }
-                            if (!finished) {
+                            if (!isFinished) {
                                 sendNextRequest(client);
                             }
                         });

@@ -58,11 +58,11 @@ public final class Client implements AutoCloseable {
     private volatile SessionPool pool;
 
     /// Exhausted pools with requests still in flight.
-    private final List<SessionPool> draining = new ArrayList<>();
+    private final List<SessionPool> drainingPools = new ArrayList<>();
 
     private final List<Client> siblings = new ArrayList<>();
-    private final Queue<PendingRequest> queued = new ArrayDeque<>();
-    private final Queue<PendingRequest> submitted = new ConcurrentLinkedQueue<>();
+    private final Queue<PendingRequest> queuedRequests = new ArrayDeque<>();
+    private final Queue<PendingRequest> submittedRequests = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
     private volatile boolean closed;
 
@@ -111,14 +111,14 @@ public final class Client implements AutoCloseable {
 
     /// Creates another client that shares this one's thread and is closed with it.
     Client newSibling() {
-        var other =
+        var sibling =
                 new Client(
                         code,
                         configuration,
                         maxInFlight,
                         connections.beside(connections.sessions()));
-        connections.execute(() -> siblings.add(other));
-        return other;
+        connections.execute(() -> siblings.add(sibling));
+        return sibling;
     }
 
     /// Sends a request asynchronously.
@@ -126,7 +126,7 @@ public final class Client implements AutoCloseable {
     /// @return the response; it completes on the client's I/O thread, so callbacks must not
     ///   block
     public CompletableFuture<byte[]> ask(byte[] request) {
-        var pending = new PendingRequest(request, new CompletableFuture<>());
+        var pendingRequest = new PendingRequest(request, new CompletableFuture<>());
         if (request.length > MAX_REQUEST_BYTES) {
             return rejectTooLong("bytes", request.length, MAX_REQUEST_BYTES);
         }
@@ -137,16 +137,16 @@ public final class Client implements AutoCloseable {
             }
         }
         if (connections.isOwnThread()) {
-            enqueue(pending);
-            return pending.response();
+            enqueue(pendingRequest);
+            return pendingRequest.response();
         }
-        submitted.add(pending);
+        submittedRequests.add(pendingRequest);
         if (closed) {
-            failAll(submitted);
+            failAll(submittedRequests);
         } else if (drainScheduled.compareAndSet(false, true)) {
             connections.execute(this::drainSubmitted);
         }
-        return pending.response();
+        return pendingRequest.response();
     }
 
     /// Sends a request and waits for the response.
@@ -175,8 +175,8 @@ public final class Client implements AutoCloseable {
             response.cancel(false);
             throw e;
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof SessionExpiredException expired) {
-                throw expired;
+            if (e.getCause() instanceof SessionExpiredException expiredError) {
+                throw expiredError;
             }
             throw new IllegalStateException(
                     "the request failed: "
@@ -214,51 +214,54 @@ public final class Client implements AutoCloseable {
 
     private void drainSubmitted() {
         drainScheduled.set(false);
-        for (var pending = submitted.poll(); pending != null; pending = submitted.poll()) {
-            enqueue(pending);
+        for (var pendingRequest = submittedRequests.poll();
+                pendingRequest != null;
+                pendingRequest = submittedRequests.poll()) {
+            enqueue(pendingRequest);
         }
     }
 
-    private void enqueue(PendingRequest pending) {
-        if (queued.size() >= MAX_QUEUED) {
-            queued.removeIf(other -> other.response().isDone());
+    private void enqueue(PendingRequest pendingRequest) {
+        if (queuedRequests.size() >= MAX_QUEUED) {
+            queuedRequests.removeIf(queued -> queued.response().isDone());
         }
         if (closed) {
-            pending.response().completeExceptionally(closedError());
-        } else if (queued.size() >= MAX_QUEUED) {
-            pending.response()
+            pendingRequest.response().completeExceptionally(closedError());
+        } else if (queuedRequests.size() >= MAX_QUEUED) {
+            pendingRequest
+                    .response()
                     .completeExceptionally(
                             new RejectedExecutionException(
                                     "too many requests are queued; keep their number below "
                                             + MAX_QUEUED));
         } else {
-            queued.add(pending);
+            queuedRequests.add(pendingRequest);
             dispatchQueued();
         }
     }
 
     private void dispatchQueued() {
         while (!closed
-                && !queued.isEmpty()
+                && !queuedRequests.isEmpty()
                 && pool.connections().isAnyConnected()
                 && inFlight() < maxInFlight) {
-            if (queued.element().response().isDone()) {
-                queued.remove();
+            if (queuedRequests.element().response().isDone()) {
+                queuedRequests.remove();
             } else if (pool.isExhausted()) {
-                draining.add(pool);
-                var next = pool.connections().successor();
-                pool = new SessionPool(code, configuration, next, this::dispatchQueued);
-                next.start(pool);
+                drainingPools.add(pool);
+                var newConnections = pool.connections().successor();
+                pool = new SessionPool(code, configuration, newConnections, this::dispatchQueued);
+                newConnections.start(pool);
             } else {
-                pool.startRequest(queued.remove());
+                pool.startRequest(queuedRequests.remove());
             }
         }
     }
 
     private int inFlight() {
         int count = pool.inFlight();
-        for (var old : draining) {
-            count += old.inFlight();
+        for (var oldPool : drainingPools) {
+            count += oldPool.inFlight();
         }
         return count;
     }
@@ -266,11 +269,11 @@ public final class Client implements AutoCloseable {
     private void tick() {
         long now = System.nanoTime();
         pool.tick(now);
-        for (var old : List.copyOf(draining)) {
-            old.tick(now);
-            if (old.inFlight() == 0) {
-                old.close();
-                draining.remove(old);
+        for (var oldPool : List.copyOf(drainingPools)) {
+            oldPool.tick(now);
+            if (oldPool.inFlight() == 0) {
+                oldPool.close();
+                drainingPools.remove(oldPool);
             }
         }
         dispatchQueued();
@@ -291,20 +294,22 @@ public final class Client implements AutoCloseable {
             // Already closed.
         }
         connections.close();
-        failAll(submitted);
+        failAll(submittedRequests);
     }
 
     private void endSessions() {
         closed = true;
         pool.close();
-        draining.forEach(SessionPool::close);
+        drainingPools.forEach(SessionPool::close);
         siblings.forEach(Client::endSessions);
-        failAll(queued);
+        failAll(queuedRequests);
     }
 
     private static void failAll(Queue<PendingRequest> requests) {
-        for (var pending = requests.poll(); pending != null; pending = requests.poll()) {
-            pending.response().completeExceptionally(closedError());
+        for (var pendingRequest = requests.poll();
+                pendingRequest != null;
+                pendingRequest = requests.poll()) {
+            pendingRequest.response().completeExceptionally(closedError());
         }
     }
 

@@ -15,8 +15,8 @@ public interface ClientSession {
     static ClientSession open(
             HostCode code, HostName self, List<HostName> servers, Map<String, String> parameters) {
         var session = code.session(self, servers, parameters);
-        if (code.boundsSessions() && session instanceof NumberedSession numbered) {
-            numbered.allowEviction();
+        if (code.boundsSessions() && session instanceof NumberedSession numberedSession) {
+            numberedSession.allowEviction();
         }
         if (!code.toleratesDuplicates()) {
             session = new ReliableSession(session, servers);
@@ -25,7 +25,7 @@ public interface ClientSession {
     }
 
     /// Takes over routing hints from a session whose request timed out.
-    default void replace(ClientSession abandoned) {}
+    default void replace(ClientSession abandonedSession) {}
 
     /// Returns the message that a host receives when this session ends, if the protocol has one.
     default Optional<byte[]> farewell() {

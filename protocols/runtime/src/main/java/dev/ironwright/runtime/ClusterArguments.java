@@ -16,23 +16,27 @@ record ClusterArguments(String command, List<String> operands, Map<String, Strin
     private static final Pattern TIME = Pattern.compile("([1-9]\\d{0,5})(ms|s|m|h)");
     private static final int MAX_CLIENTS = 1024;
 
-    static ClusterArguments parse(List<String> words) {
+    static ClusterArguments parse(List<String> arguments) {
         var operands = new ArrayList<String>();
         var options = new HashMap<String, String>();
-        for (var rest = words.iterator(); rest.hasNext(); ) {
-            var word = rest.next();
-            if (word.equals("--")) {
-                rest.forEachRemaining(operands::add);
-            } else if (word.startsWith("--")) {
-                var parts = word.split("=", 2);
+        for (var remainingArguments = arguments.iterator(); remainingArguments.hasNext(); ) {
+            var argument = remainingArguments.next();
+            if (argument.equals("--")) {
+                remainingArguments.forEachRemaining(operands::add);
+            } else if (argument.startsWith("--")) {
+                var nameAndValue = argument.split("=", 2);
                 require(
                         ClusterCommands.OPTIONS.stream()
-                                .anyMatch(option -> option.name().equals(parts[0])),
-                        "unknown option " + parts[0]);
-                require(parts.length == 2 || rest.hasNext(), word + " needs a value");
-                options.put(parts[0], parts.length == 2 ? parts[1] : rest.next());
+                                .anyMatch(option -> option.name().equals(nameAndValue[0])),
+                        "unknown option " + nameAndValue[0]);
+                require(
+                        nameAndValue.length == 2 || remainingArguments.hasNext(),
+                        argument + " needs a value");
+                options.put(
+                        nameAndValue[0],
+                        nameAndValue.length == 2 ? nameAndValue[1] : remainingArguments.next());
             } else {
-                operands.add(word);
+                operands.add(argument);
             }
         }
         require(!operands.isEmpty(), "the command is missing");
@@ -42,12 +46,13 @@ record ClusterArguments(String command, List<String> operands, Map<String, Strin
                         .filter(each -> each.name().equals(command))
                         .findFirst();
         require(syntax.isPresent(), "unknown command " + command);
-        var expected = syntax.orElseThrow().arguments();
-        int minOperands = expected.isEmpty() ? 0 : 1;
+        var expectedOperands = syntax.orElseThrow().arguments();
+        int minOperands = expectedOperands.isEmpty() ? 0 : 1;
         require(
                 operands.size() == minOperands
-                        || (operands.size() > minOperands && expected.contains("...")),
-                "%s takes %s".formatted(command, minOperands == 0 ? "no arguments" : expected));
+                        || (operands.size() > minOperands && expectedOperands.contains("...")),
+                "%s takes %s"
+                        .formatted(command, minOperands == 0 ? "no arguments" : expectedOperands));
         require(
                 command.equals("bench")
                         || !(options.containsKey("--for") || options.containsKey("--clients")),
@@ -66,9 +71,9 @@ record ClusterArguments(String command, List<String> operands, Map<String, Strin
     }
 
     /// Returns the token of a restore, which is random if one command restores all servers.
-    String token(boolean partial) {
+    String token(boolean isPartialRestore) {
         require(
-                !partial || options.containsKey("--token"),
+                !isPartialRestore || options.containsKey("--token"),
                 "restoring individual servers needs --token. Choose a new text for each restore,"
                         + " and use it on every machine");
         return options.getOrDefault("--token", UUID.randomUUID().toString());
@@ -99,20 +104,24 @@ record ClusterArguments(String command, List<String> operands, Map<String, Strin
     }
 
     /// Reads the operands from this index on as names or indexes of servers.
-    List<HostName> servers(int from, List<HostName> all) {
-        return operands.stream().skip(from).map(word -> server(word, all)).distinct().toList();
+    List<HostName> servers(int from, List<HostName> allServers) {
+        return operands.stream()
+                .skip(from)
+                .map(argument -> server(argument, allServers))
+                .distinct()
+                .toList();
     }
 
-    private static HostName server(String word, List<HostName> all) {
-        return all.stream()
+    private static HostName server(String argument, List<HostName> allServers) {
+        return allServers.stream()
                 .filter(server ->
-                        word.equals(server.toString())
-                                || word.equals(String.valueOf(all.indexOf(server))))
+                        argument.equals(server.toString())
+                                || argument.equals(String.valueOf(allServers.indexOf(server))))
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(
                                 "unknown server %s. The configuration lists %s."
-                                        .formatted(word, all)));
+                                        .formatted(argument, allServers)));
     }
 
     private static void require(boolean condition, String problem) {

@@ -88,10 +88,10 @@ public final class ClusterCommands {
     /// @return false if `status` found a problem
     /// @throws IllegalArgumentException if the arguments are invalid or the operation is not allowed
     /// @throws IOException if the operation failed
-    public static boolean run(HostCode code, List<String> words, PrintStream out)
+    public static boolean run(HostCode code, List<String> commandLine, PrintStream out)
             throws BadConfigurationException, IOException, InterruptedException {
         try {
-            return new ClusterCommands(code, ClusterArguments.parse(words), out).execute();
+            return new ClusterCommands(code, ClusterArguments.parse(commandLine), out).execute();
         } catch (TimeoutException e) {
             throw new IOException(
                     e.getMessage()
@@ -124,8 +124,8 @@ public final class ClusterCommands {
             }
             case "bench" -> bench(text);
             case "restore" -> {
-                var named = arguments.servers(1, configuration.servers());
-                var servers = named.isEmpty() ? configuration.servers() : named;
+                var selectedServers = arguments.servers(1, configuration.servers());
+                var servers = selectedServers.isEmpty() ? configuration.servers() : selectedServers;
                 data.restore(
                         Path.of(arguments.operands().getFirst()),
                         servers,
@@ -152,21 +152,23 @@ public final class ClusterCommands {
             case "backup" -> {
                 var file = Path.of(arguments.operands().getFirst());
                 data.backup(admin, file);
-                var rebuilt = names(admin.unreachable.keySet());
-                var note =
-                        rebuilt.isEmpty()
+                var rebuiltServers = names(admin.unreachable.keySet());
+                var rebuildNote =
+                        rebuiltServers.isEmpty()
                                 ? ""
                                 : " Unreachable, and rebuilt from the others: "
-                                        + String.join(", ", rebuilt);
+                                        + String.join(", ", rebuiltServers);
                 long bytes = Files.size(file);
                 print(
-                        "Wrote %s (%s bytes).%s".formatted(file, bytes, note),
-                        Map.of("file", file.toString(), "bytes", bytes, "rebuilt", rebuilt));
+                        "Wrote %s (%s bytes).%s".formatted(file, bytes, rebuildNote),
+                        Map.of("file", file.toString(), "bytes", bytes, "rebuilt", rebuiltServers));
             }
             case "replace" -> {
-                var lost = arguments.servers(0, configuration.servers());
-                data.replace(admin, lost);
-                printDirectories(lost, "Start %s now.".formatted(String.join(", ", names(lost))));
+                var lostServers = arguments.servers(0, configuration.servers());
+                data.replace(admin, lostServers);
+                printDirectories(
+                        lostServers,
+                        "Start %s now.".formatted(String.join(", ", names(lostServers))));
             }
             default -> changeMembers(status);
         }
@@ -195,16 +197,16 @@ public final class ClusterCommands {
             throw new IllegalArgumentException(
                     code.protocol() + " does not support membership changes.");
         }
-        var reachable = status.admin().statuses.keySet();
+        var reachableServers = status.admin().statuses.keySet();
         var members = new TreeSet<>(status.members());
         if (arguments.command().equals("remove")) {
             members.remove(server);
-        } else if (reachable.contains(server)) {
+        } else if (reachableServers.contains(server)) {
             members.add(server);
         } else {
             throw new IOException(server + " is unreachable. Start it before adding it.");
         }
-        if (2 * members.stream().filter(reachable::contains).count() <= members.size()) {
+        if (2 * members.stream().filter(reachableServers::contains).count() <= members.size()) {
             throw new IOException(
                     "the change would leave no reachable majority of members. Start or add a server"
                             + " first.");
@@ -216,10 +218,10 @@ public final class ClusterCommands {
         print("Members: " + String.join(", ", names(members)), Map.of("members", names(members)));
     }
 
-    private void printDirectories(List<HostName> servers, String next) {
+    private void printDirectories(List<HostName> servers, String nextStepHint) {
         var directories = names(servers.stream().map(data::directory).toList());
         print(
-                "Created %s. %s".formatted(String.join(", ", directories), next),
+                "Created %s. %s".formatted(String.join(", ", directories), nextStepHint),
                 Map.of("directories", directories));
     }
 

@@ -107,8 +107,8 @@ public record ClusterConfiguration(
     ///
     /// @throws java.util.NoSuchElementException if none is configured
     public int statusPort(HostName server) {
-        int first = status.orElseThrow();
-        return first == 0 ? 0 : first + servers().indexOf(server);
+        int firstPort = status.orElseThrow();
+        return firstPort == 0 ? 0 : firstPort + servers().indexOf(server);
     }
 
     /// Returns the port of a server's Redis listener.

@@ -31,13 +31,13 @@ record ClusterData(HostCode code, ClusterConfiguration configuration) {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new IllegalArgumentException(file + " already exists. Choose another name.");
         }
-        var absent = admin.unreachable.keySet();
-        if (admin.statuses.isEmpty() || !absent.stream().allMatch(this::isReplicated)) {
+        var absentServers = admin.unreachable.keySet();
+        if (admin.statuses.isEmpty() || !absentServers.stream().allMatch(this::isReplicated)) {
             throw new IOException(
                     "the backup would be incomplete. Start these servers: "
                             + String.join("; ", admin.unreachable.values()));
         }
-        var images = withRebuiltImages(admin.capture(Map.of()), newIncarnations(absent));
+        var images = withRebuiltImages(admin.capture(Map.of()), newIncarnations(absentServers));
         // Restores of different backups differ even if they use the same token.
         assignIncarnations(images, List.copyOf(newIncarnations(configuration.servers()).values()));
         BackupFile.write(file, images);
@@ -68,8 +68,9 @@ record ClusterData(HostCode code, ClusterConfiguration configuration) {
         install(images, servers);
     }
 
-    void replace(AdminClient admin, List<HostName> lost) throws IOException, InterruptedException {
-        for (var server : lost) {
+    void replace(AdminClient admin, List<HostName> lostServers)
+            throws IOException, InterruptedException {
+        for (var server : lostServers) {
             if (!isReplicated(server)) {
                 throw new IllegalArgumentException(
                         code.protocol()
@@ -80,44 +81,46 @@ record ClusterData(HostCode code, ClusterConfiguration configuration) {
                 throw new IllegalArgumentException(server + " is running. Stop it first.");
             }
         }
-        checkEmpty(lost);
+        checkEmpty(lostServers);
         for (var entry : admin.unreachable.entrySet()) {
-            if (!lost.contains(entry.getKey())) {
+            if (!lostServers.contains(entry.getKey())) {
                 throw new IOException(
                         entry.getValue()
                                 + ". A replacement needs all other servers. Start that one, or"
                                 + " replace it in the same command.");
             }
         }
-        var incarnations = newIncarnations(lost);
+        var incarnations = newIncarnations(lostServers);
         // Fencing cannot be undone, so find out first whether the servers can be rebuilt.
         var _ = withRebuiltImages(admin.capture(Map.of()), incarnations);
-        install(withRebuiltImages(admin.capture(incarnations), incarnations), lost);
+        install(withRebuiltImages(admin.capture(incarnations), incarnations), lostServers);
     }
 
-    /// Returns whether the server can be rebuilt from the others. Exactly-once client
-    /// sessions prevent this, because they exist on one server only.
+    /// Returns whether a lost server can be rebuilt from the other servers. That is impossible
+    /// with exactly-once client sessions, because each session is stored on only one server.
     private boolean isReplicated(HostName server) {
         return code.toleratesDuplicates() && setup(server).start().replicaView().isPresent();
     }
 
-    /// Returns the images of all servers in order, with the lost ones rebuilt.
+    /// Returns a backup image for every server, in configuration order. The images of lost
+    /// servers are rebuilt from those of the surviving servers.
     private List<ServerImage> withRebuiltImages(
-            Map<HostName, ServerImage> captured, Map<HostName, Long> lost) throws IOException {
-        if (lost.isEmpty()) {
-            return new ArrayList<>(captured.values());
+            Map<HostName, ServerImage> capturedImages, Map<HostName, Long> lostServers)
+            throws IOException {
+        if (lostServers.isEmpty()) {
+            return new ArrayList<>(capturedImages.values());
         }
-        if (captured.isEmpty()) {
+        if (capturedImages.isEmpty()) {
             throw tooFewSurvivors();
         }
         var survivors = new LinkedHashMap<HostName, ReplicaView>();
-        var incarnations = new HashMap<>(lost);
+        var incarnations = new HashMap<>(lostServers);
         var images = new HashMap<HostName, ServerImage>();
         long time = 0;
-        for (var entry : captured.entrySet()) {
+        for (var entry : capturedImages.entrySet()) {
             var image = entry.getValue();
             var host = decode(entry.getKey(), image);
-            lost.forEach((name, incarnation) ->
+            lostServers.forEach((name, incarnation) ->
                     host.fence(Objects.requireNonNull(host.peer(name)), incarnation));
             host.host.replicaView().ifPresent(view -> survivors.put(entry.getKey(), view));
             incarnations.put(entry.getKey(), image.incarnation());
@@ -129,21 +132,22 @@ record ClusterData(HostCode code, ClusterConfiguration configuration) {
                             Snapshots.withLargeStack(host.state()::get)));
             time = Math.max(time, host.time);
         }
-        var all = configuration.servers();
-        var donor =
-                captured.values().stream()
+        var allServers = configuration.servers();
+        var donorImage =
+                capturedImages.values().stream()
                         .max(Comparator.comparing(image -> image.property(Upgrade.BASELINE)))
                         .orElseThrow();
-        for (var server : lost.keySet()) {
+        for (var server : lostServers.keySet()) {
             var properties = setup(server).identity(configuration.name());
-            properties.put(Upgrade.BASELINE, donor.property(Upgrade.BASELINE));
+            properties.put(Upgrade.BASELINE, donorImage.property(Upgrade.BASELINE));
             var image = new ServerImage(0, properties, rebuild(server, survivors, time));
             images.put(
                     server,
                     image.withIncarnations(
-                            all.indexOf(server), all.stream().map(incarnations::get).toList()));
+                            allServers.indexOf(server),
+                            allServers.stream().map(incarnations::get).toList()));
         }
-        return new ArrayList<>(all.stream().map(images::get).toList());
+        return new ArrayList<>(allServers.stream().map(images::get).toList());
     }
 
     private byte[] rebuild(HostName server, Map<HostName, ReplicaView> survivors, long time)
@@ -181,15 +185,15 @@ record ClusterData(HostCode code, ClusterConfiguration configuration) {
     }
 
     private void checkCompatible(HostName server, ServerImage image) throws IOException {
-        var expected = setup(server).identity(configuration.name());
+        var expectedProperties = setup(server).identity(configuration.name());
         for (var key : List.of("protocol", "servers", "format")) {
-            if (!image.property(key).equals(expected.get(key))) {
+            if (!image.property(key).equals(expectedProperties.get(key))) {
                 throw new IllegalArgumentException(
                         "the data has %s %s, not %s. Use a matching configuration."
-                                .formatted(key, image.property(key), expected.get(key)));
+                                .formatted(key, image.property(key), expectedProperties.get(key)));
             }
         }
-        new Upgrade(setup(server), image.properties(), expected, false).check();
+        new Upgrade(setup(server), image.properties(), expectedProperties, false).check();
     }
 
     private void checkEmpty(List<HostName> servers) throws IOException {

@@ -61,14 +61,16 @@ record ClusterStatus(ClusterConfiguration configuration, AdminClient admin) {
                                         "-",
                                         admin.unreachable.get(server)));
                     } else {
-                        var missing = String.join(", ", missingPeers(status));
+                        var missingPeerNames = String.join(", ", missingPeers(status));
                         lines.add(
                                 ROW.formatted(
                                         server,
                                         address,
                                         role(server, status),
                                         status.get("upSeconds") + "s",
-                                        missing.isEmpty() ? "-" : "no link to " + missing));
+                                        missingPeerNames.isEmpty()
+                                                ? "-"
+                                                : "no link to " + missingPeerNames));
                     }
                 });
         return String.join(System.lineSeparator(), lines);

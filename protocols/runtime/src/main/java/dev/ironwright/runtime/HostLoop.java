@@ -194,30 +194,32 @@ public final class HostLoop implements Transport.Listener, Closeable {
 
     /// Delivers packets and runs actions. Returns true if the host has more to do.
     private boolean step() {
-        long sent = host.sent;
-        int replies = host.pendingReplies();
-        boolean changed = deliverServerFrames();
+        long sentBefore = host.sent;
+        int repliesBefore = host.pendingReplies();
+        boolean deliveredServerFrames = deliverServerFrames();
         if (paused) {
             host.drain();
             return false;
         }
         sessions.sweep(fromClients);
-        boolean requested =
+        boolean deliveredRequests =
                 batching.delay(fromClients.size(), host.time) == 0 && deliverClientPackets();
-        boolean hasMoreWork = hostTurn.runUntilIdle(changed || requested);
+        boolean hasMoreWork = hostTurn.runUntilIdle(deliveredServerFrames || deliveredRequests);
         batching.turnEnded(
-                requested && host.sent > sent, host.pendingReplies() > replies, host.time);
+                deliveredRequests && host.sent > sentBefore,
+                host.pendingReplies() > repliesBefore,
+                host.time);
         return hasMoreWork;
     }
 
     private boolean deliverServerFrames() {
-        int delivered = 0;
-        while (delivered < options.packetsPerTurn() && !fromServers.isEmpty()) {
+        int deliveredCount = 0;
+        while (deliveredCount < options.packetsPerTurn() && !fromServers.isEmpty()) {
             var frame = fromServers.remove();
             var link = links.get(frame.source());
             try {
                 if (link != null) {
-                    delivered += link.receive(frame.bytes(), acceptsFrom(link));
+                    deliveredCount += link.receive(frame.bytes(), acceptsFrom(link));
                 }
             } catch (IOException e) {
                 counters.add(Count.MALFORMED);
@@ -227,20 +229,22 @@ public final class HostLoop implements Transport.Listener, Closeable {
                                         .formatted(frame.source(), e.getMessage()));
             }
         }
-        counters.add(Count.PEER_PACKETS, delivered);
-        return delivered > 0;
+        counters.add(Count.PEER_PACKETS, deliveredCount);
+        return deliveredCount > 0;
     }
 
     private boolean deliverClientPackets() {
-        int delivered = 0;
-        for (; delivered < options.packetsPerTurn() && !fromClients.isEmpty(); delivered++) {
+        int deliveredCount = 0;
+        for (;
+                deliveredCount < options.packetsPerTurn() && !fromClients.isEmpty();
+                deliveredCount++) {
             var frame = fromClients.remove();
             if (host.receive(frame.source(), frame.bytes()) == Host.Reception.MALFORMED) {
                 counters.add(Count.MALFORMED);
             }
         }
-        counters.add(Count.CLIENT_PACKETS, delivered);
-        return delivered > 0;
+        counters.add(Count.CLIENT_PACKETS, deliveredCount);
+        return deliveredCount > 0;
     }
 
     private void reportOversized() {
@@ -258,7 +262,8 @@ public final class HostLoop implements Transport.Listener, Closeable {
         options.reports().accept(message);
     }
 
-    /// Drops messages for a peer whose queue is full, or pauses if none may be lost.
+    /// Handles peers whose send queue is full. Drops queued messages if the protocol tolerates
+    /// loss, and pauses this host otherwise.
     private void limitBacklogs() {
         boolean wasPaused = paused;
         paused = false;
@@ -281,11 +286,12 @@ public final class HostLoop implements Transport.Listener, Closeable {
         }
     }
 
-    /// Returns whether to accept messages from a peer. A paused host still accepts them until
-    /// another peer's queue has reached twice its limit.
-    private boolean acceptsFrom(Link from) {
+    /// Returns whether to accept messages from a peer. A host that is paused by a full send
+    /// queue rejects them only if some queue exceeds twice its limit and the queue for this
+    /// peer is not full.
+    private boolean acceptsFrom(Link senderLink) {
         return !paused
-                || from.backlog().exceeds(1)
+                || senderLink.backlog().exceeds(1)
                 || allLinks.stream().noneMatch(link -> link.backlog().exceeds(2));
     }
 
@@ -314,7 +320,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         finishWriting();
     }
 
-    /// Starts writing all buffered records, with one fsync.
+    /// Starts writing all buffered records to the journal, with one fsync.
     private void write() {
         if (host.log().isEmpty()) {
             return;
@@ -326,18 +332,19 @@ public final class HostLoop implements Transport.Listener, Closeable {
         var changes = host.log().take(host.sent);
         counters.add(Count.JOURNAL_BYTES, changes.remaining());
         counters.add(Count.SYNCS);
-        var written = journal.write(changes);
-        pendingWrite = written;
-        if (!written.isDone()) {
-            var _ = written.whenComplete((_, _) -> transport.wake());
+        var writeFuture = journal.write(changes);
+        pendingWrite = writeFuture;
+        if (!writeFuture.isDone()) {
+            var _ = writeFuture.whenComplete((_, _) -> transport.wake());
         }
     }
 
-    /// If the write has completed, releases the held frames and starts any pending snapshot.
+    /// Does nothing while a journal write is in progress. Otherwise sends the frames that were
+    /// waiting for that write, and starts writing the pending snapshot, if any.
     private void finishWriting() throws IOException {
-        var written = pendingWrite;
-        if (written != null) {
-            if (!written.isDone()) {
+        var writeFuture = pendingWrite;
+        if (writeFuture != null) {
+            if (!writeFuture.isDone()) {
                 return;
             }
             awaitWriting();
@@ -362,7 +369,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         }
     }
 
-    /// Blocks until all records are durable.
+    /// Writes all buffered records to the journal, and blocks until they are durable.
     private void writeAll() throws IOException {
         awaitWriting();
         write();

@@ -53,9 +53,9 @@ public record HostSetup(
     /// Returns a mutable copy of the parameters, including defaults.
     /// For internal use; this member is not public API.
     public Map<String, String> allParameters() {
-        var all = new TreeMap<>(code.parameters());
-        all.putAll(parameters);
-        return all;
+        var mergedParameters = new TreeMap<>(code.parameters());
+        mergedParameters.putAll(parameters);
+        return mergedParameters;
     }
 
     /// Returns [#identity()] with the name of the cluster.

@@ -24,26 +24,27 @@ public final class JournalCheck {
     /// @throws IOException if the journal cannot be read
     public static boolean isWhole(HostLoop crashed, HostSetup setup, Opening journal)
             throws IOException {
-        var before = crashed.durable();
-        var state = before.state().get();
-        var written = before.log().lastTaken();
+        var crashedHost = crashed.durable();
+        var state = crashedHost.state().get();
+        var writtenChanges = crashedHost.log().lastTaken();
         if (replaysTo(state, setup, journal, List.of())) {
             return true;
         }
-        var unwritten = before.log().take(before.sent);
-        return replaysTo(state, setup, journal, List.of(unwritten))
+        var unwrittenChanges = crashedHost.log().take(crashedHost.sent);
+        return replaysTo(state, setup, journal, List.of(unwrittenChanges))
                 || (crashed.isWriting()
-                        && replaysTo(state, setup, journal, List.of(written, unwritten)));
+                        && replaysTo(
+                                state, setup, journal, List.of(writtenChanges, unwrittenChanges)));
     }
 
     private static boolean replaysTo(
-            byte[] state, HostSetup setup, Opening journal, List<ByteBuffer> missing)
+            byte[] state, HostSetup setup, Opening journal, List<ByteBuffer> missingChanges)
             throws IOException {
         var host = new DurableHost(setup);
         var replay = host.replay();
         journal.open().replay(replay);
         try {
-            for (var changes : missing) {
+            for (var changes : missingChanges) {
                 replay.changes(changes.duplicate());
             }
         } catch (IOException | RuntimeException _) {

@@ -27,12 +27,12 @@ public final class NumberedSession implements ClientSession {
     private final Wording codec;
 
     /// The number of timeouts of each server since it last responded as the preferred one.
-    private final Map<HostName, Integer> failures = new HashMap<>();
+    private final Map<HostName, Integer> timeoutCounts = new HashMap<>();
 
     /// The last request that each server answered.
     private final Map<HostName, Long> lastAnswered = new HashMap<>();
 
-    private HostName preferred;
+    private HostName preferredServer;
 
     /// The number of the last request, starting at 1. Messages carry it plus `offset`.
     private long number;
@@ -41,7 +41,7 @@ public final class NumberedSession implements ClientSession {
     private byte[] message = {};
     private boolean awaitingResponse;
     private boolean isBroadcasting;
-    private boolean evictable;
+    private boolean isEvictable;
 
     /// The last request that another server answered before the preferred one; 0 once the
     /// preferred server has answered it too, and -1 initially.
@@ -72,17 +72,17 @@ public final class NumberedSession implements ClientSession {
         }
         this.servers = List.copyOf(servers);
         this.codec = codec;
-        this.preferred = servers.getFirst();
+        this.preferredServer = servers.getFirst();
     }
 
     @Override
     public void startAfter(long first) {
-        offset = Math.max(offset, evictable ? EVICTABLE | first : first);
+        offset = Math.max(offset, isEvictable ? EVICTABLE | first : first);
     }
 
     /// Marks the requests as those of a client that understands the reply for an evicted session.
     void allowEviction() {
-        evictable = true;
+        isEvictable = true;
         offset = EVICTABLE;
     }
 
@@ -100,21 +100,25 @@ public final class NumberedSession implements ClientSession {
     /// Prefers the next server. Otherwise a client whose timeout is shorter than the first
     /// retry would never find the leader.
     @Override
-    public void replace(ClientSession abandoned) {
-        if (abandoned instanceof NumberedSession other && !other.isBroadcasting) {
-            preferred = servers.get((servers.indexOf(other.preferred) + 1) % servers.size());
+    public void replace(ClientSession abandonedSession) {
+        if (abandonedSession instanceof NumberedSession previousSession
+                && !previousSession.isBroadcasting) {
+            preferredServer =
+                    servers.get(
+                            (servers.indexOf(previousSession.preferredServer) + 1)
+                                    % servers.size());
         }
     }
 
-    private byte[] encode(long next, byte[] request) {
+    private byte[] encode(long requestNumber, byte[] request) {
         try {
-            return codec.request(offset + next, request);
+            return codec.request(offset + requestNumber, request);
         } catch (ArithmeticException e) {
             if (offset == 0) {
                 throw e;
             }
             offset = 0; // The protocol has short numbers.
-            return codec.request(next, request);
+            return codec.request(requestNumber, request);
         }
     }
 
@@ -130,7 +134,7 @@ public final class NumberedSession implements ClientSession {
         awaitingResponse = true;
         updatePreferredServer();
         isBroadcasting = false;
-        return List.of(new Host.Sent(preferred, message));
+        return List.of(new Host.Sent(preferredServer, message));
     }
 
     private void updatePreferredServer() {
@@ -139,8 +143,8 @@ public final class NumberedSession implements ClientSession {
                     .filter(server ->
                             lastAnswered.getOrDefault(server, -1L - RECENT_REQUESTS)
                                     >= number - RECENT_REQUESTS)
-                    .min(Comparator.comparing(server -> failures.getOrDefault(server, 0)))
-                    .ifPresent(server -> preferred = server);
+                    .min(Comparator.comparing(server -> timeoutCounts.getOrDefault(server, 0)))
+                    .ifPresent(server -> preferredServer = server);
         }
     }
 
@@ -150,12 +154,12 @@ public final class NumberedSession implements ClientSession {
             return List.of();
         }
         if (!isBroadcasting) {
-            failures.merge(preferred, 1, Integer::sum);
+            timeoutCounts.merge(preferredServer, 1, Integer::sum);
         }
         isBroadcasting = true;
-        var all = new ArrayList<Host.Sent>();
-        servers.forEach(server -> all.add(new Host.Sent(server, message)));
-        return all;
+        var messages = new ArrayList<Host.Sent>();
+        servers.forEach(server -> messages.add(new Host.Sent(server, message)));
+        return messages;
     }
 
     @Override
@@ -165,36 +169,37 @@ public final class NumberedSession implements ClientSession {
 
     @Override
     public boolean isRedundant(HostName server) {
-        return repliesAreDuplicated && !server.equals(preferred);
+        return repliesAreDuplicated && !server.equals(preferredServer);
     }
 
     /// Returns the preferred server, unless the last request had to be retried.
     @Override
     public Optional<HostName> leader() {
-        return number == 0 || isBroadcasting ? Optional.empty() : Optional.of(preferred);
+        return number == 0 || isBroadcasting ? Optional.empty() : Optional.of(preferredServer);
     }
 
     @Override
-    public Heard hear(HostName source, byte[] received) {
-        var decoded = codec.answer(received);
-        decoded.ifPresent(each -> lastAnswered.merge(source, each.number() - offset, Math::max));
-        if (source.equals(preferred)
-                && decoded.isPresent()
-                && decoded.get().number() - offset == lastOvertakenRequest) {
+    public Heard hear(HostName source, byte[] receivedBytes) {
+        var decodedAnswer = codec.answer(receivedBytes);
+        decodedAnswer.ifPresent(
+                each -> lastAnswered.merge(source, each.number() - offset, Math::max));
+        if (source.equals(preferredServer)
+                && decodedAnswer.isPresent()
+                && decodedAnswer.get().number() - offset == lastOvertakenRequest) {
             lastOvertakenRequest = 0;
         }
-        var answer = decoded.filter(each -> each.number() - offset == number);
+        var answer = decodedAnswer.filter(each -> each.number() - offset == number);
         if (!awaitingResponse || answer.isEmpty()) {
             return new Heard(Optional.empty(), List.of());
         }
         checkEviction(source, answer.get());
         awaitingResponse = false;
-        if (!source.equals(preferred)) {
+        if (!source.equals(preferredServer)) {
             repliesAreDuplicated = lastOvertakenRequest == 0 && !isBroadcasting;
             lastOvertakenRequest = number;
         }
         if (!isBroadcasting) {
-            failures.remove(preferred);
+            timeoutCounts.remove(preferredServer);
         }
         return new Heard(answer.map(Answer::content), List.of());
     }

@@ -23,13 +23,13 @@ public final class ProcessUse {
 
     /// Returns the current measurements, keyed as in `/status.json`.
     public static Map<String, Object> now() {
-        var use = new LinkedHashMap<String, Object>();
-        use.put("id", ProcessHandle.current().pid());
-        use.put("processorMicros", processorMicros());
-        use.put("heapBytes", heap().getUsed());
-        use.put("heapBytesAfterCollection", heapAfterCollection());
-        residentBytes().ifPresent(bytes -> use.put("residentBytes", bytes));
-        return use;
+        var usage = new LinkedHashMap<String, Object>();
+        usage.put("id", ProcessHandle.current().pid());
+        usage.put("processorMicros", processorMicros());
+        usage.put("heapBytes", heap().getUsed());
+        usage.put("heapBytesAfterCollection", heapAfterCollection());
+        residentBytes().ifPresent(bytes -> usage.put("residentBytes", bytes));
+        return usage;
     }
 
     private static long processorMicros() {

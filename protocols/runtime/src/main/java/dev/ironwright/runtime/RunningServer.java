@@ -99,14 +99,15 @@ public final class RunningServer implements AutoCloseable {
             Consumer<String> reports)
             throws IOException {
         Journal journal = NoJournal.begin();
-        long begin = System.nanoTime();
-        var origin = "started without a data directory";
+        long startNanos = System.nanoTime();
+        var startupDescription = "started without a data directory";
         try {
             var setup =
                     new HostSetup(code, self, configuration.servers(), configuration.parameters());
             if (configuration.data().isPresent()) {
                 var folder = configuration.data().get().resolve(self.toString());
-                origin = (DiskJournal.exists(folder) ? "recovered from " : "initialized ") + folder;
+                startupDescription =
+                        (DiskJournal.exists(folder) ? "recovered from " : "initialized ") + folder;
                 journal = DiskJournal.open(folder, setup.identity(configuration.name()));
             }
             var resources = new Resources(transport, new Counters(), reports);
@@ -116,8 +117,8 @@ public final class RunningServer implements AutoCloseable {
                     reports,
                     "%s in %s ms"
                             .formatted(
-                                    origin,
-                                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin)));
+                                    startupDescription,
+                                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)));
             return new RunningServer(setup, configuration, resources, loop);
         } catch (IOException | RuntimeException e) {
             transport.close();
@@ -126,16 +127,17 @@ public final class RunningServer implements AutoCloseable {
         }
     }
 
-    /// Opens the step log after recovery, so that replayed steps are not logged twice.
+    /// Opens the log of executed steps, if one is configured. Must be called after recovery,
+    /// so that steps replayed from the journal are not logged twice.
     private Optional<StepLog> openLog(HostSetup setup, ClusterConfiguration configuration)
             throws IOException {
         if (configuration.log().isEmpty()) {
             return Optional.empty();
         }
         var folder = configuration.log().get();
-        var opened = StepLog.open(folder, setup.code().protocol(), setup.self());
+        var stepLog = StepLog.open(folder, setup.code().protocol(), setup.self());
         try {
-            loop.watch(opened);
+            loop.watch(stepLog);
         } catch (UncheckedIOException e) {
             throw new IOException(
                     e.getMessage()
@@ -143,7 +145,7 @@ public final class RunningServer implements AutoCloseable {
                             + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
                     e);
         }
-        return Optional.of(opened);
+        return Optional.of(stepLog);
     }
 
     private Optional<StatusPage> openPage(HostSetup setup, ClusterConfiguration configuration)

@@ -72,11 +72,11 @@ public final class Server {
 
     private int run(List<String> args) {
         if (args.isEmpty() || args.contains("--help")) {
-            var to = args.isEmpty() ? err : out;
-            to.printf("usage: %s%n   or: COMMAND [OPTIONS]%n%nCommands:%n", USAGE);
-            ClusterCommands.COMMANDS.forEach(command -> to.println(command.help()));
-            to.printf("%nOptions:%n");
-            ClusterCommands.OPTIONS.forEach(option -> to.println(option.help()));
+            var usageStream = args.isEmpty() ? err : out;
+            usageStream.printf("usage: %s%n   or: COMMAND [OPTIONS]%n%nCommands:%n", USAGE);
+            ClusterCommands.COMMANDS.forEach(command -> usageStream.println(command.help()));
+            usageStream.printf("%nOptions:%n");
+            ClusterCommands.OPTIONS.forEach(option -> usageStream.println(option.help()));
             return args.isEmpty() ? EXIT_BAD_INPUT : 0;
         }
         return args.contains("--host") ? runServer(args) : runCommand(args);
@@ -174,11 +174,11 @@ public final class Server {
                 self, code.protocol(), address.getHostString(), address.getPort(), page);
         out.flush();
         var failure = server.failure().join();
-        boolean explained = failure instanceof HostStoppedException;
-        if (!explained || failure.getCause() != null) {
+        boolean isExpectedFailure = failure instanceof HostStoppedException;
+        if (!isExpectedFailure || failure.getCause() != null) {
             failure.printStackTrace(err);
         }
-        log.error("has stopped: " + (explained ? failure.getMessage() : failure));
+        log.error("has stopped: " + (isExpectedFailure ? failure.getMessage() : failure));
         return EXIT_FAILURE;
     }
 

@@ -36,7 +36,7 @@ public final class ServerConnections implements Executor, AutoCloseable {
     private final Map<HostName, String> problems = new ConcurrentSkipListMap<>();
     private boolean flushScheduled;
     private final List<Dialer> dialers = new ArrayList<>();
-    private boolean retired;
+    private boolean isRetired;
 
     /// Receives a client's connection events and messages, on the I/O thread.
     public interface Listener {
@@ -55,12 +55,15 @@ public final class ServerConnections implements Executor, AutoCloseable {
         this.configuration = configuration;
         this.endpoint = endpoint;
         var random = ThreadLocalRandom.current();
-        var first =
+        var firstClientName =
                 new HostName(
                         ConnectionRegistry.CLIENT, random.nextInt(Integer.MAX_VALUE - sessions));
         greeting =
                 new Greeting(
-                        Greeting.Cluster.of(configuration), first, sessions, random.nextLong());
+                        Greeting.Cluster.of(configuration),
+                        firstClientName,
+                        sessions,
+                        random.nextLong());
     }
 
     /// Creates an instance that connects when [#start] is called.
@@ -81,9 +84,9 @@ public final class ServerConnections implements Executor, AutoCloseable {
 
     /// Returns connections with new session names, on the same thread and closed with these.
     ServerConnections successor() {
-        var next = new ServerConnections(configuration, greeting.names(), endpoint);
-        next.problems.putAll(problems);
-        return next;
+        var newConnections = new ServerConnections(configuration, greeting.names(), endpoint);
+        newConnections.problems.putAll(problems);
+        return newConnections;
     }
 
     /// For internal use; this member is not public API.
@@ -98,7 +101,7 @@ public final class ServerConnections implements Executor, AutoCloseable {
     /// Flushes and disconnects for good, but leaves the thread running.
     /// For internal use; this member is not public API.
     public void retire() {
-        retired = true;
+        isRetired = true;
         dialers.forEach(Dialer::stop);
         flush();
         List.copyOf(servers.values())
@@ -206,12 +209,12 @@ public final class ServerConnections implements Executor, AutoCloseable {
         }
 
         @Override
-        public int greeted(Connection connection, Greeting other) throws RefusedException {
-            if (retired) {
+        public int greeted(Connection connection, Greeting peerGreeting) throws RefusedException {
+            if (isRetired) {
                 throw new RefusedException(CloseReason.HERE, "the sessions have ended");
             }
-            greeting.checkSameCluster(other);
-            other.checkSender(server);
+            greeting.checkSameCluster(peerGreeting);
+            peerGreeting.checkSender(server);
             Tls.checkName(connection.channel(), server);
             servers.put(server, connection);
             problems.remove(server);

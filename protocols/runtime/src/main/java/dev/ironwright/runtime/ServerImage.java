@@ -44,9 +44,9 @@ record ServerImage(
     }
 
     ServerImage with(String key, String value) {
-        var changed = new TreeMap<>(properties);
-        changed.put(key, value);
-        return new ServerImage(incarnation, changed, snapshot);
+        var newProperties = new TreeMap<>(properties);
+        newProperties.put(key, value);
+        return new ServerImage(incarnation, newProperties, snapshot);
     }
 
     /// Returns this image with new incarnations, given in the order of the servers.

@@ -59,12 +59,13 @@ public final class ServerProcesses implements AutoCloseable {
             this(servers, parameters, onDisk, Optional.empty(), false);
         }
 
-        /// Returns settings for `first` durable servers of the first role and one of every
-        /// other role.
-        public static Setting of(HostCode code, int first, Map<String, String> parameters) {
+        /// Returns settings for `firstRoleCount` durable servers of the first role and one of
+        /// every other role.
+        public static Setting of(
+                HostCode code, int firstRoleCount, Map<String, String> parameters) {
             var servers = new HashMap<String, Integer>();
             code.serverRoles().forEach(role -> servers.put(role, 1));
-            servers.put(code.serverRoles().getFirst(), first);
+            servers.put(code.serverRoles().getFirst(), firstRoleCount);
             return new Setting(servers, parameters, true);
         }
     }
@@ -136,10 +137,11 @@ public final class ServerProcesses implements AutoCloseable {
     private static int freePorts(int count) throws IOException {
         int start =
                 FIRST_PORT + (int) (ProcessHandle.current().pid() * 64 % (LAST_PORT - FIRST_PORT));
-        for (int tried = 0; tried < LAST_PORT - FIRST_PORT; tried += count) {
-            int first = FIRST_PORT + (start - FIRST_PORT + tried) % (LAST_PORT - FIRST_PORT);
-            if (areFree(first, count)) {
-                return first;
+        for (int portsTried = 0; portsTried < LAST_PORT - FIRST_PORT; portsTried += count) {
+            int firstPort =
+                    FIRST_PORT + (start - FIRST_PORT + portsTried) % (LAST_PORT - FIRST_PORT);
+            if (areFree(firstPort, count)) {
+                return firstPort;
             }
         }
         throw new IOException(
@@ -147,8 +149,8 @@ public final class ServerProcesses implements AutoCloseable {
                         .formatted(FIRST_PORT, LAST_PORT));
     }
 
-    private static boolean areFree(int first, int count) {
-        for (int port = first; port < first + count; port++) {
+    private static boolean areFree(int firstPort, int count) {
+        for (int port = firstPort; port < firstPort + count; port++) {
             try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
                     var _ = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
                 socket.setReuseAddress(true);

@@ -50,9 +50,9 @@ final class ServerStatus {
                     }
                 });
         status.put("peers", peers());
-        var queued = new LinkedHashMap<HostName, Long>();
-        loop.links().forEach(link -> queued.put(link.peer().name, link.peer().outbox.bytes()));
-        status.put("queuedBytes", queued);
+        var queuedBytes = new LinkedHashMap<HostName, Long>();
+        loop.links().forEach(link -> queuedBytes.put(link.peer().name, link.peer().outbox.bytes()));
+        status.put("queuedBytes", queuedBytes);
         status.put("process", ProcessUse.now());
         status.put("state", loop.host().fields());
         status.put("network", transport.status());

@@ -32,35 +32,35 @@ public final class StateChange {
         return before != after && (differByQuickCheck(before, after) || !before.equals(after));
     }
 
-    private static boolean differByQuickCheck(@Nullable Object one, @Nullable Object other) {
-        if (one == other) {
+    private static boolean differByQuickCheck(@Nullable Object left, @Nullable Object right) {
+        if (left == right) {
             return false;
         }
-        if (one == null || other == null) {
+        if (left == null || right == null) {
             return true;
         }
-        if (one instanceof Collection<?> first && other instanceof Collection<?> second) {
+        if (left instanceof Collection<?> first && right instanceof Collection<?> second) {
             return first.size() != second.size();
         }
-        if (one instanceof Map<?, ?> first && other instanceof Map<?, ?> second) {
+        if (left instanceof Map<?, ?> first && right instanceof Map<?, ?> second) {
             return first.size() != second.size();
         }
-        if (one instanceof Optional<?> first && other instanceof Optional<?> second) {
+        if (left instanceof Optional<?> first && right instanceof Optional<?> second) {
             return differByQuickCheck(first.orElse(null), second.orElse(null));
         }
-        if (one instanceof Record && one.getClass() == other.getClass()) {
-            return componentsDiffer(one, other);
+        if (left instanceof Record && left.getClass() == right.getClass()) {
+            return componentsDiffer(left, right);
         }
-        return !one.equals(other);
+        return !left.equals(right);
     }
 
-    private static boolean componentsDiffer(Object one, Object other) {
-        var components = COMPONENTS.get(one.getClass());
+    private static boolean componentsDiffer(Object left, Object right) {
+        var components = COMPONENTS.get(left.getClass());
         if (components.length == 0) {
-            return !one.equals(other);
+            return !left.equals(right);
         }
         for (var component : components) {
-            if (differByQuickCheck(get(component, one), get(component, other))) {
+            if (differByQuickCheck(get(component, left), get(component, right))) {
                 return true;
             }
         }

@@ -12,10 +12,10 @@ public final class StateMachines {
 
     /// Returns `save()` of the first component declared as `StateMachine` in nested records.
     public static Optional<String> saved(Record state) {
-        var pending = new ArrayDeque<>(List.of(state));
+        var valuesToVisit = new ArrayDeque<>(List.of(state));
         try {
-            while (!pending.isEmpty()) {
-                var owner = pending.remove();
+            while (!valuesToVisit.isEmpty()) {
+                var owner = valuesToVisit.remove();
                 for (var component : owner.getClass().getRecordComponents()) {
                     var value = call(component.getAccessor(), owner);
                     var type = component.getType();
@@ -25,7 +25,7 @@ public final class StateMachines {
                         return Optional.of((String) call(type.getMethod("save"), value));
                     }
                     if (value instanceof Record nested) {
-                        pending.add(nested);
+                        valuesToVisit.add(nested);
                     }
                 }
             }

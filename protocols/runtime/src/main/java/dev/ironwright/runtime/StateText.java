@@ -52,18 +52,18 @@ public final class StateText {
         }
     }
 
-    private void addElements(String begin, Collection<?> elements, String end) {
-        text.append(begin);
-        int shown = 0;
+    private void addElements(String prefix, Collection<?> elements, String suffix) {
+        text.append(prefix);
+        int shownCount = 0;
         for (var element : elements) {
-            if (shown == MAX_ELEMENTS) {
-                text.append(", … ").append(elements.size() - shown).append(" more");
+            if (shownCount == MAX_ELEMENTS) {
+                text.append(", … ").append(elements.size() - shownCount).append(" more");
                 break;
             }
-            text.append(shown++ == 0 ? "" : ", ");
+            text.append(shownCount++ == 0 ? "" : ", ");
             add(element);
         }
-        text.append(end);
+        text.append(suffix);
     }
 
     private void addRecord(Record value) {

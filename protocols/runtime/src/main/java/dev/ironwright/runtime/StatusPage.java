@@ -103,9 +103,9 @@ public final class StatusPage implements AutoCloseable {
             send(exchange, NOT_FOUND, "text/plain", "not found. Use /, /status.json or /metrics\n");
             return;
         }
-        Map<String, Object> current;
+        Map<String, Object> currentStatus;
         try {
-            current = status.call();
+            currentStatus = status.call();
         } catch (Exception e) {
             send(
                     exchange,
@@ -115,11 +115,15 @@ public final class StatusPage implements AutoCloseable {
             return;
         }
         if (path.equals("/")) {
-            send(exchange, OK, "text/html", HEAD.replace("TITLE", escape(title)) + tables(current));
+            send(
+                    exchange,
+                    OK,
+                    "text/html",
+                    HEAD.replace("TITLE", escape(title)) + renderTables(currentStatus));
         } else if (path.equals("/metrics")) {
-            send(exchange, OK, "text/plain; version=0.0.4", Metrics.of(current));
+            send(exchange, OK, "text/plain; version=0.0.4", Metrics.of(currentStatus));
         } else {
-            send(exchange, OK, "application/json", new Gson().toJson(current) + "\n");
+            send(exchange, OK, "application/json", new Gson().toJson(currentStatus) + "\n");
         }
     }
 
@@ -137,11 +141,11 @@ public final class StatusPage implements AutoCloseable {
     }
 
     /// Renders the scalar values as one HTML table, followed by a table for each nested map.
-    private static String tables(Map<?, ?> status) {
+    private static String renderTables(Map<?, ?> status) {
         var scalars =
                 status.entrySet().stream()
                         .filter(entry -> !(entry.getValue() instanceof Map))
-                        .map(StatusPage::row)
+                        .map(StatusPage::renderRow)
                         .collect(Collectors.joining("", "<table>", "</table>\n"));
         return status.entrySet().stream()
                 .filter(entry -> entry.getValue() instanceof Map<?, ?> map && !map.isEmpty())
@@ -149,11 +153,11 @@ public final class StatusPage implements AutoCloseable {
                         "<h2>%s</h2>\n%s"
                                 .formatted(
                                         label(entry.getKey()),
-                                        tables((Map<?, ?>) entry.getValue())))
+                                        renderTables((Map<?, ?>) entry.getValue())))
                 .collect(Collectors.joining("", scalars, ""));
     }
 
-    private static String row(Map.Entry<?, ?> entry) {
+    private static String renderRow(Map.Entry<?, ?> entry) {
         return "<tr><th>%s<td>%s\n"
                 .formatted(label(entry.getKey()), escape(String.valueOf(entry.getValue())));
     }

@@ -48,9 +48,9 @@ public final class StepLog implements StepListener, AutoCloseable {
 
     private OutputStream output() throws IOException {
         if (out == null) {
-            boolean torn = isTorn(file);
+            boolean hasIncompleteLine = hasIncompleteLastLine(file);
             out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-            if (torn) {
+            if (hasIncompleteLine) {
                 out.write('\n');
             }
         }
@@ -59,7 +59,7 @@ public final class StepLog implements StepListener, AutoCloseable {
 
     /// Returns whether the file's last line is incomplete, because the host was killed while
     /// writing it.
-    private static boolean isTorn(Path file) throws IOException {
+    private static boolean hasIncompleteLastLine(Path file) throws IOException {
         if (!Files.exists(file) || Files.size(file) == 0) {
             return false;
         }
@@ -90,15 +90,15 @@ public final class StepLog implements StepListener, AutoCloseable {
             line.add("received", StepValues.of(step.received()));
         }
         line.add("sent", StepValues.of(step.sent()));
-        var changed = new JsonObject();
+        var changedFields = new JsonObject();
         for (var component : StepValues.components(step.after())) {
-            var before = StepValues.get(component, step.before());
-            var after = StepValues.get(component, step.after());
-            if (StepValues.isValue(after) && !Objects.equals(before, after)) {
-                changed.add(component.getName(), StepValues.of(after));
+            var oldValue = StepValues.get(component, step.before());
+            var newValue = StepValues.get(component, step.after());
+            if (StepValues.isValue(newValue) && !Objects.equals(oldValue, newValue)) {
+                changedFields.add(component.getName(), StepValues.of(newValue));
             }
         }
-        line.add("changed", changed);
+        line.add("changed", changedFields);
         write(line);
     }
 

@@ -53,7 +53,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private final Endpoint endpoint;
     private final InetSocketAddress address;
     private final Optional<Datagrams> datagrams;
-    private final List<Connection> unflushed = new ArrayList<>();
+    private final List<Connection> unflushedConnections = new ArrayList<>();
     private final Map<HostName, String> problems = new TreeMap<>();
     private @Nullable Runner runner;
     private @Nullable AdminService admin;
@@ -110,12 +110,12 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
     /// Connects to the peers at their configured addresses and starts running the host.
     public void start(ClusterConfiguration configuration, Runner host) {
-        var earlier = servers.subList(0, servers.indexOf(self));
+        var precedingServers = servers.subList(0, servers.indexOf(self));
         endpoint.loop()
                 .execute(() -> {
                     runner = host;
                     datagrams.ifPresent(udp -> udp.start(configuration.hosts()));
-                    earlier.forEach(server -> dial(server, configuration.address(server)));
+                    precedingServers.forEach(server -> dial(server, configuration.address(server)));
                     turn();
                 });
         var _ =
@@ -150,7 +150,8 @@ public final class TcpTransport implements Transport, AutoCloseable {
         return connection;
     }
 
-    /// Schedules a turn after the current batch of input.
+    /// Schedules one iteration of the host's event loop, to run after the pending network
+    /// input has been read.
     private void scheduleTurn() {
         if (!turnScheduled) {
             turnScheduled = true;
@@ -212,7 +213,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
             return;
         }
         if (!connection.isUnflushed()) {
-            unflushed.add(connection);
+            unflushedConnections.add(connection);
         }
         if (!connection.send(to.index(), frame)) {
             lostFrames++;
@@ -225,8 +226,8 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
     @Override
     public void flush() {
-        unflushed.forEach(Connection::flush);
-        unflushed.clear();
+        unflushedConnections.forEach(Connection::flush);
+        unflushedConnections.clear();
         datagrams.ifPresent(Datagrams::flush);
     }
 
@@ -255,35 +256,35 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private final class Owner implements Connection.Owner {
 
         /// The server that this one dialed, or null for an inbound connection.
-        private final @Nullable HostName dialed;
+        private final @Nullable HostName dialedServer;
 
-        Owner(@Nullable HostName dialed) {
-            this.dialed = dialed;
+        Owner(@Nullable HostName dialedServer) {
+            this.dialedServer = dialedServer;
         }
 
         @Override
-        public int greeted(Connection connection, Greeting other) throws RefusedException {
+        public int greeted(Connection connection, Greeting peerGreeting) throws RefusedException {
             if (runner == null) {
                 throw new RefusedException(CloseReason.HERE, self + " has not started yet");
             }
-            greeting.checkSameCluster(other);
-            if (dialed != null) {
-                other.checkSender(dialed);
+            greeting.checkSameCluster(peerGreeting);
+            if (dialedServer != null) {
+                peerGreeting.checkSender(dialedServer);
             }
-            registry.register(connection, other);
-            if (dialed == null) {
+            registry.register(connection, peerGreeting);
+            if (dialedServer == null) {
                 connection.send(0, greeting.bytes());
                 connection.flush();
             }
-            if (other.host().role().equals(ConnectionRegistry.CLIENT)) {
+            if (peerGreeting.host().role().equals(ConnectionRegistry.CLIENT)) {
                 if (registry.clients() > INLINE_CLIENTS) {
                     endpoint.offload(connection);
                 }
                 return CLIENT_FRAME;
             }
-            problems.remove(other.host());
-            datagrams.ifPresent(udp -> udp.add(connection, other.host()));
-            withRunner(host -> host.listener.connected(other.host()));
+            problems.remove(peerGreeting.host());
+            datagrams.ifPresent(udp -> udp.add(connection, peerGreeting.host()));
+            withRunner(host -> host.listener.connected(peerGreeting.host()));
             scheduleTurn();
             return SERVER_FRAME;
         }
@@ -327,8 +328,8 @@ public final class TcpTransport implements Transport, AutoCloseable {
             if (admin != null && runner != null) {
                 admin.closed(connection, reason, detail);
             }
-            if (dialed != null) {
-                problems.put(dialed, detail);
+            if (dialedServer != null) {
+                problems.put(dialedServer, detail);
             }
         }
     }

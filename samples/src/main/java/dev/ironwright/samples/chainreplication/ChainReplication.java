@@ -162,7 +162,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
             return to(rest.successor(place).map(next -> joined(rest, next)).orElse(rest));
         }
 
-        /// Returns the chain after the server at `place` is sent the updates that it missed.
+        /// Returns the chain after resending missed updates to the server at index `place`.
         private static Chain joined(Chain chain, int place) {
             var log = chain.at(place).log();
             var longer = chain.at(chain.predecessor(place)).log();

@@ -139,7 +139,7 @@ interface DeliveryInvariants {
         }
     }
 
-    /// Returns whether a client has ended its session, so that the host may discard its numbers.
+    /// Returns whether the client has sent its end-of-session acknowledgement to the host.
     private static boolean hasLeft(HostId client, HostId host, Packets<Ack> acks) {
         return acks.all().contains(new Packet<>(client, host, new Ack(Ack.END_OF_SESSION)));
     }

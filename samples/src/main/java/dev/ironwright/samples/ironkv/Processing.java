@@ -84,8 +84,8 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
         return answer(self, new Redirect(key, self.delegationMap().owner(key)));
     }
 
-    /// Applies the change and replies, or drops the request. It must drop it if sequence
-    /// numbers are exhausted.
+    /// Returns the possible transitions: apply the change and reply, or ignore the request.
+    /// Ignoring is the only option once the sequence numbers are exhausted.
     private List<Outcome.Move<Host>> answer(Host changed, KvMessage answer) {
         var sending = changed.sd().send(in.source(), answer, bounds.maxSeqno());
         if (sending.isEmpty()) return List.of(ignore());

@@ -151,7 +151,7 @@ public final class Visitor implements Conversation<Frame> {
         return new Heard<>(packets, answer);
     }
 
-    /// Returns the final response, or empty if the message only leads to further `packets`.
+    /// Returns the final response, if there is one yet. Adds follow-up messages to `packets`.
     private Optional<String> answer(HostId source, KvMessage message, List<Packet<Frame>> packets) {
         if (message instanceof Redirect redirect) {
             packets.add(send(redirect.host(), question));

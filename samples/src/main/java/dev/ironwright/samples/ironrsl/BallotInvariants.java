@@ -156,7 +156,7 @@ public interface BallotInvariants {
         return bal.proposerId() == sender.id().index() && bal.isAtMost(ballot(sender.state()));
     }
 
-    /// Returns true unless the replica is this ballot's proposer and has not passed its phase 1.
+    /// Returns whether the replica has finished phase 1 of `bal`, or is not its proposer.
     private static boolean reachedState2(At<Replica> primary, Ballot bal) {
         var mine = ballot(primary.state());
         return bal.proposerId() != primary.id().index()

@@ -118,7 +118,7 @@ public record Election(
                 || isAmong(requestsReceivedThisEpoch, request);
     }
 
-    /// Returns whether a request matches `wanted`. A loop is twice as fast as a stream here.
+    /// Returns whether any request matches `wanted`. A loop is twice as fast as a stream here.
     private static boolean isAmong(List<Request> requests, Request wanted) {
         for (var request : requests) {
             if (request.matches(wanted)) return true;
@@ -140,7 +140,7 @@ public record Election(
                 without(requestsReceivedPrevEpochs, executed));
     }
 
-    /// Removes the requests whose number is at most that of their client's executed request.
+    /// Drops executed requests. `executed` holds each client's last executed sequence number.
     private static List<Request> without(List<Request> requests, Map<HostId, Long> executed) {
         return requests.stream()
                 .filter(each -> each.seqno() > executed.getOrDefault(each.client(), -1L))

@@ -51,7 +51,7 @@ public interface ElectionInvariants {
             return clean || after.epochLength() >= before.epochLength();
         }
 
-        /// Returns whether an epoch ended within a view: its deadline moved or its requests aged.
+        /// Returns whether a timeout period (epoch) ended in this step without a view change.
         private static boolean isOver(Election before, Election after) {
             return after.currentView().equals(before.currentView())
                     && (after.epochEndTime() != before.epochEndTime()

@@ -42,7 +42,7 @@ public interface Pictures {
             return box(leads ? "LEADER" : "PHASE 1").colour(Colour.BLUE).strong(leads);
         }
 
-        /// Draws the log. Executed slots show only a number, as their votes may be discarded.
+        /// Draws the replica's log. An executed entry shows only its index, not its requests.
         private Shape log() {
             long executed = replica.state().executor().opsComplete();
             var slots = new ArrayList<Shape>(List.of(text("log")));

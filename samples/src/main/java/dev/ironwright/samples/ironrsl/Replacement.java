@@ -55,7 +55,7 @@ public final class Replacement {
                         .with(idleProposer(initial, promised, Ballot.later(view, promised))));
     }
 
-    /// Returns each slot's newest vote, including those that only a learner has received.
+    /// Returns the newest vote per log index, from the surviving acceptors and learners.
     private static Map<Long, Vote> newestVotes(Map<HostId, Replica> survivors) {
         var votes = new TreeMap<Long, Vote>();
         for (var survivor : survivors.values()) {
@@ -73,7 +73,7 @@ public final class Replacement {
         votes.merge(opn, vote, (a, b) -> a.maxValueBal().isBefore(b.maxValueBal()) ? b : a);
     }
 
-    /// Merges the survivors' learners, because votes for undecided slots are not resent.
+    /// Merges the surviving learners' votes for undecided log entries, which are not resent.
     private static Learner mergedLearner(Map<HostId, Replica> survivors) {
         var learner = Learner.initial();
         for (var survivor : survivors.values()) {
@@ -91,7 +91,7 @@ public final class Replacement {
         return learner;
     }
 
-    /// Creates a non-leading proposer that treats its ballots up to `promised` as used.
+    /// Creates a proposer that is not the leader and will only use ballots above `promised`.
     private static Proposer idleProposer(Replica initial, Ballot promised, Ballot view) {
         long seqno = promised.seqno() - (promised.proposerId() < initial.index() ? 1 : 0);
         var election =

@@ -26,7 +26,7 @@ public enum Scheduling {
         };
     }
 
-    /// Advances to the next action, even if this one was disabled.
+    /// Advances the replica's round-robin scheduler, even if the current action was disabled.
     private static Outcome<Replica> advancing(Replica self, Outcome<Replica> outcome) {
         int next = (self.nextActionIndex() + 1) % ACTIONS;
         return switch (outcome) {

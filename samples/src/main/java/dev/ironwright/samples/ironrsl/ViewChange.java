@@ -32,7 +32,7 @@ record ViewChange(
                 .toList();
     }
 
-    /// Returns the proof links by which a pending request makes both replicas suspect the view.
+    /// Returns the liveness proof steps from a pending request to both replicas timing out.
     private List<Link> suspicion() {
         boolean both = pending(leader) && pending(other);
         var request = new MessageRequest(1, "increment");
@@ -53,7 +53,7 @@ record ViewChange(
                         .by(SchedulerActions.CheckForViewTimeout.class, other.id()));
     }
 
-    /// Returns the proof links by which heartbeats spread the suspicion and the new view.
+    /// Returns the liveness proof steps in which heartbeats spread the view change.
     private List<Link> propagation() {
         return List.of(
                 link("both suspect the view", suspects(leader) && suspects(other))

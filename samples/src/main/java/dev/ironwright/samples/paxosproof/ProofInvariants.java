@@ -25,13 +25,13 @@ interface ProofInvariants {
         return new Vote(accepted.message().ballot(), accepted.message().value());
     }
 
-    /// Returns whether `known` equals `cast` or belongs to a higher ballot.
+    /// Returns whether the vote `known` equals the vote `cast` or has a higher ballot.
     private static boolean covers(Optional<Vote> known, Vote cast) {
         return known.isPresent()
                 && (known.get().ballot() > cast.ballot() || known.get().equals(cast));
     }
 
-    /// Returns false only for a vote in this proposer's ballot for a value it did not propose.
+    /// Checks that a vote cast in this proposer's ballot is for the value that it proposed.
     private static boolean wasProposed(Optional<Vote> vote, At<Proposer> proposer) {
         return vote.isEmpty()
                 || vote.get().ballot() != PaxosProof.ballotOf(proposer.id())

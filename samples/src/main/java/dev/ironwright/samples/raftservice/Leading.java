@@ -36,8 +36,8 @@ final class Leading {
         return answerReads(next, replies);
     }
 
-    /// Returns the commit index. Earlier terms' entries commit only with one of the current
-    /// term.
+    /// Returns the leader's new commit index. It advances to the last entry that a majority
+    /// has stored, but only if that entry belongs to the current term.
     private static long committed(Server self) {
         var log = self.log();
         long copied =

@@ -55,7 +55,7 @@ public interface Requests {
                     .orElseGet(this::stay);
         }
 
-        /// Starts a read, which needs no log entry but a majority's confirmation of the leader.
+        /// Starts a read. It is not logged, but waits until a majority confirms the leader.
         private Outcome<Server> read(Server self, Packet<Request> in, String key, Local at) {
             long number = in.message().number();
             // Without peers, no response to a round will trigger another reply to a retry.
@@ -70,7 +70,7 @@ public interface Requests {
             return Leading.settle(self.with(next), at);
         }
 
-        /// Starts a single-server membership change, once the leader has committed in its term.
+        /// Adds or removes one server. The leader must first commit an entry in its own term.
         private Outcome<Server> change(
                 Server self, Packet<Request> in, Set<HostId> members, Local at) {
             var now = self.log().configuration();

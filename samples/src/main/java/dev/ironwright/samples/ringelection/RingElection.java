@@ -130,7 +130,7 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
             return nodes.all().get(bounds.after(hops));
         }
 
-        /// Returns the position of the greatest name in this node's incoming queue, or -1.
+        /// Returns the index of the highest candidate's message in a node's queue, or -1.
         private int ahead(int hop) {
             var greatest = new Candidacy(nodeAt(0).state().name());
             return sent.stream()

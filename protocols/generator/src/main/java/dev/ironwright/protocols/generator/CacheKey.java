@@ -18,10 +18,10 @@ final class CacheKey {
 
     private CacheKey() {}
 
-    static String of(Loaded loaded) throws IOException {
+    static String of(Loaded loadedModel) throws IOException {
         try {
             var sha = MessageDigest.getInstance("SHA-256");
-            for (var file : loaded.sources().files()) {
+            for (var file : loadedModel.sources().files()) {
                 sha.update(
                         (file.name() + "\0" + file.text() + "\0").getBytes(StandardCharsets.UTF_8));
             }
@@ -39,11 +39,11 @@ final class CacheKey {
             return "";
         }
         try (var files = Files.walk(Path.of(source.getLocation().toURI()))) {
-            long newest = 0;
+            long newestMillis = 0;
             for (var file : files.toList()) {
-                newest = Math.max(newest, Files.getLastModifiedTime(file).toMillis());
+                newestMillis = Math.max(newestMillis, Files.getLastModifiedTime(file).toMillis());
             }
-            return source.getLocation() + " " + newest;
+            return source.getLocation() + " " + newestMillis;
         } catch (URISyntaxException e) {
             throw new IllegalStateException(
                     "cannot locate the generator's classes; reinstall Ironwright", e);

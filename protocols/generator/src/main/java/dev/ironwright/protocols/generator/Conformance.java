@@ -79,21 +79,23 @@ public sealed interface Conformance {
     /// reach the same states and send the same packets. Packet order matters on ordered
     /// networks. Every message sent must also round-trip through the codec.
     static Conformance check(
-            Loaded loaded, GeneratedProject project, Iterable<Cell> cells, Instance instance) {
-        return check(loaded, project, List.of(new Reached(instance, cells)));
+            Loaded loadedModel, GeneratedProject project, Iterable<Cell> cells, Instance instance) {
+        return check(loadedModel, project, List.of(new Reached(instance, cells)));
     }
 
     /// A model with fixed bounds, and the action evaluations recorded while checking it.
     record Reached(Instance instance, Iterable<Cell> cells) {}
 
     /// Compiles the project once and tests several instances, stopping at the first that fails.
-    static Conformance check(Loaded loaded, GeneratedProject project, List<Reached> reached) {
-        var compiled = InMemory.compile(project.sources());
-        if (!compiled.errors().isEmpty()) {
+    static Conformance check(Loaded loadedModel, GeneratedProject project, List<Reached> reached) {
+        var compilation = InMemory.compile(project.sources());
+        if (!compilation.errors().isEmpty()) {
             return new Uncompilable(
-                    compiled.errors().stream().map(Compiled.Fault::toString).toList());
+                    compilation.errors().stream().map(Compiled.Fault::toString).toList());
         }
-        var loader = new MemoryLoader(compiled.classes(), loaded.model().type().getClassLoader());
+        var loader =
+                new MemoryLoader(
+                        compilation.classes(), loadedModel.model().type().getClassLoader());
         var total = new Counts(0, 0, 0);
         for (var each : reached) {
             var comparison = new Comparison(project.target(loader), each.instance());
@@ -109,14 +111,18 @@ public sealed interface Conformance {
     }
 
     private static Conformance of(Comparison comparison) {
-        var counts = new Counts(comparison.starts(), comparison.cells(), comparison.messages());
-        if (comparison.differing() == 0) {
+        var counts =
+                new Counts(
+                        comparison.initialStateCount(),
+                        comparison.evaluationCount(),
+                        comparison.messages());
+        if (comparison.mismatchCount() == 0) {
             return new Same(counts);
         }
         var first =
-                comparison.shown().stream()
+                comparison.reportedDifferences().stream()
                         .map(each -> new Mismatch(each.where(), each.expected(), each.got()))
                         .toList();
-        return new Different(counts, comparison.differing(), first);
+        return new Different(counts, comparison.mismatchCount(), first);
     }
 }

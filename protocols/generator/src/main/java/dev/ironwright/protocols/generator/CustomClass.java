@@ -60,20 +60,20 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
                 Pattern.compile("(?<![\\w.])%s(?=\\s*[.;])".formatted(service.substring(0, end)));
         var text =
                 generatedPackage.matcher(TextFile.read(source)).replaceAll(model.getPackageName());
-        var custom =
+        var customClass =
                 of(
                         model.getPackageName() + service.substring(end),
-                        List.of(Classpath.placeOf(model), Classpath.placeOf(Protocol.class)),
+                        List.of(Classpath.locationOf(model), Classpath.locationOf(Protocol.class)),
                         source,
                         text,
                         StableSet.class.getPackageName());
-        if (!custom.isRecord) {
+        if (!customClass.isRecord) {
             throw new GenerationException(
                     "checking a step log compares states by their record components;"
                             + " declare this class as a record: "
-                            + custom.name);
+                            + customClass.name);
         }
-        return custom;
+        return customClass;
     }
 
     private static CustomClass of(
@@ -85,26 +85,26 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
             throws IOException {
         var sources = Map.of(source.getFileName().toString(), text);
         var options = compilerOptions(classFolders);
-        var compiled = InMemory.compile(sources, options);
-        if (compiled.errors().isEmpty()) {
+        var compilation = InMemory.compile(sources, options);
+        if (compilation.errors().isEmpty()) {
             var stableSources =
                     ExactText.withStableCollections(sources, options, collectionsPackage);
             if (!stableSources.equals(sources)) {
-                compiled = InMemory.compile(stableSources, options);
+                compilation = InMemory.compile(stableSources, options);
             }
         }
-        if (!compiled.errors().isEmpty()) {
+        if (!compilation.errors().isEmpty()) {
             throw new GenerationException(
-                    compiled.errors().stream()
+                    compilation.errors().stream()
                             .map(Compiled.Fault::toString)
                             .collect(
                                     Collectors.joining(
                                             "\n", "the custom class does not compile:\n", "")));
         }
         var loader =
-                new MemoryLoader(compiled.classes(), GeneratedServers.classLoader(classFolders));
+                new MemoryLoader(compilation.classes(), GeneratedServers.classLoader(classFolders));
         var implementations = new ArrayList<String>();
-        for (var name : compiled.classes().keySet()) {
+        for (var name : compilation.classes().keySet()) {
             if (isImplementation(load(loader, name), load(loader, service))) {
                 implementations.add(name);
             }
@@ -116,11 +116,11 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
                             .formatted(service, source, implementations));
         }
         var name = implementations.getFirst();
-        return new CustomClass(service, name, load(loader, name).isRecord(), compiled.classes());
+        return new CustomClass(service, name, load(loader, name).isRecord(), compilation.classes());
     }
 
-    /// Returns the name of the protocol's extension interface, from its service provider
-    /// file.
+    /// Returns the name of the interface that custom classes must implement for this protocol.
+    /// It is the name of the generated file in `META-INF/services`.
     private static String extensionInterface(String protocol, List<Path> classFolders)
             throws IOException {
         var folder = classFolders.getLast().resolve(SERVICES);
@@ -142,11 +142,11 @@ record CustomClass(String service, String name, boolean isRecord, Map<String, by
     private static List<String> compilerOptions(List<Path> classFolders) {
         var options = new ArrayList<>(Classpath.options());
         int path = options.indexOf("-classpath") + 1;
-        var all =
+        var classPathEntries =
                 classFolders.stream()
                         .map(Path::toString)
                         .collect(Collectors.joining(File.pathSeparator));
-        options.set(path, all + File.pathSeparator + options.get(path));
+        options.set(path, classPathEntries + File.pathSeparator + options.get(path));
         return options;
     }
 

@@ -66,8 +66,8 @@ public record GeneratedProject(
 
     /// Describes the compiled project for conformance testing.
     Target target(ClassLoader loader) {
-        var base = hosts.values().iterator().next();
-        base = base.substring(0, base.lastIndexOf('.'));
+        var basePackage = hosts.values().iterator().next();
+        basePackage = basePackage.substring(0, basePackage.lastIndexOf('.'));
         var methods = new HashMap<String, String>();
         actions.forEach((name, method) -> methods.put(name, method.method()));
         var codec =
@@ -76,12 +76,12 @@ public record GeneratedProject(
                         .filter(file -> file.path().endsWith("Codec.java"))
                         .map(GeneratedProject::className)
                         .findFirst();
-        return new Target(loader, base + ".runtime", hosts, methods, types, codec);
+        return new Target(loader, basePackage + ".runtime", hosts, methods, types, codec);
     }
 
     /// Returns a copy whose README reports the given check.
     public GeneratedProject checked(Evidence evidence) {
-        var rewritten =
+        var updatedFiles =
                 files.stream()
                         .map(file ->
                                 file.path().equals("README.md")
@@ -90,7 +90,7 @@ public record GeneratedProject(
                                                 ProjectText.withEvidence(file.text(), evidence))
                                         : file)
                         .toList();
-        return new GeneratedProject(name, rewritten, actions, hosts, types);
+        return new GeneratedProject(name, updatedFiles, actions, hosts, types);
     }
 
     /// Returns a copy that includes the server runtime's sources, so that it builds standalone.
@@ -98,9 +98,9 @@ public record GeneratedProject(
         if (server().isEmpty()) {
             return this;
         }
-        var all = new ArrayList<>(files);
-        all.addAll(RuntimeSources.files());
-        return new GeneratedProject(name, all, actions, hosts, types);
+        var allFiles = new ArrayList<>(files);
+        allFiles.addAll(RuntimeSources.files());
+        return new GeneratedProject(name, allFiles, actions, hosts, types);
     }
 
     /// Returns whether [#writeTo(Path)] accepts a folder: it must be absent, empty or
@@ -123,8 +123,8 @@ public record GeneratedProject(
     }
 
     /// Like [#writeTo(Path)], but preserves the given edited files.
-    public void writeTo(Path folder, HandWritten kept) {
-        new ProjectWriter(folder).write(files, kept.changed().keySet());
+    public void writeTo(Path folder, HandWritten handWritten) {
+        new ProjectWriter(folder).write(files, handWritten.changed().keySet());
     }
 
     /// Writes the project to a folder, overwriting files with the same paths and keeping

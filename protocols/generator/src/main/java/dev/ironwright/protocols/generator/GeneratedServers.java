@@ -55,20 +55,20 @@ public record GeneratedServers(HostCode code, List<Path> places) {
     /// @param cache the folder under which the compiled classes are stored
     /// @throws GenerationException if the file does not compile or has no suitable class
     public GeneratedServers with(Path source, Path cache) throws IOException {
-        var custom = CustomClass.of(code.protocol(), places, source);
+        var customClass = CustomClass.of(code.protocol(), places, source);
         var classes = cache.resolve("custom-" + UUID.nameUUIDFromBytes(Files.readAllBytes(source)));
-        custom.writeTo(classes);
-        var all = Stream.concat(Stream.of(classes), places.stream()).toList();
-        return new GeneratedServers(instantiate(all, code.getClass().getName()), all);
+        customClass.writeTo(classes);
+        var allFolders = Stream.concat(Stream.of(classes), places.stream()).toList();
+        return new GeneratedServers(instantiate(allFolders, code.getClass().getName()), allFolders);
     }
 
     /// Adds a custom class to the model, as [#with] does to the servers.
     ///
     /// @throws GenerationException if the file does not compile or has no suitable class
     public Loaded extend(Loaded model, Path source, Path cache) throws IOException {
-        var custom = CustomClass.of(code.protocol(), places, source);
+        var customClass = CustomClass.of(code.protocol(), places, source);
         var classes = cache.resolve("model-" + UUID.nameUUIDFromBytes(Files.readAllBytes(source)));
-        custom.recompileForModel(model.model().type(), source).writeTo(classes);
+        customClass.recompileForModel(model.model().type(), source).writeTo(classes);
         return Loader.extended(model, classes);
     }
 
@@ -85,15 +85,15 @@ public record GeneratedServers(HostCode code, List<Path> places) {
                                                 + " and action parameters with known ranges; no"
                                                 + " server can be generated for "
                                                 + project.name()));
-        var compiled = InMemory.compile(project.sources());
-        if (!compiled.errors().isEmpty()) {
+        var compilation = InMemory.compile(project.sources());
+        if (!compilation.errors().isEmpty()) {
             throw new GenerationException(
                     "the generated code does not compile;"
                             + (" report this generator bug with the model %s and these"
                                             + " errors: %s")
-                                    .formatted(project.name(), compiled.errors()));
+                                    .formatted(project.name(), compilation.errors()));
         }
-        for (var each : compiled.classes().entrySet()) {
+        for (var each : compilation.classes().entrySet()) {
             var file = classes.resolve(each.getKey().replace('.', '/') + ".class");
             CustomClass.writeAtomically(file, each.getValue());
         }
@@ -111,15 +111,15 @@ public record GeneratedServers(HostCode code, List<Path> places) {
     /// @param cache the cache folder for all models; its contents are rebuilt if deleted
     /// @throws GenerationException if the protocol cannot be generated or cannot run as a
     ///   server
-    public static GeneratedServers cached(Loaded loaded, Path cache) throws IOException {
-        var name = loaded.name().replaceAll("[^\\w-]", "-") + "-" + CacheKey.of(loaded);
+    public static GeneratedServers cached(Loaded loadedModel, Path cache) throws IOException {
+        var name = loadedModel.name().replaceAll("[^\\w-]", "-") + "-" + CacheKey.of(loadedModel);
         var folder = cache.resolve(name);
         var marker = folder.resolve("server");
         if (Files.exists(marker)) {
             var server = Files.readString(marker);
             return new GeneratedServers(instantiate(List.of(folder), server), List.of(folder));
         }
-        var project = Generator.generate(loaded);
+        var project = Generator.generate(loadedModel);
         var servers = compile(project, folder);
         // Write the marker last, so that other processes never use an incomplete build.
         CustomClass.writeAtomically(marker, project.server().orElseThrow().getBytes(UTF_8));

@@ -46,15 +46,15 @@ public final class Generator {
     ///
     /// @throws GenerationException if the model has no source code or uses an unsupported
     ///   feature, such as shared variables
-    public static GeneratedProject generate(Loaded loaded) {
-        var key = new ModelKey(loaded.name(), List.copyOf(loaded.sources().files()));
-        var cached = CACHE.getIfPresent(key);
-        if (cached != null) {
-            return cached;
+    public static GeneratedProject generate(Loaded loadedModel) {
+        var key = new ModelKey(loadedModel.name(), List.copyOf(loadedModel.sources().files()));
+        var cachedProject = CACHE.getIfPresent(key);
+        if (cachedProject != null) {
+            return cachedProject;
         }
-        var generated = generate(key.name, loaded.model(), key.files);
-        CACHE.put(key, generated);
-        return generated;
+        var generatedProject = generate(key.name, loadedModel.model(), key.files);
+        CACHE.put(key, generatedProject);
+        return generatedProject;
     }
 
     private static GeneratedProject generate(String name, Model model, List<SourceFile> files) {
@@ -70,23 +70,24 @@ public final class Generator {
         }
     }
 
-    /// Strips the folder, so that local paths do not appear in generated code.
+    /// Returns the source file without the folder in its name, so that local paths do not
+    /// appear in generated code.
     private static SourceFile withoutFolder(SourceFile file) {
         return new SourceFile(file.simpleName(), file.text());
     }
 
-    /// Generates the project, copying an action verbatim if its rewritten form does not
-    /// compile.
+    /// Generates a project that compiles. If the method generated for an action has compile
+    /// errors, generates the project again with that action's source copied unchanged.
     private static Project generateCompilableProject(
             String name, ModelSource source, List<Role> roles, Instance instance) {
-        var verbatim = new HashSet<String>();
+        var verbatimActions = new HashSet<String>();
         while (true) {
-            var project = Projects.of(source, roles, name, instance, verbatim);
+            var project = Projects.of(source, roles, name, instance, verbatimActions);
             var errors = compileErrors(project);
             if (errors.isEmpty()) {
                 return project;
             }
-            if (!verbatim.addAll(actionsWithErrors(project, errors))) {
+            if (!verbatimActions.addAll(actionsWithErrors(project, errors))) {
                 if (!Loader.classPath(instance.model()).isEmpty()) {
                     throw new GenerationException(
                             ("the code generated for %s cannot use libraries from"
@@ -114,9 +115,11 @@ public final class Generator {
     private static Set<String> actionsWithErrors(Project project, List<Compiled.Fault> errors) {
         var faultyActions = new HashSet<String>();
         for (var error : errors) {
-            var enclosing = actionsAt(project, error, true);
+            var enclosingActions = actionsAt(project, error, true);
             faultyActions.addAll(
-                    enclosing.isEmpty() ? actionsAt(project, error, false) : enclosing);
+                    enclosingActions.isEmpty()
+                            ? actionsAt(project, error, false)
+                            : enclosingActions);
         }
         return faultyActions;
     }

@@ -38,18 +38,18 @@ public record HandWritten(Map<String, String> changed, Map<String, String> added
     /// @throws GenerationException if a file cannot be read
     public static HandWritten in(Path folder, GeneratedProject project) {
         var writer = new ProjectWriter(folder);
-        var changed = new LinkedHashMap<String, String>();
-        var added = new LinkedHashMap<String, String>();
+        var changedFiles = new LinkedHashMap<String, String>();
+        var addedFiles = new LinkedHashMap<String, String>();
         try {
             for (var path : writer.editedPaths(project.files())) {
-                changed.put(path, TextFile.read(folder.resolve(path)));
+                changedFiles.put(path, TextFile.read(folder.resolve(path)));
             }
             for (var path : javaFiles(folder)) {
                 if (!writer.wasGenerated(path) && project.file(path).isEmpty()) {
-                    added.put(path, TextFile.read(folder.resolve(path)));
+                    addedFiles.put(path, TextFile.read(folder.resolve(path)));
                 }
             }
-            return new HandWritten(changed, added);
+            return new HandWritten(changedFiles, addedFiles);
         } catch (IOException e) {
             throw new GenerationException(
                     "cannot read the edited files in %s: %s".formatted(folder, e.getMessage()), e);
@@ -69,7 +69,8 @@ public record HandWritten(Map<String, String> changed, Map<String, String> added
         }
     }
 
-    /// Ignores the hidden files that editors and macOS create.
+    /// Returns whether the path is a Java source file. Hidden files, which editors and macOS
+    /// create, do not count.
     private static boolean isJava(Path file) {
         var name = file.getFileName().toString();
         return name.endsWith(".java") && !name.startsWith(".") && Files.isRegularFile(file);

@@ -29,24 +29,25 @@ record ProjectWriter(Path folder) {
 
     /// Writes all files except the kept ones.
     ///
-    /// @param kept paths of files that were changed by hand since they were generated
+    /// @param keptPaths paths of files that were changed by hand since they were generated
     /// @throws GenerationException if a user's file or edit would be overwritten
-    void write(List<GeneratedFile> files, Set<String> kept) {
+    void write(List<GeneratedFile> files, Set<String> keptPaths) {
         write(
                 files,
-                kept,
+                keptPaths,
                 () -> {
-                    var old = readManifestOrReject();
-                    var current = files.stream().map(Entry::of).toList();
+                    var oldEntries = readManifestOrReject();
+                    var newEntries = files.stream().map(Entry::of).toList();
                     for (var file : files) {
-                        rejectOverwritingUserFile(file, old);
+                        rejectOverwritingUserFile(file, oldEntries);
                     }
-                    for (var entry : old) {
-                        if (!kept.contains(entry.path()) && isEdited(entry.path(), old, current)) {
+                    for (var entry : oldEntries) {
+                        if (!keptPaths.contains(entry.path())
+                                && isEdited(entry.path(), oldEntries, newEntries)) {
                             throw editedFileError(folder.resolve(entry.path()));
                         }
                     }
-                    return old;
+                    return oldEntries;
                 });
     }
 
@@ -58,15 +59,15 @@ record ProjectWriter(Path folder) {
     /// Returns the paths of those given files that the user has edited since they were
     /// generated.
     List<String> editedPaths(List<GeneratedFile> files) throws IOException {
-        var old = readManifest();
-        var current = files.stream().map(Entry::of).toList();
-        var changed = new ArrayList<String>();
-        for (var entry : current) {
-            if (wasGenerated(entry.path()) && isEdited(entry.path(), old, current)) {
-                changed.add(entry.path());
+        var oldEntries = readManifest();
+        var newEntries = files.stream().map(Entry::of).toList();
+        var changedPaths = new ArrayList<String>();
+        for (var entry : newEntries) {
+            if (wasGenerated(entry.path()) && isEdited(entry.path(), oldEntries, newEntries)) {
+                changedPaths.add(entry.path());
             }
         }
-        return changed;
+        return changedPaths;
     }
 
     /// Returns whether the manifest lists the path, even if the file was edited or deleted.
@@ -80,24 +81,26 @@ record ProjectWriter(Path folder) {
         List<Entry> read() throws IOException;
     }
 
-    private void write(List<GeneratedFile> files, Set<String> kept, ManifestLoader manifestLoader) {
+    private void write(
+            List<GeneratedFile> files, Set<String> keptPaths, ManifestLoader manifestLoader) {
         try {
-            var old = manifestLoader.read();
-            var current = files.stream().map(Entry::of).toList();
+            var oldEntries = manifestLoader.read();
+            var newEntries = files.stream().map(Entry::of).toList();
             Files.createDirectories(folder);
             // List both versions of each file, so that an interrupted write can be repeated.
-            writeManifest(Stream.concat(old.stream(), current.stream()).distinct().toList());
+            writeManifest(
+                    Stream.concat(oldEntries.stream(), newEntries.stream()).distinct().toList());
             for (var file : files) {
-                if (!kept.contains(file.path())) {
+                if (!keptPaths.contains(file.path())) {
                     writeAtomically(folder.resolve(file.path()), file.text());
                 }
             }
-            for (var entry : old) {
+            for (var entry : oldEntries) {
                 if (files.stream().noneMatch(file -> file.path().equals(entry.path()))) {
                     Files.deleteIfExists(folder.resolve(entry.path()));
                 }
             }
-            writeManifest(current);
+            writeManifest(newEntries);
         } catch (IOException e) {
             throw new GenerationException(
                     ("cannot write the generated project to %s: %s; check the"
@@ -142,8 +145,8 @@ record ProjectWriter(Path folder) {
         }
     }
 
-    private void rejectOverwritingUserFile(GeneratedFile file, List<Entry> old) {
-        var isGenerated = old.stream().anyMatch(entry -> entry.path().equals(file.path()));
+    private void rejectOverwritingUserFile(GeneratedFile file, List<Entry> oldEntries) {
+        var isGenerated = oldEntries.stream().anyMatch(entry -> entry.path().equals(file.path()));
         if (!isGenerated && Files.exists(folder.resolve(file.path()))) {
             throw new GenerationException(
                     "generating would overwrite your file %s; move it, or choose another"
@@ -152,13 +155,14 @@ record ProjectWriter(Path folder) {
         }
     }
 
-    private boolean isEdited(String path, List<Entry> old, List<Entry> current) throws IOException {
+    private boolean isEdited(String path, List<Entry> oldEntries, List<Entry> newEntries)
+            throws IOException {
         var file = folder.resolve(path);
         if (!Files.isRegularFile(file)) {
             return false;
         }
         var onDisk = new Entry(path, digest(Files.readAllBytes(file)));
-        return !old.contains(onDisk) && !current.contains(onDisk);
+        return !oldEntries.contains(onDisk) && !newEntries.contains(onDisk);
     }
 
     private static GenerationException editedFileError(Path file) {

@@ -40,7 +40,7 @@ final class Roles {
     }
 
     private static Role of(ModelSource source, Class<?> state) {
-        var declared =
+        var declaration =
                 source.find(state)
                         .orElseThrow(() ->
                                 new Ungeneratable(
@@ -54,7 +54,7 @@ final class Roles {
                         .map(action -> action(source, action, state))
                         .sorted(source.order())
                         .toList();
-        return Role.of(source, declared, actions);
+        return Role.of(source, declaration, actions);
     }
 
     private static Declared action(ModelSource source, ActionType action, Class<?> state) {

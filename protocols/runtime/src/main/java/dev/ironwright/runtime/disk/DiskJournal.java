@@ -41,7 +41,7 @@ public final class DiskJournal implements Journal {
     private final Map<String, String> expectedProperties;
     private final Identity identity;
     private final long snapshotBytes;
-    private final Executor background;
+    private final Executor backgroundExecutor;
     private ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 16);
     private Disk.@Nullable Output file;
     private long nextFrame = 1;
@@ -61,12 +61,12 @@ public final class DiskJournal implements Journal {
             Identity identity,
             Map<String, String> expectedProperties,
             long snapshotBytes,
-            Executor background) {
+            Executor backgroundExecutor) {
         this.expectedProperties = expectedProperties;
         this.disk = disk;
         this.identity = identity;
         this.snapshotBytes = snapshotBytes;
-        this.background = background;
+        this.backgroundExecutor = backgroundExecutor;
     }
 
     /// Opens a data directory, initializing it if necessary.
@@ -95,20 +95,20 @@ public final class DiskJournal implements Journal {
     /// @param properties the expected identity of the directory
     /// @param random generates the incarnation of a new directory
     /// @param snapshotBytes the minimum journal size that triggers a snapshot
-    /// @param background runs journal and snapshot writes, possibly concurrently
+    /// @param backgroundExecutor runs journal and snapshot writes, possibly concurrently
     /// @throws IOException if the directory belongs to another host or is inaccessible
     public static DiskJournal open(
             Disk disk,
             Map<String, String> properties,
             RandomGenerator random,
             long snapshotBytes,
-            Executor background)
+            Executor backgroundExecutor)
             throws IOException {
         var identity =
                 disk.names().contains(Identity.FILE)
                         ? Identity.read(disk, properties)
                         : initialize(disk, new Identity(random.nextLong() | 1, properties));
-        return new DiskJournal(disk, identity, properties, snapshotBytes, background);
+        return new DiskJournal(disk, identity, properties, snapshotBytes, backgroundExecutor);
     }
 
     /// Returns whether a directory holds a server's data, intact or not.
@@ -149,16 +149,17 @@ public final class DiskJournal implements Journal {
     }
 
     private static Identity initialize(Disk disk, Identity identity) throws IOException {
-        var first = Recovery.name(Recovery.JOURNAL, 1);
+        var firstJournalName = Recovery.name(Recovery.JOURNAL, 1);
         for (var name : disk.names()) {
-            boolean unfinished = name.equals(first) && disk.read(name).length <= FrameFile.HEADER;
-            if (!unfinished && Recovery.isDataFile(name)) {
+            boolean isEmptyJournal =
+                    name.equals(firstJournalName) && disk.read(name).length <= FrameFile.HEADER;
+            if (!isEmptyJournal && Recovery.isDataFile(name)) {
                 throw new IOException(
                         "the data file %s/%s is missing. Restore it, or replace the server."
                                 .formatted(disk.place(), Identity.FILE));
             }
         }
-        create(disk, first, identity.incarnation()).close();
+        create(disk, firstJournalName, identity.incarnation()).close();
         identity.write(disk);
         return identity;
     }
@@ -178,8 +179,8 @@ public final class DiskJournal implements Journal {
 
     @Override
     public void replay(Replay replay) throws IOException {
-        boolean forced = disk.names().contains(FORCE_RECOVERY_FILE);
-        replay.begin(identity.properties(), expectedProperties, forced);
+        boolean forceRecovery = disk.names().contains(FORCE_RECOVERY_FILE);
+        replay.begin(identity.properties(), expectedProperties, forceRecovery);
         var recovery = new Recovery(disk, incarnation(), replay);
         recovery.run();
         nextFrame = recovery.nextFrame();
@@ -194,7 +195,7 @@ public final class DiskJournal implements Journal {
             new Identity(incarnation(), migration.get().properties()).write(disk);
             bytes = 0;
         }
-        if (forced) {
+        if (forceRecovery) {
             disk.delete(FORCE_RECOVERY_FILE);
             disk.forceNames();
         }
@@ -210,12 +211,12 @@ public final class DiskJournal implements Journal {
         long number = nextFrame;
         nextFrame++;
         bytes += length;
-        var to = currentFile();
-        lastWrite = inBackground(() -> write(to, length, number, changes));
+        var output = currentFile();
+        lastWrite = inBackground(() -> write(output, length, number, changes));
         return lastWrite;
     }
 
-    private void write(Disk.Output to, int length, long number, ByteBuffer changes)
+    private void write(Disk.Output output, int length, long number, ByteBuffer changes)
             throws IOException {
         if (buffer.capacity() < length || buffer.capacity() > MAX_REUSED_BUFFER) {
             buffer = ByteBuffer.allocateDirect(Math.max(length, 1 << 16));
@@ -223,11 +224,11 @@ public final class DiskJournal implements Journal {
         FrameFile.put(buffer.clear(), number, changes);
         if (preallocated < length) {
             preallocated = Math.addExact(length, PREALLOCATION_BYTES);
-            to.reserve(preallocated);
+            output.reserve(preallocated);
         }
         preallocated -= length;
-        to.write(buffer.flip());
-        to.force();
+        output.write(buffer.flip());
+        output.force();
         CommitMark.write(disk, incarnation(), number);
     }
 
@@ -245,7 +246,7 @@ public final class DiskJournal implements Journal {
                         throw new CompletionException(e);
                     }
                 },
-                background);
+                backgroundExecutor);
     }
 
     private Disk.Output currentFile() {
@@ -286,30 +287,30 @@ public final class DiskJournal implements Journal {
     private void writeSnapshot(long number, byte[] state) throws IOException {
         stateBytes = state.length;
         var name = Recovery.name(Recovery.SNAPSHOT, number);
-        try (var to = disk.create(name + Recovery.UNFINISHED)) {
-            to.write(FrameFile.header(incarnation()));
+        try (var output = disk.create(name + Recovery.UNFINISHED)) {
+            output.write(FrameFile.header(incarnation()));
             var frame = ByteBuffer.allocate(FrameFile.frameBytes(state.length));
             FrameFile.put(frame, number, ByteBuffer.wrap(state));
-            to.write(frame.flip());
-            to.force();
+            output.write(frame.flip());
+            output.force();
         }
-        var stored = ByteBuffer.wrap(disk.read(name + Recovery.UNFINISHED));
-        if (!FrameFile.headerDefect(stored, incarnation()).isEmpty()
-                || FrameFile.payload(stored, FrameFile.HEADER, number) == null) {
+        var storedBytes = ByteBuffer.wrap(disk.read(name + Recovery.UNFINISHED));
+        if (!FrameFile.headerDefect(storedBytes, incarnation()).isEmpty()
+                || FrameFile.payload(storedBytes, FrameFile.HEADER, number) == null) {
             throw new IOException(
                     "a snapshot was damaged while being written. Check the disk of "
                             + disk.place());
         }
         disk.rename(name + Recovery.UNFINISHED, name);
         disk.forceNames();
-        for (var old : disk.names()) {
-            if (Recovery.isObsolete(old, number)) {
-                disk.delete(old);
+        for (var oldFile : disk.names()) {
+            if (Recovery.isObsolete(oldFile, number)) {
+                disk.delete(oldFile);
             }
         }
     }
 
-    /// Waits for the snapshot in progress and propagates its failure.
+    /// Waits until the snapshot in progress has been written, and throws if writing it failed.
     private void finishSnapshot() throws IOException {
         try {
             snapshot.join();

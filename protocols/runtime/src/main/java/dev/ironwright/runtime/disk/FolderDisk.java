@@ -19,7 +19,7 @@ public final class FolderDisk implements Disk {
 
     private final Path folder;
     private final FileChannel lock;
-    private final Map<String, FileChannel> overwritten = new ConcurrentHashMap<>();
+    private final Map<String, FileChannel> overwriteChannels = new ConcurrentHashMap<>();
 
     private FolderDisk(Path folder, FileChannel lock) {
         this.folder = folder;
@@ -77,14 +77,14 @@ public final class FolderDisk implements Disk {
 
     @Override
     public void overwrite(String name, ByteBuffer bytes) throws IOException {
-        var file = overwritten.get(name);
+        var file = overwriteChannels.get(name);
         if (file == null) {
             file =
                     FileChannel.open(
                             folder.resolve(name),
                             StandardOpenOption.CREATE,
                             StandardOpenOption.WRITE);
-            overwritten.put(name, file);
+            overwriteChannels.put(name, file);
         }
         for (long offset = 0; bytes.hasRemaining(); ) {
             offset += file.write(bytes, offset);
@@ -147,7 +147,7 @@ public final class FolderDisk implements Disk {
     @Override
     public void close() throws IOException {
         try (lock) {
-            for (var file : overwritten.values()) {
+            for (var file : overwriteChannels.values()) {
                 file.close();
             }
         }

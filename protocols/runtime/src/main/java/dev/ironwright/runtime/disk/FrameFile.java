@@ -50,8 +50,8 @@ final class FrameFile {
         return Math.addExact(FRAME_HEADER, payload);
     }
 
-    static void put(ByteBuffer to, long number, ByteBuffer payload) {
-        to.putInt(FRAME_MAGIC)
+    static void put(ByteBuffer target, long number, ByteBuffer payload) {
+        target.putInt(FRAME_MAGIC)
                 .putInt(payload.remaining())
                 .putLong(number)
                 .putInt(checksum(number, payload))
@@ -76,9 +76,11 @@ final class FrameFile {
     /// Returns true if a valid frame with this number or a higher one starts at or after an offset.
     /// One bad sector can destroy many consecutive frames.
     static boolean hasValidFrameAfter(ByteBuffer file, int offset, long number) {
-        for (int next = offset; next <= file.limit() - FRAME_HEADER; next++) {
-            long found = file.getLong(next + 8);
-            if (found >= number && payload(file, next, found) != null) {
+        for (int candidateOffset = offset;
+                candidateOffset <= file.limit() - FRAME_HEADER;
+                candidateOffset++) {
+            long frameNumber = file.getLong(candidateOffset + 8);
+            if (frameNumber >= number && payload(file, candidateOffset, frameNumber) != null) {
                 return true;
             }
         }

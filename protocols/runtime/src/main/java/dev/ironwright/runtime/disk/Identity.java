@@ -56,7 +56,7 @@ record Identity(long incarnation, Map<String, String> properties) {
     /// Reads the identity and verifies that the directory belongs to this host.
     ///
     /// @throws IOException if the file is damaged or names another owner
-    static Identity read(Disk disk, Map<String, String> expected) throws IOException {
+    static Identity read(Disk disk, Map<String, String> expectedProperties) throws IOException {
         var file = new String(disk.read(FILE), StandardCharsets.UTF_8);
         int end = file.lastIndexOf(CHECKSUM_PREFIX);
         if (!file.startsWith(HEADER_LINE)
@@ -77,22 +77,26 @@ record Identity(long incarnation, Map<String, String> properties) {
             int separator = line.indexOf(" = ");
             properties.put(line.substring(0, separator), line.substring(separator + 3));
         }
-        compare(disk, properties, expected);
+        compare(disk, properties, expectedProperties);
         return new Identity(incarnation, properties);
     }
 
-    private static void compare(Disk disk, Map<String, String> stored, Map<String, String> expected)
+    private static void compare(
+            Disk disk, Map<String, String> storedProperties, Map<String, String> expectedProperties)
             throws IOException {
-        var names = new TreeSet<>(stored.keySet());
-        names.addAll(expected.keySet());
+        var names = new TreeSet<>(storedProperties.keySet());
+        names.addAll(expectedProperties.keySet());
         for (var name : names) {
             if (!VERSIONED.matcher(name).matches()
-                    && !Objects.equals(stored.get(name), expected.get(name))) {
+                    && !Objects.equals(storedProperties.get(name), expectedProperties.get(name))) {
                 throw new IOException(
                         ("the data directory %s belongs to another host or protocol: its %s setting"
                              + " is %s, not %s. Start the server with its own directory.")
                                 .formatted(
-                                        disk.place(), name, stored.get(name), expected.get(name)));
+                                        disk.place(),
+                                        name,
+                                        storedProperties.get(name),
+                                        expectedProperties.get(name)));
             }
         }
     }

@@ -17,7 +17,7 @@ final class Recovery {
     private long nextFrame = 1;
     private long bytes;
     private long stateBytes;
-    private long committed;
+    private long lastCommittedFrame;
 
     Recovery(Disk disk, long incarnation, Journal.Replay replay) {
         this.disk = disk;
@@ -60,7 +60,7 @@ final class Recovery {
 
     /// Replays the stored data and truncates a torn final write.
     void run() throws IOException {
-        committed = CommitMark.read(disk, incarnation);
+        lastCommittedFrame = CommitMark.read(disk, incarnation);
         var names = disk.names();
         for (var name : names) {
             if (name.endsWith(UNFINISHED)) {
@@ -69,23 +69,24 @@ final class Recovery {
         }
         readSnapshot(names.stream().filter(name -> number(SNAPSHOT, name) > 0).toList().reversed());
         var journals = names.stream().filter(name -> number(JOURNAL, name) > 0).toList();
-        int first = journals.size() - 1;
-        while (first > 0 && number(JOURNAL, journals.get(first)) > nextFrame) {
-            first--;
+        int firstJournalIndex = journals.size() - 1;
+        while (firstJournalIndex > 0
+                && number(JOURNAL, journals.get(firstJournalIndex)) > nextFrame) {
+            firstJournalIndex--;
         }
-        if (first < 0) {
+        if (firstJournalIndex < 0) {
             throw new IOException(
                     "the journal file %s/%s is missing. Restore it, or replace the server."
                             .formatted(disk.place(), name(JOURNAL, nextFrame)));
         }
-        for (int i = first; i < journals.size(); i++) {
+        for (int i = firstJournalIndex; i < journals.size(); i++) {
             readJournal(journals.get(i), i == journals.size() - 1);
         }
-        if (nextFrame <= committed) {
+        if (nextFrame <= lastCommittedFrame) {
             throw damagedFileError(
                     journals.getLast(),
                     disk.read(journals.getLast()).length,
-                    "synced frames %d to %d are missing".formatted(nextFrame, committed));
+                    "synced frames %d to %d are missing".formatted(nextFrame, lastCommittedFrame));
         }
     }
 
@@ -95,9 +96,9 @@ final class Recovery {
         for (var name : newestFirst) {
             var file = ByteBuffer.wrap(disk.read(name));
             long number = number(SNAPSHOT, name);
-            var fault = FrameFile.headerDefect(file, incarnation);
+            var headerDefect = FrameFile.headerDefect(file, incarnation);
             var payload = FrameFile.payload(file, FrameFile.HEADER, number);
-            if (fault.isEmpty() && payload != null) {
+            if (headerDefect.isEmpty() && payload != null) {
                 var state = new byte[payload.remaining()];
                 payload.get(state);
                 replay.snapshot(state);
@@ -107,7 +108,9 @@ final class Recovery {
             }
             if (name.equals(newestFirst.getLast())) {
                 throw damagedFileError(
-                        name, FrameFile.HEADER, fault.isEmpty() ? "its checksum is wrong" : fault);
+                        name,
+                        FrameFile.HEADER,
+                        headerDefect.isEmpty() ? "its checksum is wrong" : headerDefect);
             }
         }
     }
@@ -124,16 +127,16 @@ final class Recovery {
         if (last && file.limit() <= FrameFile.HEADER) {
             return; // It had just been created, and is created again.
         }
-        var fault = FrameFile.headerDefect(file, incarnation);
-        if (!fault.isEmpty()) {
-            throw damagedFileError(name, 0, fault);
+        var headerDefect = FrameFile.headerDefect(file, incarnation);
+        if (!headerDefect.isEmpty()) {
+            throw damagedFileError(name, 0, headerDefect);
         }
         int offset = FrameFile.HEADER;
         while (offset < file.limit()) {
             var payload = FrameFile.payload(file, offset, number);
             if (payload == null) {
                 if (!last
-                        || number <= committed
+                        || number <= lastCommittedFrame
                         || FrameFile.hasValidFrameAfter(file, offset, number + 1)) {
                     throw damagedFileError(name, offset, "a frame is corrupt");
                 }
@@ -147,15 +150,16 @@ final class Recovery {
             }
             number++;
         }
-        if (last && nextFrame > committed) {
+        if (last && nextFrame > lastCommittedFrame) {
             // This also syncs a frame that a killed process left in the page cache.
             disk.cut(name, offset);
         }
         bytes += offset;
     }
 
-    /// Saves the bytes that recovery discards, because damage to the last frames of a journal looks
-    /// like a torn write.
+    /// Copies the invalid end of a journal to a `.torn` file before recovery discards it. The
+    /// bytes are usually an interrupted write, but could be damaged data that an operator
+    /// needs.
     private void preserveTail(String name, ByteBuffer tail) throws IOException {
         while (tail.hasRemaining() && tail.get(tail.limit() - 1) == 0) {
             tail.limit(tail.limit() - 1);
@@ -169,11 +173,11 @@ final class Recovery {
         }
     }
 
-    private IOException damagedFileError(String name, int offset, String fault) {
+    private IOException damagedFileError(String name, int offset, String problem) {
         return new IOException(
                 ("a data file is damaged: %s (%s/%s, offset %d). Starting could lose"
                                 + " acknowledged writes. Restore an up-to-date copy of the whole"
                                 + " directory, or replace the server.")
-                        .formatted(fault, disk.place(), name, offset));
+                        .formatted(problem, disk.place(), name, offset));
     }
 }

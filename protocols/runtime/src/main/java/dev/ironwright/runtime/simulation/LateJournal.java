@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 final class LateJournal implements Journal {
 
     private final Journal journal;
-    private ByteBuffer delayed = ByteBuffer.allocate(0);
+    private ByteBuffer delayedChanges = ByteBuffer.allocate(0);
 
     LateJournal(Journal journal) {
         this.journal = journal;
@@ -30,14 +30,14 @@ final class LateJournal implements Journal {
 
     @Override
     public CompletableFuture<?> write(ByteBuffer changes) {
-        var written = writeDelayed();
-        delayed = ByteBuffer.allocate(changes.remaining()).put(changes).flip();
-        return written;
+        var writeFuture = writeDelayed();
+        delayedChanges = ByteBuffer.allocate(changes.remaining()).put(changes).flip();
+        return writeFuture;
     }
 
     private CompletableFuture<?> writeDelayed() {
-        return delayed.hasRemaining()
-                ? journal.write(delayed)
+        return delayedChanges.hasRemaining()
+                ? journal.write(delayedChanges)
                 : CompletableFuture.completedFuture(null);
     }
 
@@ -48,7 +48,7 @@ final class LateJournal implements Journal {
 
     @Override
     public void snapshot(Supplier<byte[]> state) throws IOException {
-        delayed = ByteBuffer.allocate(0);
+        delayedChanges = ByteBuffer.allocate(0);
         journal.snapshot(state);
     }
 

@@ -40,23 +40,25 @@ final class RecoveryFaults {
             return;
         }
         try {
-            var intact = recover(setup, disk.copy(), transport).orElseThrow();
-            var damaged = disk.copy();
-            var name = damaged.names().get(random.nextInt(damaged.names().size()));
-            damage(damaged, name);
-            if (!recover(setup, damaged, transport).orElse(intact).equals(intact)) {
+            var expectedState = recover(setup, disk.copy(), transport).orElseThrow();
+            var damagedDisk = disk.copy();
+            var name = damagedDisk.names().get(random.nextInt(damagedDisk.names().size()));
+            damage(damagedDisk, name);
+            if (!recover(setup, damagedDisk, transport)
+                    .orElse(expectedState)
+                    .equals(expectedState)) {
                 throw new AssertionError(
                         ("damage to the file %s of %s went undetected and changed the"
                                         + " recovered state")
                                 .formatted(name, setup.self()));
             }
-            var edited =
+            var editedSetup =
                     new HostSetup(
-                            edited(HostCode.class, setup.code()),
+                            withChangedDigest(HostCode.class, setup.code()),
                             setup.self(),
                             setup.hosts(),
                             setup.parameters());
-            var _ = recover(edited, disk.copy(), transport);
+            var _ = recover(editedSetup, disk.copy(), transport);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -79,7 +81,8 @@ final class RecoveryFaults {
         }
     }
 
-    /// Returns the recovered time and state, or nothing if the server refuses to start.
+    /// Recovers a server from the disk and returns its clock and state as text, or empty if
+    /// the server refuses to start.
     private Optional<String> recover(HostSetup setup, SimulatedDisk disk, Transport transport) {
         try (var journal =
                 DiskJournal.open(disk, setup.identity(), random, Long.MAX_VALUE, Runnable::run)) {
@@ -98,14 +101,16 @@ final class RecoveryFaults {
         }
     }
 
-    /// Wraps code so that it has another digest, and so that replaying any step fails the test.
-    private static <T> T edited(Class<T> type, T original) {
+    /// Returns a proxy that simulates edited protocol code. The proxy reports a different code
+    /// digest, and throws an `AssertionError` if a journaled step is replayed on it.
+    private static <T> T withChangedDigest(Class<T> type, T original) {
         InvocationHandler handler =
                 (_, method, arguments) ->
                         switch (method.getName()) {
                             case "codeDigest" -> "edited";
                             case "start", "restoreSnapshot" ->
-                                    edited(Host.class, (Host) method.invoke(original, arguments));
+                                    withChangedDigest(
+                                            Host.class, (Host) method.invoke(original, arguments));
                             case "receive", "act" ->
                                     throw new AssertionError("edited code replayed a journal");
                             default -> method.invoke(original, arguments);

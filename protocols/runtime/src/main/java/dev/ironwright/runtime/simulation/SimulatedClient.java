@@ -28,7 +28,7 @@ final class SimulatedClient implements SimulatedNetwork.Port {
     private byte[] request = {};
     private long invokedAt;
     private boolean awaitingResponse;
-    private boolean expired;
+    private boolean sessionExpired;
     private final boolean reusesName;
 
     SimulatedClient(
@@ -63,11 +63,11 @@ final class SimulatedClient implements SimulatedNetwork.Port {
     }
 
     boolean isDone() {
-        return expired || history.size() == plan.requests();
+        return sessionExpired || history.size() == plan.requests();
     }
 
     boolean hasExpired() {
-        return expired;
+        return sessionExpired;
     }
 
     void startRequest() {
@@ -106,11 +106,11 @@ final class SimulatedClient implements SimulatedNetwork.Port {
     @Override
     public void received(HostName source, byte[] message) {
         try {
-            if (!expired) {
+            if (!sessionExpired) {
                 handle(session.hear(source, message));
             }
         } catch (SessionExpiredException _) {
-            expired = true;
+            sessionExpired = true;
             awaitingResponse = false;
         }
     }

@@ -27,12 +27,12 @@ final class SimulatedDisk implements Disk {
         private int synced;
 
         /// The number of preallocated zeros that may follow the contents after a crash.
-        private int reserved;
+        private int reservedBytes;
 
-        private void add(ByteBuffer more) {
+        private void add(ByteBuffer data) {
             int size = bytes.length;
-            bytes = Arrays.copyOf(bytes, size + more.remaining());
-            more.get(bytes, size, more.remaining());
+            bytes = Arrays.copyOf(bytes, size + data.remaining());
+            data.get(bytes, size, data.remaining());
         }
     }
 
@@ -41,7 +41,7 @@ final class SimulatedDisk implements Disk {
     /// The durable directory entries, and the changes to them that are not yet synced.
     private final Map<String, Content> synced = new TreeMap<>();
 
-    private final List<Consumer<Map<String, Content>>> unsynced = new ArrayList<>();
+    private final List<Consumer<Map<String, Content>>> unsyncedChanges = new ArrayList<>();
 
     private int crashAfter = Integer.MAX_VALUE;
     private int fullAfter = Integer.MAX_VALUE;
@@ -69,14 +69,14 @@ final class SimulatedDisk implements Disk {
         if (random.nextBoolean()) {
             return copy();
         }
-        for (var change : unsynced) {
+        for (var change : unsyncedChanges) {
             if (random.nextBoolean()) {
                 change.accept(synced);
             }
         }
-        var after = new SimulatedDisk(syncIsDurable);
-        synced.forEach((name, file) -> after.putDurable(name, tornContents(file, random)));
-        return after;
+        var diskAfterCrash = new SimulatedDisk(syncIsDurable);
+        synced.forEach((name, file) -> diskAfterCrash.putDurable(name, tornContents(file, random)));
+        return diskAfterCrash;
     }
 
     /// Returns an independent copy, in which all contents are durable.
@@ -84,7 +84,7 @@ final class SimulatedDisk implements Disk {
         var copy = new SimulatedDisk(syncIsDurable);
         files.forEach((name, file) ->
                 copy.putDurable(
-                        name, Arrays.copyOf(file.bytes, file.bytes.length + file.reserved)));
+                        name, Arrays.copyOf(file.bytes, file.bytes.length + file.reservedBytes)));
         return copy;
     }
 
@@ -104,7 +104,7 @@ final class SimulatedDisk implements Disk {
             int to = random.nextInt(from, length) + 1;
             Arrays.fill(bytes, from, to, random.nextBoolean() ? 0 : (byte) random.nextInt());
         }
-        return Arrays.copyOf(bytes, length + random.nextInt(file.reserved + 1));
+        return Arrays.copyOf(bytes, length + random.nextInt(file.reservedBytes + 1));
     }
 
     private void countOperation() {
@@ -131,7 +131,7 @@ final class SimulatedDisk implements Disk {
 
     private void changeDirectory(Consumer<Map<String, Content>> change) {
         change.accept(files);
-        unsynced.add(change);
+        unsyncedChanges.add(change);
     }
 
     @Override
@@ -174,7 +174,7 @@ final class SimulatedDisk implements Disk {
                 if (countWriteAndCheckFull()) {
                     throw diskFullError();
                 }
-                file.reserved = Math.min(bytes, MAX_RESERVED);
+                file.reservedBytes = Math.min(bytes, MAX_RESERVED);
             }
 
             @Override
@@ -187,7 +187,7 @@ final class SimulatedDisk implements Disk {
 
             @Override
             public void close() {
-                file.reserved = 0;
+                file.reservedBytes = 0;
             }
         };
     }
@@ -221,8 +221,8 @@ final class SimulatedDisk implements Disk {
     @Override
     public void forceNames() {
         countOperation();
-        unsynced.forEach(change -> change.accept(synced));
-        unsynced.clear();
+        unsyncedChanges.forEach(change -> change.accept(synced));
+        unsyncedChanges.clear();
     }
 
     @Override

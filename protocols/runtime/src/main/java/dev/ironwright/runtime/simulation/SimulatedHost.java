@@ -92,10 +92,10 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
     void start() {
         generation++;
         try {
-            var opened = HostLoop.open(setup, options, journal(disk), this, counters);
-            lastHostTime = opened.time();
-            watch(opened);
-            loop = opened;
+            var openedLoop = HostLoop.open(setup, options, journal(disk), this, counters);
+            lastHostTime = openedLoop.time();
+            watch(openedLoop);
+            loop = openedLoop;
             turnAt(schedule.now());
         } catch (Crash _) {
             crash();
@@ -104,11 +104,11 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
         }
     }
 
-    private void watch(HostLoop opened) throws IOException {
+    private void watch(HostLoop openedLoop) throws IOException {
         if (folder.isPresent()) {
             closeLog();
             log = StepLog.open(folder.get(), setup.code().protocol(), name());
-            opened.watch(log);
+            openedLoop.watch(log);
         }
     }
 
@@ -129,7 +129,8 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
         return flaw == Flaw.LATE_WRITES ? new LateJournal(journal) : journal;
     }
 
-    /// Schedules a disk write after a random delay, which is usually short.
+    /// Schedules a simulated background disk write after a random delay, which is usually
+    /// short.
     private void inBackground(Runnable task) {
         scheduleUnlessCrashed(schedule.random.nextLong(schedule.chance(100) ? 50 : 2), task);
     }
@@ -252,22 +253,23 @@ final class SimulatedHost implements SimulatedNetwork.Port, Transport {
     }
 
     private void crash() {
-        var before = loop;
+        var crashedLoop = loop;
         loop = null;
         generation++;
         nextTurn = Long.MAX_VALUE;
         disk = disk.afterCrash(schedule.random);
-        if (before != null) {
-            checkRecovery(before);
+        if (crashedLoop != null) {
+            checkRecovery(crashedLoop);
         }
         network.disconnectAll(name());
         schedule.afterRandomDelay(DOWNTIME_MILLIS, this::start);
     }
 
-    /// Checks that recovery restores the crashed host's state, except for unwritten changes.
-    private void checkRecovery(HostLoop before) {
+    /// Checks that recovering from the disk restores the state that the host had before the
+    /// crash, apart from changes that had not yet been written.
+    private void checkRecovery(HostLoop crashedLoop) {
         try {
-            if (!JournalCheck.isWhole(before, setup, () -> journal(disk.copy()))) {
+            if (!JournalCheck.isWhole(crashedLoop, setup, () -> journal(disk.copy()))) {
                 throw new AssertionError("crash recovery did not restore the state of " + name());
             }
         } catch (IOException e) {

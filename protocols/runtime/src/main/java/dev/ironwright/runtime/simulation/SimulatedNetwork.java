@@ -41,8 +41,8 @@ final class SimulatedNetwork {
     private final Predicate<HostName> isServer;
     private final Map<HostName, Port> ports = new LinkedHashMap<>();
     private final Map<Direction, Channel> channels = new LinkedHashMap<>();
-    private final Set<HostName> partitioned = new HashSet<>();
-    private Set<HostName> isolated = Set.of();
+    private final Set<HostName> partitionSide = new HashSet<>();
+    private Set<HostName> isolatedHosts = Set.of();
     private Faults faults;
 
     SimulatedNetwork(Schedule schedule, Faults faults, Predicate<HostName> isServer) {
@@ -71,9 +71,9 @@ final class SimulatedNetwork {
     boolean canReach(HostName a, HostName b) {
         return isUp(a)
                 && isUp(b)
-                && partitioned.contains(a) == partitioned.contains(b)
-                && !isolated.contains(a)
-                && !isolated.contains(b);
+                && partitionSide.contains(a) == partitionSide.contains(b)
+                && !isolatedHosts.contains(a)
+                && !isolatedHosts.contains(b);
     }
 
     /// Connects two servers as soon as that is possible.
@@ -120,8 +120,8 @@ final class SimulatedNetwork {
 
     /// Partitions the network between the given hosts and all others.
     void partition(Set<HostName> hosts) {
-        partitioned.clear();
-        partitioned.addAll(hosts);
+        partitionSide.clear();
+        partitionSide.addAll(hosts);
         for (var direction : List.copyOf(channels.keySet())) {
             if (!canReach(direction.from, direction.to)) {
                 disconnect(direction.from, direction.to);
@@ -131,13 +131,13 @@ final class SimulatedNetwork {
 
     /// Cuts these hosts off from all others until the next call, regardless of [#heal].
     void isolate(Set<HostName> hosts) {
-        isolated = Set.copyOf(hosts);
-        partition(Set.copyOf(partitioned));
+        isolatedHosts = Set.copyOf(hosts);
+        partition(Set.copyOf(partitionSide));
     }
 
     /// Removes the partition and stops injecting faults.
     void heal() {
-        partitioned.clear();
+        partitionSide.clear();
         faults = Faults.NONE;
     }
 

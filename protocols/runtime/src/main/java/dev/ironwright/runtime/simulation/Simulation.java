@@ -113,10 +113,10 @@ public final class Simulation {
     }
 
     /// Injects faults for three simulated seconds. Then runs without faults until all servers
-    /// are up, all clients have finished, and `done` is true.
+    /// are up, all clients have finished, and `stopCondition` is true.
     ///
     /// @throws AssertionError if a check fails; the message includes the seed
-    public void run(Predicate<Simulation> done) {
+    public void run(Predicate<Simulation> stopCondition) {
         try {
             begin();
             while (schedule.now() < FAULT_PERIOD_MILLIS) {
@@ -124,7 +124,7 @@ public final class Simulation {
             }
             network.heal();
             hosts.forEach(SimulatedHost::heal);
-            while (!isDone() || !done.test(this)) {
+            while (!isDone() || !stopCondition.test(this)) {
                 if (schedule.now() > TIME_LIMIT_MILLIS) {
                     throw new AssertionError("the simulation did not finish within its time limit");
                 }
@@ -144,11 +144,11 @@ public final class Simulation {
     /// with edited code. Each such recovery must be rejected or lose nothing.
     ///
     /// @return the number of rejected recoveries
-    public int runWithRecoveryFaults(Predicate<Simulation> done) {
-        var injected = new RecoveryFaults(seed);
-        hosts.forEach(host -> host.inject(injected));
-        run(done);
-        return injected.rejections();
+    public int runWithRecoveryFaults(Predicate<Simulation> stopCondition) {
+        var recoveryFaults = new RecoveryFaults(seed);
+        hosts.forEach(host -> host.inject(recoveryFaults));
+        run(stopCondition);
+        return recoveryFaults.rejections();
     }
 
     /// Restarts one of at least three servers on its namesake's disk from another simulation,
@@ -225,13 +225,13 @@ public final class Simulation {
     }
 
     private void partition() {
-        var side = new HashSet<HostName>();
+        var partitionSide = new HashSet<HostName>();
         for (var host : hosts) {
             if (schedule.random.nextBoolean()) {
-                side.add(host.name());
+                partitionSide.add(host.name());
             }
         }
-        network.partition(side);
+        network.partition(partitionSide);
     }
 
     private boolean isDone() {

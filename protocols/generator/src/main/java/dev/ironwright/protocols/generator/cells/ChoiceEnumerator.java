@@ -10,7 +10,7 @@ import java.util.function.Function;
 final class ChoiceEnumerator {
 
     /// The option selected at each choice point of the current run.
-    private final List<Integer> chosen = new ArrayList<>();
+    private final List<Integer> chosenIndexes = new ArrayList<>();
 
     private final List<Integer> optionCounts = new ArrayList<>();
     private int position;
@@ -42,23 +42,23 @@ final class ChoiceEnumerator {
     }
 
     private int choose(int count) {
-        if (position == chosen.size()) {
-            chosen.add(0);
+        if (position == chosenIndexes.size()) {
+            chosenIndexes.add(0);
             optionCounts.add(count);
         }
-        return chosen.get(position++);
+        return chosenIndexes.get(position++);
     }
 
     /// Advances to the next combination of choices. Returns false if none is left.
     private boolean advance() {
-        while (!chosen.isEmpty() && chosen.getLast() + 1 >= optionCounts.getLast()) {
-            chosen.removeLast();
+        while (!chosenIndexes.isEmpty() && chosenIndexes.getLast() + 1 >= optionCounts.getLast()) {
+            chosenIndexes.removeLast();
             optionCounts.removeLast();
         }
-        if (chosen.isEmpty()) {
+        if (chosenIndexes.isEmpty()) {
             return false;
         }
-        chosen.set(chosen.size() - 1, chosen.getLast() + 1);
+        chosenIndexes.set(chosenIndexes.size() - 1, chosenIndexes.getLast() + 1);
         return true;
     }
 }

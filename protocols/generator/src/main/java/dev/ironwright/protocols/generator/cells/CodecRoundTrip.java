@@ -13,7 +13,7 @@ final class CodecRoundTrip {
 
     private final Optional<Method> encode;
     private final Optional<Method> decode;
-    private final Set<Object> seen = new HashSet<>();
+    private final Set<Object> testedMessages = new HashSet<>();
 
     CodecRoundTrip(Target target) {
         var codec = target.codec().map(target::load);
@@ -30,7 +30,7 @@ final class CodecRoundTrip {
 
     /// Returns the number of distinct messages tested so far.
     long messageCount() {
-        return seen.size();
+        return testedMessages.size();
     }
 
     /// Describes the first message in the packets that does not round-trip, if any.
@@ -42,7 +42,7 @@ final class CodecRoundTrip {
         try {
             var accessor = packet.getClass().getMethod("message");
             var message = accessor.invoke(packet);
-            return seen.add(message) ? testMessage(message) : Optional.empty();
+            return testedMessages.add(message) ? testMessage(message) : Optional.empty();
         } catch (ReflectiveOperationException e) {
             return Optional.of("cannot read a sent packet: " + e.getMessage());
         }

@@ -34,11 +34,11 @@ public final class Comparison {
     private final Runner runner;
     private final CodecRoundTrip codec;
     private final Instance instance;
-    private final List<Difference> reported = new ArrayList<>();
+    private final List<Difference> reportedDifferences = new ArrayList<>();
     private final Set<Message> sentMessages = new LinkedHashSet<>();
-    private long cells;
-    private long starts;
-    private long differing;
+    private long evaluationCount;
+    private long initialStateCount;
+    private long mismatchCount;
 
     public Comparison(Target target, Instance instance) {
         this.translator = new ValueTranslator(target);
@@ -50,12 +50,12 @@ public final class Comparison {
     /// A mismatch between the outcomes of the model and the generated code.
     public record Difference(String where, String expected, String got) {}
 
-    public long cells() {
-        return cells;
+    public long evaluationCount() {
+        return evaluationCount;
     }
 
-    public long starts() {
-        return starts;
+    public long initialStateCount() {
+        return initialStateCount;
     }
 
     /// Returns the number of distinct messages that were encoded and decoded.
@@ -63,60 +63,62 @@ public final class Comparison {
         return codec.messageCount();
     }
 
-    public long differing() {
-        return differing;
+    public long mismatchCount() {
+        return mismatchCount;
     }
 
     /// Returns the first few differences.
-    public List<Difference> shown() {
-        return List.copyOf(reported);
+    public List<Difference> reportedDifferences() {
+        return List.copyOf(reportedDifferences);
     }
 
     /// Compares the initial state of every host.
     public void compareStarts() {
         for (int i = 0; i < instance.hosts().size(); i++) {
-            starts++;
+            initialStateCount++;
             compareStart(i, instance.role(i));
         }
     }
 
     private <H> void compareStart(int index, Setup.Role<H> role) {
         var host = instance.hosts().get(index);
-        var where = "initial state of " + host;
+        var location = "initial state of " + host;
         try {
             var outcome = role.start().apply(instance.local(index));
             var expected = toResult(host, outcome, List.of());
-            compareResults(where, expected, runner.initialStates(host, role.state()));
+            compareResults(location, expected, runner.initialStates(host, role.state()));
         } catch (RuntimeException e) {
-            recordMismatch(where, "an initial state", "cannot be compared: " + reason(e));
+            recordMismatch(location, "an initial state", "cannot be compared: " + skipReason(e));
         }
     }
 
     /// Compares one action evaluation. Ignores actions that exist only for model checking.
-    public void compare(Cell cell) {
-        var action = cell.action().getClass().getSimpleName();
+    public void compare(Cell testCase) {
+        var action = testCase.action().getClass().getSimpleName();
         if (instance.model().action(action).filter(instance.model()::isOfSearch).isPresent()) {
             return;
         }
-        cells++;
-        var where = describeCell(cell);
+        evaluationCount++;
+        var location = describeCell(testCase);
         try {
             var expected =
                     toResult(
-                            cell.host().orElseThrow(),
-                            cell.answer(),
-                            runner.stateValues(cell.state()));
+                            testCase.host().orElseThrow(),
+                            testCase.answer(),
+                            runner.stateValues(testCase.state()));
             compareResults(
-                    where, expected, runner.run(cell, cell.read().map(this::translateInput)));
-            if (cell.action() instanceof ReadInbox<?, ?> inboxAction) {
-                compareWithIrrelevantMessages(cell, inboxAction, expected);
+                    location,
+                    expected,
+                    runner.run(testCase, testCase.read().map(this::translateInput)));
+            if (testCase.action() instanceof ReadInbox<?, ?> inboxAction) {
+                compareWithIrrelevantMessages(testCase, inboxAction, expected);
             }
         } catch (RuntimeException e) {
-            recordMismatch(where, "an outcome", "cannot be compared: " + reason(e));
+            recordMismatch(location, "an outcome", "cannot be compared: " + skipReason(e));
         }
     }
 
-    private static String reason(RuntimeException e) {
+    private static String skipReason(RuntimeException e) {
         return Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
     }
 
@@ -124,18 +126,21 @@ public final class Comparison {
         return translator.translateNonNull(input);
     }
 
-    /// Repeats the comparison after adding messages that the action's `reads` filter rejects
-    /// to its inbox. They must not change the outcome.
+    /// Checks that the generated action ignores messages that it does not read. Adds messages
+    /// that the action's `reads` filter rejects to the inbox, and expects the same result as
+    /// before.
     private <M extends Message> void compareWithIrrelevantMessages(
-            Cell cell, ReadInbox<?, M> inboxAction, ActionResult expected) {
-        var type = typeOf(cell).message().orElseThrow();
+            Cell testCase, ReadInbox<?, M> inboxAction, ActionResult expected) {
+        var type = typeOf(testCase).message().orElseThrow();
         @SuppressWarnings("unchecked")
-        var inbox = (Inbox<M>) cell.read().orElseThrow();
+        var inbox = (Inbox<M>) testCase.read().orElseThrow();
         var packets = new ArrayList<>(inbox.packets());
         for (var message : sentMessages) {
             @SuppressWarnings("unchecked")
-            var other = type.isInstance(message) ? Optional.of((M) message) : Optional.<M>empty();
-            other.filter(it -> !inboxAction.reads(it))
+            var typedMessage =
+                    type.isInstance(message) ? Optional.of((M) message) : Optional.<M>empty();
+            typedMessage
+                    .filter(it -> !inboxAction.reads(it))
                     .filter(_ -> packets.size() < inbox.size() + IRRELEVANT_MESSAGES)
                     .ifPresent(
                             it -> packets.addFirst(new Packet<>(inbox.host(), inbox.host(), it)));
@@ -143,27 +148,27 @@ public final class Comparison {
         if (packets.size() > inbox.size()) {
             var paddedInbox = translator.translateNonNull(new Inbox<>(inbox.host(), packets));
             compareResults(
-                    describeCell(cell) + " with irrelevant messages added",
+                    describeCell(testCase) + " with irrelevant messages added",
                     expected,
-                    runner.run(cell, Optional.of(paddedInbox)));
+                    runner.run(testCase, Optional.of(paddedInbox)));
         }
     }
 
-    private ActionType typeOf(Cell cell) {
-        return instance.model().action(cell.action().getClass().getSimpleName()).orElseThrow();
+    private ActionType typeOf(Cell testCase) {
+        return instance.model().action(testCase.action().getClass().getSimpleName()).orElseThrow();
     }
 
-    private static String describeCell(Cell cell) {
+    private static String describeCell(Cell testCase) {
         return "%s at %s in %s%s"
                 .formatted(
-                        cell.action(),
-                        cell.host().map(HostId::toString).orElse("no host"),
-                        cell.state(),
-                        cell.read().map(input -> " reading " + input).orElse(""));
+                        testCase.action(),
+                        testCase.host().map(HostId::toString).orElse("no host"),
+                        testCase.state(),
+                        testCase.read().map(input -> " reading " + input).orElse(""));
     }
 
-    /// Converts the model's outcome to a result that holds instances of the generated
-    /// classes.
+    /// Converts an outcome of a model action to an [ActionResult] that uses the generated
+    /// classes, so that it can be compared with the result of the generated code.
     private ActionResult toResult(HostId host, Outcome<?> outcome, List<?> state) {
         return switch (outcome) {
             case Outcome.Skip<?>(var reason) -> new ActionResult.Skipped(reason);
@@ -185,22 +190,23 @@ public final class Comparison {
         return new ActionResult.Move(runner.stateValues(move.next()), packets);
     }
 
-    private void compareResults(String where, ActionResult expected, ActionResult actual) {
+    private void compareResults(String location, ActionResult expected, ActionResult actual) {
         if (!sameResult(expected, actual)) {
-            recordMismatch(where, expected.toString(), actual.toString());
+            recordMismatch(location, expected.toString(), actual.toString());
         }
         if (actual instanceof ActionResult.Moves(var moves)) {
             for (var move : moves) {
                 codec.findFailure(move.sent())
-                        .ifPresent(failure -> recordMismatch(where, "the same message", failure));
+                        .ifPresent(
+                                failure -> recordMismatch(location, "the same message", failure));
             }
         }
     }
 
-    private void recordMismatch(String where, String expected, String actual) {
-        differing++;
-        if (reported.size() < MAX_REPORTED) {
-            reported.add(new Difference(where, expected, actual));
+    private void recordMismatch(String location, String expected, String actual) {
+        mismatchCount++;
+        if (reportedDifferences.size() < MAX_REPORTED) {
+            reportedDifferences.add(new Difference(location, expected, actual));
         }
     }
 
@@ -218,13 +224,13 @@ public final class Comparison {
     /// Returns whether both lists contain the same moves, in any order.
     private boolean sameMoves(
             List<ActionResult.Move> expectedMoves, List<ActionResult.Move> actualMoves) {
-        var unmatched = new ArrayList<>(actualMoves);
+        var unmatchedMoves = new ArrayList<>(actualMoves);
         for (var move : expectedMoves) {
-            var match = unmatched.stream().filter(each -> sameMove(move, each)).findFirst();
+            var match = unmatchedMoves.stream().filter(each -> sameMove(move, each)).findFirst();
             if (match.isEmpty()) {
                 return false;
             }
-            unmatched.remove(match.get());
+            unmatchedMoves.remove(match.get());
         }
         return true;
     }

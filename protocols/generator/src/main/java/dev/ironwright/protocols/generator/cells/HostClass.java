@@ -55,8 +55,9 @@ final class HostClass {
         return field::get;
     }
 
-    /// Returns a reader that calls the component's accessor. If an action has taken the
-    /// accessor's name, the reader uses the field instead.
+    /// Returns a function that reads the named state component from a generated host. The
+    /// function calls the accessor, or reads the field if an action method has the accessor's
+    /// name.
     private ComponentReader componentReader(String name) {
         var accessor =
                 Arrays.stream(type.getMethods())

@@ -36,29 +36,29 @@ final class Runner {
 
     /// Runs the cell's action in the generated code and returns its result.
     ///
-    /// @param read the action's packet or inbox, as an instance of a generated class
-    ActionResult run(Cell cell, Optional<Object> read) {
-        var host = cell.host().orElseThrow();
-        var state = stateValues(cell.state());
-        var action = cell.action().getClass().getSimpleName();
-        var hostClass = hostClass(cell.state().getClass(), instance.indexOf(host));
+    /// @param input the action's packet or inbox, as an instance of a generated class
+    ActionResult run(Cell testCase, Optional<Object> input) {
+        var host = testCase.host().orElseThrow();
+        var state = stateValues(testCase.state());
+        var action = testCase.action().getClass().getSimpleName();
+        var hostClass = hostClass(testCase.state().getClass(), instance.indexOf(host));
         var method =
                 methods.computeIfAbsent(action, name -> hostClass.actionMethod(methodName(name)));
-        var runs =
+        var choiceResults =
                 ChoiceEnumerator.runAll(
                         choice,
                         choiceProxy -> {
                             var dependencies = dependencies(host);
                             var generatedHost = hostClass.newInstance(dependencies, state);
-                            var arguments = new ArrayList<@Nullable Object>(parameters(cell));
-                            read.ifPresent(arguments::add);
+                            var arguments = new ArrayList<@Nullable Object>(parameters(testCase));
+                            input.ifPresent(arguments::add);
                             if (method.getParameterCount() > arguments.size()) {
                                 arguments.add(choiceProxy);
                             }
                             var step = invoke(method, generatedHost, arguments);
                             return toResult(step, hostClass.readState(generatedHost), dependencies);
                         });
-        return mergeResults(runs);
+        return mergeResults(choiceResults);
     }
 
     /// Runs the host's factory method and returns its possible initial states.
@@ -121,7 +121,8 @@ final class Runner {
         return name;
     }
 
-    /// Returns the `Local`, a new `Outbox` and the bounds for a host's constructor, by type.
+    /// Returns the arguments that a generated host's constructor needs besides the state,
+    /// keyed by type: the host's `Local`, a new `Outbox` and the model's bounds.
     private Map<Class<?>, Object> dependencies(HostId host) {
         var dependencies = new HashMap<Class<?>, Object>();
         var self = translator.translateNonNull(host);
@@ -135,21 +136,21 @@ final class Runner {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot instantiate the generated Outbox class", e);
         }
-        var configured = BoundsType.configured(instance.bounds());
-        if (target.types().containsKey(configured.getClass().getName())) {
-            var bounds = translator.translateNonNull(configured);
+        var configuredBounds = BoundsType.configured(instance.bounds());
+        if (target.types().containsKey(configuredBounds.getClass().getName())) {
+            var bounds = translator.translateNonNull(configuredBounds);
             dependencies.put(bounds.getClass(), bounds);
         }
         return dependencies;
     }
 
-    /// Returns the action's arguments, except the bounds, which the host's constructor
-    /// receives.
-    private List<@Nullable Object> parameters(Cell cell) {
+    /// Returns the arguments for the generated action method. The model's bounds are omitted,
+    /// because they are passed to the host's constructor instead.
+    private List<@Nullable Object> parameters(Cell testCase) {
         var values = new ArrayList<@Nullable Object>();
-        for (var component : Records.components(cell.action().getClass())) {
+        for (var component : Records.components(testCase.action().getClass())) {
             if (!BoundsType.isPart(instance.bounds().getClass(), component.getType())) {
-                values.add(translator.translate(Records.get(component, cell.action())));
+                values.add(translator.translate(Records.get(component, testCase.action())));
             }
         }
         return values;
@@ -190,8 +191,9 @@ final class Runner {
         }
     }
 
-    /// Merges the results of all combinations of choices. A skip or an exception takes
-    /// precedence over moves.
+    /// Merges the results of running an action once for each combination of nondeterministic
+    /// choices. Returns the first run that was skipped or threw, or else the transitions of
+    /// all runs.
     private static ActionResult mergeResults(List<ActionResult> results) {
         if (results.size() == 1) {
             return results.getFirst();

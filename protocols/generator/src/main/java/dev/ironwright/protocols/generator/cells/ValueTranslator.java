@@ -62,12 +62,12 @@ final class ValueTranslator {
 
     /// Translates a value that is not null.
     Object translateNonNull(Object value) {
-        var translated = translate(value);
-        if (translated == null) {
+        var translatedValue = translate(value);
+        if (translatedValue == null) {
             throw new IllegalStateException(
                     "conversion to a generated type returned null for " + value);
         }
-        return translated;
+        return translatedValue;
     }
 
     /// Returns the translated values of a record's components.

@@ -21,7 +21,7 @@ public final class Classpath {
 
     public static List<String> options() {
         var classPath =
-                Stream.of(placeOf(ImmutableList.class), placeOf(PCollection.class), runtime())
+                Stream.of(locationOf(ImmutableList.class), locationOf(PCollection.class), runtime())
                         .map(Path::toString)
                         .collect(Collectors.joining(File.pathSeparator));
         // Libraries that come with their sources are not compiled again.
@@ -37,12 +37,12 @@ public final class Classpath {
 
     /// Returns the jar or folder that contains the server runtime.
     public static Path runtime() {
-        return placeOf(NumberedSession.class);
+        return locationOf(NumberedSession.class);
     }
 
     /// Returns the jar or folder that a class was loaded from, or the file system's root if
     /// it has no code source.
-    public static Path placeOf(Class<?> type) {
+    public static Path locationOf(Class<?> type) {
         try {
             var source = type.getProtectionDomain().getCodeSource();
             return Path.of(source == null ? URI.create("file:/") : source.getLocation().toURI());

@@ -26,9 +26,9 @@ public final class ExactText {
 
     /// Returns the rewritten files by path. Code that does not compile is left unchanged.
     ///
-    /// @param exact the simple name of the runtime's class `Exact`
-    public static Map<String, String> of(Map<String, String> sources, String exact) {
-        return of(sources, name -> name.equals("Exact") ? exact : name);
+    /// @param exactClassName the simple name of the runtime's class `Exact`
+    public static Map<String, String> of(Map<String, String> sources, String exactClassName) {
+        return of(sources, name -> name.equals("Exact") ? exactClassName : name);
     }
 
     /// Returns the rewritten files by path.
@@ -63,7 +63,7 @@ public final class ExactText {
     }
 
     private static Map<String, String> rewrite(
-            Map<String, String> sources, JavacTask task, Names names, boolean exact) {
+            Map<String, String> sources, JavacTask task, Names names, boolean checkOverflow) {
         try {
             var units = new ArrayList<CompilationUnitTree>();
             task.parse().forEach(units::add);
@@ -73,7 +73,7 @@ public final class ExactText {
             for (var unit : units) {
                 var path = unit.getSourceFile().getName();
                 var writer = new ExactWriter(trees, unit, sources.getOrDefault(path, ""), names);
-                if (exact) {
+                if (checkOverflow) {
                     writer.scan(new TreePath(unit), null);
                 }
                 new StableCollectionWriter(trees, writer, names.runtime())

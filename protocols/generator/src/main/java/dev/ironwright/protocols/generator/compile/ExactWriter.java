@@ -186,8 +186,8 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
         return name.isEmpty() ? "" : names.math() + "." + name;
     }
 
-    /// Returns whether this is a division by a literal, which is assumed not to overflow
-    /// because only the divisor -1 can.
+    /// Returns whether the operation divides by an integer literal. Such a division is assumed
+    /// not to overflow, because overflow requires the divisor -1.
     private static boolean isDivisionByLiteral(Tree.Kind operation, ExpressionTree right) {
         return (right.getKind() == Tree.Kind.INT_LITERAL
                         || right.getKind() == Tree.Kind.LONG_LITERAL)
@@ -202,8 +202,8 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
         }
         return switch (to) {
             case INT -> {
-                var narrowed = isFloatingPoint ? names.exact() + ".toInt" : "";
-                yield from == TypeKind.LONG ? names.math() + ".toIntExact" : narrowed;
+                var floatConversion = isFloatingPoint ? names.exact() + ".toInt" : "";
+                yield from == TypeKind.LONG ? names.math() + ".toIntExact" : floatConversion;
             }
             case LONG -> isFloatingPoint ? names.exact() + ".toLong" : "";
             case BYTE -> names.exact() + ".toByte";
@@ -213,7 +213,7 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
         };
     }
 
-    /// Replaces the current unary operator or cast with a call of the method on its operand.
+    /// Replaces the unary or cast expression being visited with the call `method(operand)`.
     private @Nullable Void replaceWithCall(String method, ExpressionTree operand) {
         edits.add(new Edit(begin(getCurrentPath().getLeaf()), begin(operand), method + "("));
         rewriteAsArgument(operand);
@@ -235,14 +235,15 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
     /// Replaces the operator between two operands with a comma, keeping line breaks and
     /// comments.
     private static String operatorToComma(String operator) {
-        var parts = OPERATOR_TEXT.matcher(operator);
-        if (!parts.matches()) {
+        var matcher = OPERATOR_TEXT.matcher(operator);
+        if (!matcher.matches()) {
             throw new IllegalStateException(
                     "expected an arithmetic operator between the operands, but found: " + operator);
         }
-        var isSameLine = parts.group(1).isBlank() && !parts.group(1).contains("\n");
-        var gap = isSameLine ? parts.group(2) : parts.group(1) + parts.group(2).stripLeading();
-        return "," + (gap.isEmpty() ? " " : gap);
+        var isSameLine = matcher.group(1).isBlank() && !matcher.group(1).contains("\n");
+        var whitespace =
+                isSameLine ? matcher.group(2) : matcher.group(1) + matcher.group(2).stripLeading();
+        return "," + (whitespace.isEmpty() ? " " : whitespace);
     }
 
     /// Rewrites `++` or `--` as an assignment that checks for overflow.
@@ -275,12 +276,12 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
         var isOldValue = begin(tree) == begin(variable) && !isValueIgnored();
         var isNarrow = kind != TypeKind.INT && kind != TypeKind.LONG;
         var type = isNarrow ? "(%s) (".formatted(kind.name().toLowerCase(Locale.ROOT)) : "";
-        var before = isOldValue ? "(" + type + "(" : isStatement() ? "" : "(";
+        var prefix = isOldValue ? "(" + type + "(" : isStatement() ? "" : "(";
         var undoIncrement = (isIncrement ? ") - 1)" : ") + 1)") + (isNarrow ? ")" : "");
-        var after = isOldValue ? undoIncrement : isStatement() ? "" : ")";
-        edits.add(new Edit(begin(tree), begin(variable), before));
+        var suffix = isOldValue ? undoIncrement : isStatement() ? "" : ")";
+        edits.add(new Edit(begin(tree), begin(variable), prefix));
         scan(variable, null);
-        edits.add(new Edit(end(variable), end(tree), " = " + value + after));
+        edits.add(new Edit(end(variable), end(tree), " = " + value + suffix));
     }
 
     @Override
@@ -300,14 +301,14 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
         var cast = checkedCast(from, to);
         var isFloatingPoint = from == TypeKind.DOUBLE;
         var operator = text.substring(end(variable), begin(value)).replaceAll("[^-+*/]", "");
-        var head =
+        var assignmentPrefix =
                 isFloatingPoint
                         ? "%s(%s %s (".formatted(cast, text(variable), operator)
                         : (cast.isEmpty() ? "" : cast + "(")
                                 + "%s(%s, ".formatted(method, text(variable));
         insert(begin(tree), isStatement() ? "" : "(");
         scan(variable, null);
-        edits.add(new Edit(end(variable), begin(value), " = " + head));
+        edits.add(new Edit(end(variable), begin(value), " = " + assignmentPrefix));
         rewriteAsArgument(value);
         insert(end(tree), (cast.isEmpty() ? ")" : "))") + (isStatement() ? "" : ")"));
         return null;
@@ -315,12 +316,15 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
 
     /// Returns the type of an arithmetic operation on two operands, treating `float` as
     /// `double`.
-    private static TypeKind promotedType(TypeKind one, TypeKind other) {
-        var both = Set.of(one).contains(other) ? Set.of(one) : Set.of(one, other);
-        if (both.contains(TypeKind.DOUBLE) || both.contains(TypeKind.FLOAT)) {
+    private static TypeKind promotedType(TypeKind leftType, TypeKind rightType) {
+        var operandTypes =
+                Set.of(leftType).contains(rightType)
+                        ? Set.of(leftType)
+                        : Set.of(leftType, rightType);
+        if (operandTypes.contains(TypeKind.DOUBLE) || operandTypes.contains(TypeKind.FLOAT)) {
             return TypeKind.DOUBLE;
         }
-        return both.contains(TypeKind.LONG) ? TypeKind.LONG : TypeKind.INT;
+        return operandTypes.contains(TypeKind.LONG) ? TypeKind.LONG : TypeKind.INT;
     }
 
     /// Returns whether the current expression is a statement or a lambda body, where an
@@ -343,35 +347,39 @@ final class ExactWriter extends TreePathScanner<@Nullable Void, @Nullable Void> 
     @Override
     public @Nullable Void visitMethodInvocation(MethodInvocationTree tree, @Nullable Void unused) {
         var select = tree.getMethodSelect();
-        var narrowing = calls.narrowingMethod(new TreePath(getCurrentPath(), select));
-        if (!narrowing.isEmpty()
+        var narrowingMethod = calls.narrowingMethod(new TreePath(getCurrentPath(), select));
+        if (!narrowingMethod.isEmpty()
                 && select instanceof MemberSelectTree member
                 && !overflow.isBitwiseOperand(getCurrentPath())) {
-            insert(begin(tree), names.exact() + "." + narrowing + "(");
+            insert(begin(tree), names.exact() + "." + narrowingMethod + "(");
             super.visitMethodInvocation(tree, null);
             replace(end(member.getExpression()), end(tree), ")");
             return null;
         }
         super.visitMethodInvocation(tree, null);
-        var exact = calls.replacement(new TreePath(getCurrentPath(), select));
-        if (exact.startsWith("reduce(")) {
-            edits.add(new Edit(end(select) - "sum".length(), end(tree), exact));
-        } else if (!exact.isEmpty()) {
-            edits.add(new Edit(begin(select), end(select), exact));
+        var checkedCall = calls.replacement(new TreePath(getCurrentPath(), select));
+        if (checkedCall.startsWith("reduce(")) {
+            edits.add(new Edit(end(select) - "sum".length(), end(tree), checkedCall));
+        } else if (!checkedCall.isEmpty()) {
+            edits.add(new Edit(begin(select), end(select), checkedCall));
         }
         return null;
     }
 
     @Override
     public @Nullable Void visitMemberReference(MemberReferenceTree tree, @Nullable Void unused) {
-        var narrowing = calls.narrowingMethod(getCurrentPath());
+        var narrowingMethod = calls.narrowingMethod(getCurrentPath());
         var qualifier = new TreePath(getCurrentPath(), tree.getQualifierExpression());
-        var narrows = !narrowing.isEmpty() && trees.getElement(qualifier) instanceof TypeElement;
-        var exact = narrows ? names.exact() + "." + narrowing : calls.replacement(getCurrentPath());
-        if (exact.isEmpty() || exact.startsWith("reduce(")) {
+        var isNarrowing =
+                !narrowingMethod.isEmpty() && trees.getElement(qualifier) instanceof TypeElement;
+        var checkedCall =
+                isNarrowing
+                        ? names.exact() + "." + narrowingMethod
+                        : calls.replacement(getCurrentPath());
+        if (checkedCall.isEmpty() || checkedCall.startsWith("reduce(")) {
             return super.visitMemberReference(tree, null);
         }
-        edits.add(new Edit(begin(tree), end(tree), exact.replaceFirst("\\.(\\w+)$", "::$1")));
+        edits.add(new Edit(begin(tree), end(tree), checkedCall.replaceFirst("\\.(\\w+)$", "::$1")));
         return null;
     }
 

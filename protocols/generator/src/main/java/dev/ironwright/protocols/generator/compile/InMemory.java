@@ -33,17 +33,17 @@ public final class InMemory {
 
     /// Compiles these files, given by path, against the runtime and its libraries.
     public static Compiled compile(Map<String, String> sources) {
-        var cached = CACHE.getIfPresent(sources);
-        if (cached != null) {
-            return cached;
+        var cachedResult = CACHE.getIfPresent(sources);
+        if (cachedResult != null) {
+            return cachedResult;
         }
-        var compiled = compile(sources, Classpath.options());
+        var compilation = compile(sources, Classpath.options());
         // A failure may be temporary: the compiler reports an interrupt as an unreadable class
         // file.
-        if (compiled.errors().isEmpty()) {
-            CACHE.put(Map.copyOf(sources), compiled);
+        if (compilation.errors().isEmpty()) {
+            CACHE.put(Map.copyOf(sources), compilation);
         }
-        return compiled;
+        return compilation;
     }
 
     /// Compiles these files, given by path.
@@ -87,9 +87,9 @@ public final class InMemory {
     }
 
     private static List<Compiled.Fault> faults(
-            MemoryCompiler.Result result, Predicate<Kind> wanted) {
+            MemoryCompiler.Result result, Predicate<Kind> kindFilter) {
         return result.messages().stream()
-                .filter(message -> wanted.test(message.getKind()))
+                .filter(message -> kindFilter.test(message.getKind()))
                 .map(InMemory::fault)
                 .toList();
     }

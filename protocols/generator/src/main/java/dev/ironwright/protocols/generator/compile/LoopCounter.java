@@ -67,7 +67,7 @@ record LoopCounter(String name, UnaryTree step, Overflow types) {
     private boolean isChangedIn(Tree body) {
         var scanner =
                 new TreeScanner<@Nullable Void, @Nullable Void>() {
-                    private boolean found;
+                    private boolean isCounterModified;
 
                     @Override
                     public @Nullable Void visitAssignment(
@@ -90,10 +90,10 @@ record LoopCounter(String name, UnaryTree step, Overflow types) {
                     }
 
                     private void checkTarget(ExpressionTree variable) {
-                        found |= variable.toString().equals(name);
+                        isCounterModified |= variable.toString().equals(name);
                     }
                 };
         scanner.scan(body, null);
-        return scanner.found;
+        return scanner.isCounterModified;
     }
 }

@@ -21,8 +21,8 @@ public final class MemoryLoader extends ClassLoader {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
-            var loaded = findLoadedClass(name);
-            return loaded == null ? findClass(name) : loaded;
+            var loadedClass = findLoadedClass(name);
+            return loadedClass == null ? findClass(name) : loadedClass;
         }
     }
 

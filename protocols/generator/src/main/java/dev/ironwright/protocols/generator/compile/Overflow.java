@@ -147,9 +147,9 @@ final class Overflow {
         };
     }
 
-    private boolean isConstant(TreePath path, ExpressionTree... parts) {
-        for (var part : parts) {
-            if (!isConstant(new TreePath(path, part))) {
+    private boolean isConstant(TreePath path, ExpressionTree... operands) {
+        for (var operand : operands) {
+            if (!isConstant(new TreePath(path, operand))) {
                 return false;
             }
         }

@@ -40,7 +40,8 @@ record PureExpressions(Trees trees) {
         return isPure(new TreePath(path, child));
     }
 
-    /// Returns whether a record declares the method. Such methods are assumed to be pure.
+    /// Returns whether the method is declared in a record. Such methods are assumed to have no
+    /// side effects.
     private boolean isRecordMethod(TreePath method) {
         var element = trees.getElement(method);
         var owner = element == null ? null : element.getEnclosingElement();

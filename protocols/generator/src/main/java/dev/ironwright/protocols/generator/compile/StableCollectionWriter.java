@@ -115,14 +115,17 @@ final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Null
             writer.insert(writer.end(select), "(java.lang.Math.max");
             writer.insert(writer.end(tree) - 1, ")");
         }
-        var renamed = CollectionReplacements.renamed(owner, name);
+        var replacementName = CollectionReplacements.renamed(owner, name);
         if (select instanceof IdentifierTree
-                && (!renamed.equals(name) || CollectionReplacements.TYPES.containsKey(owner))) {
+                && (!replacementName.equals(name)
+                        || CollectionReplacements.TYPES.containsKey(owner))) {
             replace(
                     select,
-                    CollectionReplacements.TYPES.getOrDefault(owner, owner) + "." + renamed);
-        } else if (!renamed.equals(name)) {
-            writer.replace(writer.end(select) - name.length(), writer.end(select), renamed);
+                    CollectionReplacements.TYPES.getOrDefault(owner, owner)
+                            + "."
+                            + replacementName);
+        } else if (!replacementName.equals(name)) {
+            writer.replace(writer.end(select) - name.length(), writer.end(select), replacementName);
         }
         return super.visitMethodInvocation(tree, null);
     }
@@ -176,8 +179,8 @@ final class StableCollectionWriter extends TreePathScanner<@Nullable Void, @Null
         }
         var text = types.stream().map(writer::text).collect(Collectors.joining(", ", "<", ">"));
         for (var names : CollectionReplacements.TYPES.entrySet()) {
-            var simple = names.getKey().substring(names.getKey().lastIndexOf('.') + 1);
-            text = text.replaceAll("[\\w.]*\\b" + simple + "\\b", names.getValue());
+            var simpleName = names.getKey().substring(names.getKey().lastIndexOf('.') + 1);
+            text = text.replaceAll("[\\w.]*\\b" + simpleName + "\\b", names.getValue());
         }
         return text;
     }

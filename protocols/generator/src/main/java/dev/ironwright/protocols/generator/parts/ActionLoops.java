@@ -68,7 +68,8 @@ record ActionLoops(Layout layout, Instance instance, TypeNames types) {
         return condition;
     }
 
-    /// Wraps an action call in a call to the method that handles its result.
+    /// Generates a call of the action, wrapped in a call of `method`, which handles the
+    /// action's result.
     private String wrapCall(
             String method, ActionText text, ActionType action, Optional<String> input) {
         var callArguments = callArguments(action);
@@ -156,8 +157,9 @@ record ActionLoops(Layout layout, Instance instance, TypeNames types) {
                 : Optional.empty();
     }
 
-    /// Returns an expression for the hosts of the role that the parameter is named after, or
-    /// for all hosts if there is no such role.
+    /// Generates an expression that lists the hosts over which an action parameter ranges. If
+    /// the parameter is named after a role, such as `acceptor`, these are the hosts of that
+    /// role; otherwise they are all hosts.
     private String hostsExpression(Parameter parameter) {
         var names =
                 Stream.concat(

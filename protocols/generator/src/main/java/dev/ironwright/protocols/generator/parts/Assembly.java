@@ -32,21 +32,21 @@ final class Assembly {
     private final List<HostCode> hosts;
 
     /// The code of each top-level class, without its package and imports.
-    private final Map<String, String> code = new LinkedHashMap<>();
+    private final Map<String, String> codeByClass = new LinkedHashMap<>();
 
     private final Map<String, String> states = new TreeMap<>();
     private final Map<String, String> sharedMembers = new LinkedHashMap<>();
-    private final Set<Declared> included = new LinkedHashSet<>();
+    private final Set<Declared> includedTypes = new LinkedHashSet<>();
 
     private final ServerFile server;
     private final boolean runsAsServer;
 
-    /// @param verbatim the actions to copy instead of rewriting
+    /// @param verbatimActions the actions to copy instead of rewriting
     /// @param title the model's name, with its variant
     Assembly(
             ModelSource model,
             List<Role> roles,
-            Set<String> verbatim,
+            Set<String> verbatimActions,
             Instance instance,
             String title) {
         this.model = model;
@@ -54,13 +54,17 @@ final class Assembly {
         this.layout = Layout.of(model, roles, messages);
         this.types = TypeNames.of(model, roles);
         this.typeText = new TypeText(layout, messages, types);
-        this.hosts = roles.stream().map(role -> HostCode.of(model, role, types, verbatim)).toList();
+        this.hosts =
+                roles.stream()
+                        .map(role -> HostCode.of(model, role, types, verbatimActions))
+                        .toList();
         this.server = new ServerFile(layout, messages, title, instance, types);
         this.runsAsServer = isRunnable();
         collectDeclarations();
     }
 
-    /// Returns false if the model uses a feature that servers do not support.
+    /// Returns whether a runnable server can be generated, which requires that the model has
+    /// messages and uses only features that servers support.
     private boolean isRunnable() {
         if (messages.isEmpty()) {
             return false;
@@ -74,7 +78,8 @@ final class Assembly {
         }
     }
 
-    /// Returns the runtime adapter of each role that runs as a server.
+    /// Returns, for each server role, the generator of the adapter class that connects the
+    /// role's host class to the server runtime.
     private List<HostAdapterFile> serverAdapters() {
         return hosts.stream()
                 .filter(host -> server.isServer(host.role()))
@@ -104,7 +109,7 @@ final class Assembly {
     }
 
     Set<Declared> included() {
-        return included;
+        return includedTypes;
     }
 
     /// Returns the names of the members of the class of shared helpers.
@@ -117,20 +122,21 @@ final class Assembly {
         return states.containsKey(role.host());
     }
 
-    /// Adds referenced declarations until a fixed point is reached.
+    /// Collects the model's declarations that the generated code refers to, directly or
+    /// indirectly, repeating until no new one is found.
     private void collectDeclarations() {
         if (!messages.isEmpty()) {
             if (messages.declaredRoot().isEmpty()) {
-                code.put(messages.root(), typeText.generatedRoot());
+                codeByClass.put(messages.root(), typeText.generatedRoot());
             }
             model.types().stream()
                     .filter(type ->
                             messages.records().stream().anyMatch(m -> isDeclaredIn(m, type)))
                     .forEach(this::include);
         }
-        int before;
+        int previousCount;
         do {
-            before = included.size() + states.size() + sharedMembers.size();
+            previousCount = includedTypes.size() + states.size() + sharedMembers.size();
             writeHosts();
             var identifiers = usedIdentifiers();
             model.types().stream()
@@ -146,7 +152,7 @@ final class Assembly {
                 }
             }
             collectSharedMembers(identifiers);
-        } while (before != included.size() + states.size() + sharedMembers.size());
+        } while (previousCount != includedTypes.size() + states.size() + sharedMembers.size());
         writeShared();
     }
 
@@ -173,9 +179,10 @@ final class Assembly {
                 && !isAction;
     }
 
-    /// Returns true if the type implements an included extension interface.
+    /// Returns whether the type implements an extension interface (one that users may
+    /// implement) that is already part of the generated project.
     private boolean isImplementation(Declared type) {
-        return included.stream()
+        return includedTypes.stream()
                 .map(Declared::type)
                 .anyMatch(each ->
                         each != type.type()
@@ -186,12 +193,12 @@ final class Assembly {
     /// Returns the model's implementations of each extension interface.
     Map<String, List<String>> services() {
         var services = new TreeMap<String, List<String>>();
-        included.stream()
+        includedTypes.stream()
                 .filter(type -> Encodings.isSelfSerializing(type.type()))
                 .forEach(type ->
                         services.put(
                                 layout.qualified(type),
-                                included.stream()
+                                includedTypes.stream()
                                         .filter(each -> each.type() != type.type())
                                         .filter(each -> type.type().isAssignableFrom(each.type()))
                                         .map(layout::qualified)
@@ -199,16 +206,17 @@ final class Assembly {
         return services;
     }
 
-    /// Includes a type together with its sealed parent and subtypes.
+    /// Adds a type to the generated project, together with its sealed supertype and its nested
+    /// subtypes.
     private void include(Declared type) {
-        if (!included.add(type)) {
+        if (!includedTypes.add(type)) {
             return;
         }
         var parent = layout.sealedParents().get(type.name());
         if (parent != null) {
             model.type(parent).ifPresent(this::include);
         } else {
-            code.put(type.name(), typeText.topLevelDeclaration(type));
+            codeByClass.put(type.name(), typeText.topLevelDeclaration(type));
         }
         layout.nestedSubtypes(type.name()).forEach(this::include);
     }
@@ -218,20 +226,23 @@ final class Assembly {
             var role = host.role();
             var copiedMembers = HostFile.copiedMembers(role, types);
             var file = new HostFile(layout, host, types);
-            code.put(role.host(), file.text(states.getOrDefault(role.host(), ""), copiedMembers));
+            codeByClass.put(
+                    role.host(), file.text(states.getOrDefault(role.host(), ""), copiedMembers));
         }
         if (runsAsServer) {
             serverAdapters()
-                    .forEach(host -> code.put(HostAdapterFile.name(host.role()), host.text()));
-            code.put(ServerFile.name(layout), server.text());
+                    .forEach(host ->
+                            codeByClass.put(HostAdapterFile.name(host.role()), host.text()));
+            codeByClass.put(ServerFile.name(layout), server.text());
         }
     }
 
     private Set<String> usedIdentifiers() {
         var identifiers = new LinkedHashSet<String>();
-        code.values().forEach(text -> identifiers.addAll(Tokens.of(text)));
+        codeByClass.values().forEach(text -> identifiers.addAll(Tokens.of(text)));
         sharedMembers.values().forEach(text -> identifiers.addAll(Tokens.of(text)));
-        if (code.values().stream().anyMatch(text -> text.contains(model.protocol().name() + "."))) {
+        if (codeByClass.values().stream()
+                .anyMatch(text -> text.contains(model.protocol().name() + "."))) {
             model.methods().forEach(m -> identifiers.add(m.getNameAsString()));
             model.homes().stream()
                     .flatMap(declaringType -> declaringType.fields().stream())
@@ -279,17 +290,17 @@ final class Assembly {
         var members = new ArrayList<String>();
         members.add("private %s() {}".formatted(model.protocol().name()));
         members.addAll(sharedMembers.values());
-        code.put(
+        codeByClass.put(
                 model.protocol().name(),
                 ("/// Constants and helper methods shared by the hosts.\nfinal class"
                                 + " %s {\n\n%s\n}")
                         .formatted(
                                 model.protocol().name(),
-                                Indent.by(4, String.join("\n\n", members))));
+                                Indent.allLines(4, String.join("\n\n", members))));
     }
 
     /// Returns the code of every class, by name.
     Map<String, String> code() {
-        return code;
+        return codeByClass;
     }
 }

@@ -25,16 +25,19 @@ record Block(String head, List<String> statements, String tail) {
     /// Parses the outermost block of a line, if the line contains a complete one.
     static Optional<Block> of(String line) {
         var depths = BracketDepths.of(line);
-        int open = depths.openingBrace(line, 0);
-        int close = open < 0 ? -1 : depths.closingBrace(line, open);
-        if (close < 0 || ARRAY.matcher(line.substring(0, open)).matches()) {
+        int openingBrace = depths.openingBrace(line, 0);
+        int closingBrace = openingBrace < 0 ? -1 : depths.closingBrace(line, openingBrace);
+        if (closingBrace < 0 || ARRAY.matcher(line.substring(0, openingBrace)).matches()) {
             return Optional.empty();
         }
-        var statements = statements(line.substring(open + 1, close));
+        var statements = statements(line.substring(openingBrace + 1, closingBrace));
         return statements.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        new Block(line.substring(0, open + 1), statements, line.substring(close)));
+                        new Block(
+                                line.substring(0, openingBrace + 1),
+                                statements,
+                                line.substring(closingBrace)));
     }
 
     private static List<String> statements(String content) {
@@ -47,9 +50,9 @@ record Block(String head, List<String> statements, String tail) {
                 start = i + 1;
             }
         }
-        var rest = content.substring(start).strip();
-        if (!rest.isEmpty()) {
-            statements.add(rest);
+        var lastStatement = content.substring(start).strip();
+        if (!lastStatement.isEmpty()) {
+            statements.add(lastStatement);
         }
         return statements;
     }

@@ -55,9 +55,9 @@ final class BracketDepths {
     }
 
     /// Returns the index of the matching `}`, or -1 if it is on another line.
-    int closingBrace(String text, int open) {
-        for (int i = text.indexOf('}', open); i >= 0; i = text.indexOf('}', i + 1)) {
-            if (depths[i] == depths[open]) {
+    int closingBrace(String text, int openingIndex) {
+        for (int i = text.indexOf('}', openingIndex); i >= 0; i = text.indexOf('}', i + 1)) {
+            if (depths[i] == depths[openingIndex]) {
                 return i;
             }
         }

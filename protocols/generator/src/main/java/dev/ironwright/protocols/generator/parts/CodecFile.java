@@ -66,7 +66,7 @@ final class CodecFile {
                         codec,
                         codec,
                         members.stream()
-                                .map(each -> Indent.by(4, each))
+                                .map(each -> Indent.allLines(4, each))
                                 .collect(Collectors.joining("\n\n")));
     }
 
@@ -105,10 +105,10 @@ final class CodecFile {
                 .formatted(messages.root(), ROOT);
     }
 
-    private String unionWriter(String name, String type, List<Class<?>> cases) {
+    private String unionWriter(String name, String type, List<Class<?>> subtypes) {
         var entries = new ArrayList<String>();
-        for (int tag = 0; tag < cases.size(); tag++) {
-            entries.add(writeCase(cases.get(tag), tag));
+        for (int tag = 0; tag < subtypes.size(); tag++) {
+            entries.add(writeCase(subtypes.get(tag), tag));
         }
         return """
         private static void write%s(ByteWriter to, %s value) {
@@ -117,7 +117,7 @@ final class CodecFile {
             }
         }\
         """
-                .formatted(name, type, Indent.by(8, String.join("\n", entries)));
+                .formatted(name, type, Indent.allLines(8, String.join("\n", entries)));
     }
 
     private String writeCase(Class<?> type, int tag) {
@@ -126,26 +126,27 @@ final class CodecFile {
             return "case %s it -> {\n    to.tag(%d);\n    to.constant(it);\n}"
                     .formatted(typeName, tag);
         }
-        var parts = Unions.components(TypeToken.of(type));
-        if (parts.isEmpty()) {
+        var components = Unions.components(TypeToken.of(type));
+        if (components.isEmpty()) {
             return "case %s _ -> to.tag(%d);".formatted(typeName, tag);
         }
         var lines = new ArrayList<String>();
         lines.add("case %s it -> {".formatted(typeName));
         lines.add("    to.tag(%d);".formatted(tag));
-        parts.forEach(part ->
+        components.forEach(component ->
                 lines.add(
                         "    "
-                                + values.write("to", "it." + part.name() + "()", part.wire())
+                                + values.write(
+                                        "to", "it." + component.name() + "()", component.wire())
                                 + ";"));
         lines.add("}");
         return String.join("\n", lines);
     }
 
-    private String unionReader(String name, String type, List<Class<?>> cases) {
+    private String unionReader(String name, String type, List<Class<?>> subtypes) {
         var entries = new ArrayList<String>();
-        for (int tag = 0; tag < cases.size(); tag++) {
-            var each = cases.get(tag);
+        for (int tag = 0; tag < subtypes.size(); tag++) {
+            var each = subtypes.get(tag);
             var value =
                     each.isEnum()
                             ? "from.constant(" + values.shortName(each) + ".class)"
@@ -161,13 +162,13 @@ final class CodecFile {
             };
         }\
         """
-                .formatted(type, name, Indent.by(8, String.join("\n", entries)), type);
+                .formatted(type, name, Indent.allLines(8, String.join("\n", entries)), type);
     }
 
     private String readRecordExpression(TypeToken<?> record) {
         var diamond = record.getRawType().getTypeParameters().length > 0 ? "<>" : "";
         return Unions.components(record).stream()
-                .map(part -> values.read("from", part.wire()))
+                .map(component -> values.read("from", component.wire()))
                 .collect(
                         Collectors.joining(
                                 ", ",
@@ -180,60 +181,61 @@ final class CodecFile {
         var role = adapter.role();
         var type = HostAdapterFile.name(role) + "." + HostAdapterFile.SAVED;
         var state = TypeToken.of(role.state().type());
-        var parts =
+        var components =
                 role.hasFields()
                         ? Unions.components(state)
                         : List.of(
                                 new Unions.Component(
                                         role.whole(), Encodings.of(state, role.host())));
-        var writes =
-                parts.stream()
+        var writeStatements =
+                components.stream()
                         .map(p -> values.write("to", "value." + p.name() + "()", p.wire()) + ";")
                         .collect(Collectors.toCollection(ArrayList::new));
-        var reads =
-                parts.stream()
-                        .map(part ->
-                                part.equals(parts.getFirst())
-                                        ? values.read("from", part.wire())
+        var readExpressions =
+                components.stream()
+                        .map(component ->
+                                component.equals(components.getFirst())
+                                        ? values.read("from", component.wire())
                                         : "from.hasMore() ? %s : initial.%s()"
                                                 .formatted(
-                                                        values.read("from", part.wire()),
-                                                        part.name()))
+                                                        values.read("from", component.wire()),
+                                                        component.name()))
                         .collect(Collectors.toCollection(ArrayList::new));
         if (!adapter.inboxMessageTypes().isEmpty()) {
-            var received = "value." + HostAdapterFile.receivedComponentName(role);
-            writes.add("%s().write(to, %s::write%s);".formatted(received, codec, ROOT));
-            reads.add(
+            var receivedExpression = "value." + HostAdapterFile.receivedComponentName(role);
+            writeStatements.add(
+                    "%s().write(to, %s::write%s);".formatted(receivedExpression, codec, ROOT));
+            readExpressions.add(
                     adapter.receivedClass()
                             + ".Kept.read(from, %s::read%s)".formatted(codec, ROOT));
         }
         return List.of(
                 "static void write%s(ByteWriter to, %s value) %s"
-                        .formatted(stateMethodSuffix(role), type, Indent.braced(writes)),
+                        .formatted(stateMethodSuffix(role), type, Indent.braced(writeStatements)),
                 "static %s read%s(ByteReader from, %s initial) throws MalformedMessageException {\n    return new %s(%s);\n}"
                         .formatted(
                                 type,
                                 stateMethodSuffix(role),
                                 type,
                                 type,
-                                String.join(", ", reads)));
+                                String.join(", ", readExpressions)));
     }
 
     private List<String> typeMethods(TypeToken<?> type, String name) {
         if (type.getRawType().isSealed()) {
-            var cases = Unions.cases(type.getRawType());
+            var subtypes = Unions.cases(type.getRawType());
             return List.of(
-                    unionWriter(name, values.shortName(type.getRawType()), cases),
-                    unionReader(name, values.shortName(type.getRawType()), cases));
+                    unionWriter(name, values.shortName(type.getRawType()), subtypes),
+                    unionReader(name, values.shortName(type.getRawType()), subtypes));
         }
         if (Unions.isExtended(type.getRawType())) {
             return extendedRecordMethods(type, name);
         }
-        var parts = Unions.components(type);
-        var writes =
-                parts.isEmpty()
+        var components = Unions.components(type);
+        var writeStatements =
+                components.isEmpty()
                         ? "    to.tag(0);"
-                        : parts.stream()
+                        : components.stream()
                                 .map(p ->
                                         "    "
                                                 + values.write(
@@ -242,9 +244,9 @@ final class CodecFile {
                                 .collect(Collectors.joining("\n"));
         var writer =
                 "private static void write%s(ByteWriter to, %s value) {\n%s\n}"
-                        .formatted(name, values.genericTypeName(type), writes);
-        var check =
-                parts.isEmpty()
+                        .formatted(name, values.genericTypeName(type), writeStatements);
+        var tagCheck =
+                components.isEmpty()
                         ? "    if (from.tag() != 0) {\n"
                                 + "        throw from.malformed(\"invalid encoding of "
                                 + name
@@ -255,7 +257,7 @@ final class CodecFile {
                         .formatted(
                                 values.genericTypeName(type),
                                 name,
-                                check,
+                                tagCheck,
                                 readRecordExpression(type));
         return List.of(writer, reader);
     }
@@ -263,26 +265,28 @@ final class CodecFile {
     /// Generates the write and read methods of a record whose last component is omitted from
     /// the encoding while it is empty.
     private List<String> extendedRecordMethods(TypeToken<?> type, String name) {
-        var parts = Unions.components(type);
-        var writes = new ArrayList<String>();
-        var reads = new ArrayList<String>();
-        writes.add(
+        var components = Unions.components(type);
+        var writeStatements = new ArrayList<String>();
+        var readExpressions = new ArrayList<String>();
+        writeStatements.add(
                 "boolean extended = to.extended(!value.%s().isEmpty());"
-                        .formatted(parts.getLast().name()));
-        for (var part : parts) {
-            writes.add(values.write("to", "value." + part.name() + "()", part.wire()) + ";");
-            reads.add(values.read("from", part.wire()));
+                        .formatted(components.getLast().name()));
+        for (var component : components) {
+            writeStatements.add(
+                    values.write("to", "value." + component.name() + "()", component.wire()) + ";");
+            readExpressions.add(values.read("from", component.wire()));
         }
-        writes.add("if (extended) " + writes.removeLast());
-        reads.add("extended ? from.nonEmpty(%s) : Map.of()".formatted(reads.removeLast()));
+        writeStatements.add("if (extended) " + writeStatements.removeLast());
+        readExpressions.add(
+                "extended ? from.nonEmpty(%s) : Map.of()".formatted(readExpressions.removeLast()));
         var text = values.genericTypeName(type);
         var reader =
                 List.of(
                         "boolean extended = from.extended();",
-                        "return new %s(%s);".formatted(text, String.join(", ", reads)));
+                        "return new %s(%s);".formatted(text, String.join(", ", readExpressions)));
         return List.of(
                 "private static void write%s(ByteWriter to, %s value) %s"
-                        .formatted(name, text, Indent.braced(writes)),
+                        .formatted(name, text, Indent.braced(writeStatements)),
                 "private static %s read%s(ByteReader from) throws MalformedMessageException %s"
                         .formatted(text, name, Indent.braced(reader)));
     }

@@ -38,8 +38,8 @@ record CodecTestFile(Layout layout, Messages messages) {
                     Map.entry("MethodSource", "org.junit.jupiter.params.provider.MethodSource"));
 
     /// Returns the complete source file, including its imports.
-    String withImports(Imports imports, String origin) {
-        return imports.file(name(), origin, text())
+    String withImports(Imports imports, String headerComment) {
+        return imports.file(name(), headerComment, text())
                 .replaceFirst(
                         "\n\n(?=import|///)",
                         """

@@ -39,32 +39,42 @@ final class CodecValues {
     }
 
     /// Returns the statement that writes a value, without its semicolon.
-    String write(String to, String value, Encoding wire) {
-        return switch (wire) {
-            case Encoding.Primitive(var method, var _) -> "%s.%s(%s)".formatted(to, method, value);
-            case Encoding.EnumValue _ -> "%s.constant(%s)".formatted(to, value);
+    String write(String writerName, String value, Encoding encoding) {
+        return switch (encoding) {
+            case Encoding.Primitive(var method, var _) ->
+                    "%s.%s(%s)".formatted(writerName, method, value);
+            case Encoding.EnumValue _ -> "%s.constant(%s)".formatted(writerName, value);
             case Encoding.OptionalValue(var element) ->
-                    "%s.optional(%s, %s)".formatted(to, value, writer(to, element));
+                    "%s.optional(%s, %s)".formatted(writerName, value, writer(writerName, element));
             case Encoding.Nullable(var element) ->
                     "%s.optional(%s.ofNullable(%s), %s)"
                             .formatted(
-                                    to,
+                                    writerName,
                                     layout.javaUtilName("Optional"),
                                     value,
-                                    writer(to, element));
+                                    writer(writerName, element));
             case Encoding.CollectionValue(var type, var element) ->
                     "%s.%s(%s, %s)"
-                            .formatted(to, collectionMethod(type), value, writer(to, element));
+                            .formatted(
+                                    writerName,
+                                    collectionMethod(type),
+                                    value,
+                                    writer(writerName, element));
             case Encoding.MapValue(var _, var key, var element) ->
-                    "%s.map(%s, %s, %s)".formatted(to, value, writer(to, key), writer(to, element));
+                    "%s.map(%s, %s, %s)"
+                            .formatted(
+                                    writerName,
+                                    value,
+                                    writer(writerName, key),
+                                    writer(writerName, element));
             case Encoding.ModelType(var type) ->
-                    "write%s(%s, %s)".formatted(methodSuffix(type), to, value);
-            case Encoding.SelfSerializing _ -> "%s.string(%s.save())".formatted(to, value);
+                    "write%s(%s, %s)".formatted(methodSuffix(type), writerName, value);
+            case Encoding.SelfSerializing _ -> "%s.string(%s.save())".formatted(writerName, value);
         };
     }
 
-    private String writer(String to, Encoding wire) {
-        return switch (wire) {
+    private String writer(String writerName, Encoding encoding) {
+        return switch (encoding) {
             case Encoding.Primitive(var method, var _) -> "ByteWriter::" + method;
             case Encoding.EnumValue _ -> "ByteWriter::constant";
             case Encoding.ModelType(var type) -> codec + "::write" + methodSuffix(type);
@@ -73,17 +83,17 @@ final class CodecValues {
                     Encoding.CollectionValue _,
                     Encoding.MapValue _,
                     Encoding.SelfSerializing _ ->
-                    writerLambda(nestedParameterName(to, "out"), wire);
+                    writerLambda(nestedParameterName(writerName, "out"), encoding);
         };
     }
 
-    private String writerLambda(String out, Encoding wire) {
+    private String writerLambda(String out, Encoding encoding) {
         var each = out.replace("out", "each");
-        return "(%s, %s) -> %s".formatted(out, each, write(out, each, wire));
+        return "(%s, %s) -> %s".formatted(out, each, write(out, each, encoding));
     }
 
-    /// Returns a lambda parameter name that does not shadow `outer`, such as `in2` inside
-    /// `in`.
+    /// Returns a name for the parameter of a nested lambda that differs from the enclosing
+    /// lambda's parameter `outer`. For example, returns `in2` if `outer` is `in`.
     private static String nestedParameterName(String outer, String name) {
         if (!outer.startsWith(name)) {
             return name;
@@ -93,44 +103,46 @@ final class CodecValues {
     }
 
     /// Returns the expression that reads a value.
-    String read(String from, Encoding wire) {
-        return switch (wire) {
-            case Encoding.Primitive(var method, var _) -> "%s.%s()".formatted(from, method);
+    String read(String readerName, Encoding encoding) {
+        return switch (encoding) {
+            case Encoding.Primitive(var method, var _) -> "%s.%s()".formatted(readerName, method);
             case Encoding.EnumValue(var type) ->
-                    "%s.constant(%s.class)".formatted(from, shortName(type));
+                    "%s.constant(%s.class)".formatted(readerName, shortName(type));
             case Encoding.OptionalValue(var element) ->
-                    "%s.optional(%s)".formatted(from, reader(from, element));
+                    "%s.optional(%s)".formatted(readerName, reader(readerName, element));
             case Encoding.Nullable(var element) ->
-                    "%s.optional(%s).orElse(null)".formatted(from, reader(from, element));
+                    "%s.optional(%s).orElse(null)"
+                            .formatted(readerName, reader(readerName, element));
             case Encoding.CollectionValue(var type, var element) ->
-                    readCollection(from, type, element);
+                    readCollection(readerName, type, element);
             case Encoding.MapValue(var type, var key, var value) ->
                     convertCollection(
                             type,
                             "%s.map(%d, %s, %s)"
                                     .formatted(
-                                            from,
+                                            readerName,
                                             key.minSize() + value.minSize(),
-                                            reader(from, key),
-                                            reader(from, value)));
+                                            reader(readerName, key),
+                                            reader(readerName, value)));
             case Encoding.ModelType(var type) ->
                     Unions.isRecursive(type)
-                            ? "%s.nested(%s::read%s)".formatted(from, codec, methodSuffix(type))
-                            : "read%s(%s)".formatted(methodSuffix(type), from);
+                            ? "%s.nested(%s::read%s)"
+                                    .formatted(readerName, codec, methodSuffix(type))
+                            : "read%s(%s)".formatted(methodSuffix(type), readerName);
             case Encoding.SelfSerializing(var type) ->
-                    "%s.restored(%s.string())".formatted(shortName(type), from);
+                    "%s.restored(%s.string())".formatted(shortName(type), readerName);
         };
     }
 
-    private String readCollection(String from, Class<?> type, Encoding element) {
+    private String readCollection(String readerName, Class<?> type, Encoding element) {
         return convertCollection(
                 type,
                 "%s.%s(%d, %s)"
                         .formatted(
-                                from,
+                                readerName,
                                 collectionMethod(type),
                                 element.minSize(),
-                                reader(from, element)));
+                                reader(readerName, element)));
     }
 
     private static String collectionMethod(Class<?> type) {
@@ -149,8 +161,8 @@ final class CodecValues {
                 : value;
     }
 
-    private String reader(String from, Encoding wire) {
-        return switch (wire) {
+    private String reader(String readerName, Encoding encoding) {
+        return switch (encoding) {
             case Encoding.Primitive(var method, var _) -> "ByteReader::" + method;
             case Encoding.ModelType(var type) when !Unions.isRecursive(type) ->
                     codec + "::read" + methodSuffix(type);
@@ -161,9 +173,9 @@ final class CodecValues {
                     Encoding.MapValue _,
                     Encoding.SelfSerializing _,
                     Encoding.ModelType _ ->
-                    nestedParameterName(from, "in")
+                    nestedParameterName(readerName, "in")
                             + " -> "
-                            + read(nestedParameterName(from, "in"), wire);
+                            + read(nestedParameterName(readerName, "in"), encoding);
         };
     }
 

@@ -40,33 +40,34 @@ final class Encodings {
 
     /// Returns the encoding of a type.
     ///
-    /// @param where the component that has the type, for error messages
-    static Encoding of(TypeToken<?> type, String where) {
-        var raw = type.getRawType();
-        var primitive = PRIMITIVES.get(raw);
+    /// @param location the component that has the type, for error messages
+    static Encoding of(TypeToken<?> type, String location) {
+        var rawType = type.getRawType();
+        var primitive = PRIMITIVES.get(rawType);
         if (primitive != null) {
             return primitive;
         }
-        if (raw == Optional.class) {
-            return new Encoding.OptionalValue(argument(type, 0, where));
+        if (rawType == Optional.class) {
+            return new Encoding.OptionalValue(argument(type, 0, location));
         }
-        if (Collection.class.isAssignableFrom(raw)) {
-            return new Encoding.CollectionValue(raw, argument(type, 0, where));
+        if (Collection.class.isAssignableFrom(rawType)) {
+            return new Encoding.CollectionValue(rawType, argument(type, 0, location));
         }
-        if (Map.class.isAssignableFrom(raw)) {
-            return new Encoding.MapValue(raw, argument(type, 0, where), argument(type, 1, where));
+        if (Map.class.isAssignableFrom(rawType)) {
+            return new Encoding.MapValue(
+                    rawType, argument(type, 0, location), argument(type, 1, location));
         }
-        if (raw.isEnum()) {
-            return new Encoding.EnumValue(raw);
+        if (rawType.isEnum()) {
+            return new Encoding.EnumValue(rawType);
         }
-        if (raw.isRecord() || raw.isSealed()) {
+        if (rawType.isRecord() || rawType.isSealed()) {
             return new Encoding.ModelType(type);
         }
-        if (isSelfSerializing(raw)) {
-            return new Encoding.SelfSerializing(raw);
+        if (isSelfSerializing(rawType)) {
+            return new Encoding.SelfSerializing(rawType);
         }
         throw new Ungeneratable(
-                "cannot serialize %s of type %s;".formatted(where, type)
+                "cannot serialize %s of type %s;".formatted(location, type)
                         + " use numbers, strings, enums, host IDs, records, sealed interfaces"
                         + " or collections of them");
     }
@@ -88,10 +89,10 @@ final class Encodings {
                 .anyMatch(method -> Arrays.equals(method.getParameterTypes(), parameters));
     }
 
-    private static Encoding argument(TypeToken<?> type, int index, String where) {
+    private static Encoding argument(TypeToken<?> type, int index, String location) {
         return type.getType() instanceof ParameterizedType generic
-                ? of(argument(type, generic.getActualTypeArguments()[index]), where)
-                : of(TypeToken.of(Object.class), where);
+                ? of(argument(type, generic.getActualTypeArguments()[index]), location)
+                : of(TypeToken.of(Object.class), location);
     }
 
     private static TypeToken<?> argument(TypeToken<?> type, Type argument) {

@@ -59,18 +59,18 @@ record HostAdapterFile(
                         name(role()),
                         SAVED,
                         members.stream()
-                                .map(each -> Indent.by(4, each))
+                                .map(each -> Indent.allLines(4, each))
                                 .collect(Collectors.joining("\n\n"))
                                 .replace("Bounds bounds", boundsType() + " bounds"));
     }
 
     private String fields() {
-        var received =
+        var receivedField =
                 inboxMessageTypes().isEmpty()
                         ? ""
                         : "\nprivate final %s<%s> received;".formatted(receivedClass(), root());
         return "private final Local at;\nprivate final Bounds bounds;\nprivate final %s host;%s"
-                .formatted(role().host(), received);
+                .formatted(role().host(), receivedField);
     }
 
     /// Returns the message types that `ReadInbox` actions read.
@@ -125,7 +125,8 @@ record HostAdapterFile(
                 .formatted(SAVED, String.join(", ", components));
     }
 
-    /// Returns a helper that names model types as they are written outside host classes.
+    /// Returns a [CodecValues] that formats the names of model types for use outside the
+    /// generated host classes.
     private CodecValues codecValues() {
         return new CodecValues(layout, messages, CodecFile.name(layout), "");
     }
@@ -230,12 +231,12 @@ record HostAdapterFile(
                         types.runtime("HostId"),
                         root(),
                         storeReceivedPacket(),
-                        Indent.by(8, String.join("\n", cases)),
+                        Indent.allLines(8, String.join("\n", cases)),
                         inboxMessageTypes().isEmpty() ? "" : " || isRead");
     }
 
-    /// Generates the statements that store a received packet if a `ReadInbox` action reads
-    /// its type.
+    /// Generates the statements that store a received packet in the host's inbox. A packet is
+    /// stored only if some `ReadInbox` action reads its message type.
     private String storeReceivedPacket() {
         if (inboxMessageTypes().isEmpty()) {
             return "";
@@ -285,14 +286,14 @@ record HostAdapterFile(
     }
 
     private String tryAction(ActionText action) {
-        var read =
+        var inboxArgument =
                 Optional.of(type(action))
                         .filter(each -> ReadInbox.class.isAssignableFrom(each.record()))
                         .flatMap(ActionType::message)
                         .map(type ->
                                 "received.inbox(%s.class)"
                                         .formatted(codecValues().shortName(type)));
-        return actionLoops().callForAllValues(action, type(action), read);
+        return actionLoops().callForAllValues(action, type(action), inboxArgument);
     }
 
     private String accessorMethods() {

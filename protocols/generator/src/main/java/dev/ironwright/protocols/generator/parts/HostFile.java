@@ -24,15 +24,15 @@ final class HostFile {
     private static final int FORMAT_WIDTH = 60;
 
     private final Layout layout;
-    private final HostCode code;
+    private final HostCode hostCode;
     private final Role role;
     private final TypeNames types;
     private final List<Field> fields;
 
-    HostFile(Layout layout, HostCode code, TypeNames types) {
+    HostFile(Layout layout, HostCode hostCode, TypeNames types) {
         this.layout = layout;
-        this.code = code;
-        this.role = code.role();
+        this.hostCode = hostCode;
+        this.role = hostCode.role();
         this.types = types.inside(role);
         this.fields =
                 role.hasFields()
@@ -55,22 +55,22 @@ final class HostFile {
     /// @param copiedMembers the members copied from the state record
     String text(String state, List<String> copiedMembers) {
         var members = new ArrayList<String>();
-        members.addAll(code.constants());
+        members.addAll(hostCode.constants());
         members.addAll(copiedMembers);
         members.add(fieldDeclarations());
         members.add(constructor());
-        if (code.start().takesState() && role.hasFields()) {
+        if (hostCode.start().takesState() && role.hasFields()) {
             members.add(stateConstructor());
         }
-        members.add(code.start().text());
-        for (var action : code.actions()) {
+        members.add(hostCode.start().text());
+        for (var action : hostCode.actions()) {
             members.add(action.text());
             if (!action.rule().isEmpty()) {
                 members.add(action.rule());
             }
         }
-        members.addAll(code.helpers());
-        var conversion = new StateConversion(code, types, layout.model().bounds());
+        members.addAll(hostCode.helpers());
+        var conversion = new StateConversion(hostCode, types, layout.model().bounds());
         members.addAll(conversion.outcomeMethods());
         if (role.hasFields()) {
             members.addAll(conversion.stateMethods());
@@ -82,7 +82,7 @@ final class HostFile {
         members.add(toStringMethod());
         return classHeader()
                 + members.stream()
-                        .map(member -> Indent.by(4, member))
+                        .map(member -> Indent.allLines(4, member))
                         .collect(Collectors.joining("\n\n", "\n", "\n}"));
     }
 
@@ -91,17 +91,18 @@ final class HostFile {
         return String.join("\n", doc.comment()) + "\npublic final class " + role.host() + " {\n";
     }
 
-    /// Returns the constructor parameters that precede the state.
+    /// Returns the generated constructor's parameters other than the state: the `Local` and,
+    /// if needed, the `Outbox` and the bounds.
     private List<Field> dependencies() {
-        var all = new ArrayList<Field>();
-        all.add(new Field("Local", role.at(), List.of()));
-        if (code.sends()) {
-            all.add(new Field(types.runtime("Outbox"), role.out(), List.of()));
+        var dependencyFields = new ArrayList<Field>();
+        dependencyFields.add(new Field("Local", role.at(), List.of()));
+        if (hostCode.sends()) {
+            dependencyFields.add(new Field(types.runtime("Outbox"), role.out(), List.of()));
         }
         if (role.looksAtBounds(layout.model().bounds())) {
-            all.add(new Field(layout.model().bounds(), role.bounds(), List.of()));
+            dependencyFields.add(new Field(layout.model().bounds(), role.bounds(), List.of()));
         }
-        return all;
+        return dependencyFields;
     }
 
     private String fieldDeclarations() {
@@ -124,24 +125,26 @@ final class HostFile {
 
     /// Returns whether the field is assigned outside the constructor.
     private boolean isAssigned(Field field) {
-        return !role.hasFields() || code.replacesState() || code.assigned().contains(field.name());
+        return !role.hasFields()
+                || hostCode.replacesState()
+                || hostCode.assigned().contains(field.name());
     }
 
     private String constructor() {
-        var all = new ArrayList<>(dependencies());
-        all.addAll(fields);
+        var constructorFields = new ArrayList<>(dependencies());
+        constructorFields.addAll(fields);
         var copies = Copies.of(role.state()).orElse(Copies.NONE);
         var assignments =
-                all.stream()
+                constructorFields.stream()
                         .map(Field::name)
                         .map(name -> "this.%s = %s;".formatted(name, copies.of(name, name)))
                         .toList();
         return ("/// Restores a host to the given state. [#%s] creates one in its initial"
                         + " state.\npublic %s(%s) %s")
                 .formatted(
-                        code.start().name(),
+                        hostCode.start().name(),
                         role.host(),
-                        parameters(all),
+                        parameters(constructorFields),
                         Indent.braced(assignments));
     }
 
@@ -174,16 +177,18 @@ final class HostFile {
                 .map(field ->
                         "public %s %s() {\n    return %s;\n}"
                                 .formatted(
-                                        field.type(), accessor(code, field.name()), field.name()))
+                                        field.type(),
+                                        accessor(hostCode, field.name()),
+                                        field.name()))
                 .toList();
     }
 
     /// Returns the name of a field's accessor, avoiding the names of action methods.
-    static String accessor(HostCode code, String field) {
-        var taken = new HashSet<String>();
-        code.actions().forEach(action -> taken.add(action.name()));
-        taken.add(code.start().name());
-        return Names.pick(taken, field, field + "Now");
+    static String accessor(HostCode hostCode, String field) {
+        var usedNames = new HashSet<String>();
+        hostCode.actions().forEach(action -> usedNames.add(action.name()));
+        usedNames.add(hostCode.start().name());
+        return Names.pick(usedNames, field, field + "Now");
     }
 
     private String toStringMethod() {
@@ -194,7 +199,8 @@ final class HostFile {
                 .formatted(toStringFormat(), values);
     }
 
-    /// Returns the format string of `toString`, split to fit the line width.
+    /// Returns the format string for the generated `toString` method, split into several
+    /// literals if it is too long for one line.
     private String toStringFormat() {
         var lines = new ArrayList<String>();
         var line = "%s[";

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 final class Imports {
 
     private final Layout layout;
-    private final Set<String> runtime;
-    private final Set<String> shared;
+    private final Set<String> runtimeTypes;
+    private final Set<String> sharedMembers;
     private final Map<String, String> otherImports;
 
     /// The model's imports that also apply to generated code.
@@ -28,17 +28,17 @@ final class Imports {
     /// The qualified names of the single-type imports among them, by simple name.
     private final Map<String, String> singleTypeImports = new HashMap<>();
 
-    /// @param runtime the simple names of the runtime's types
-    /// @param shared the names of the methods and constants in the class of shared helpers
+    /// @param runtimeTypes the simple names of the runtime's types
+    /// @param sharedMembers the method and constant names in the class of shared helpers
     /// @param otherImports further names that generated code uses
     Imports(
             Layout layout,
-            Set<String> runtime,
-            Set<String> shared,
+            Set<String> runtimeTypes,
+            Set<String> sharedMembers,
             Map<String, String> otherImports) {
         this.layout = layout;
-        this.runtime = runtime;
-        this.shared = shared;
+        this.runtimeTypes = runtimeTypes;
+        this.sharedMembers = sharedMembers;
         this.otherImports = otherImports;
         this.modelImports = applicableImports(layout.model());
         modelImports.stream()
@@ -57,7 +57,7 @@ final class Imports {
     }
 
     /// Returns the source file of a top-level type: its package, its imports and the code.
-    String file(String type, String origin, String code) {
+    String file(String type, String headerComment, String code) {
         var identifiers = Tokens.of(code);
         var imports = new TreeSet<String>();
         for (var identifier : identifiers) {
@@ -65,7 +65,7 @@ final class Imports {
         }
         return "%s\npackage %s;\n\n%s%s%s%s\n"
                 .formatted(
-                        origin,
+                        headerComment,
                         layout.base(),
                         importBlock(modules(), "module "),
                         importBlock(staticImports(identifiers, type), "static "),
@@ -81,13 +81,13 @@ final class Imports {
                         .collect(Collectors.joining("", "", "\n"));
     }
 
-    /// Returns the qualified name to import for an identifier. The result is empty or "" if
-    /// no import is needed.
+    /// Returns the qualified name that the file must import to use the identifier. Returns an
+    /// empty `Optional` or an empty string if no import is needed.
     private Optional<String> qualified(String identifier, String file) {
         return importOfModelType(identifier, file)
                 .or(() -> Optional.ofNullable(singleTypeImports.get(identifier)))
                 .or(() ->
-                        runtime.contains(identifier)
+                        runtimeTypes.contains(identifier)
                                 ? Optional.of(layout.runtime() + "." + identifier)
                                 : Optional.empty())
                 .or(() -> resolveWildcardImport(identifier))
@@ -98,12 +98,12 @@ final class Imports {
         return layout.model()
                 .type(identifier)
                 .map(type -> {
-                    var qualified = layout.qualified(type);
+                    var qualifiedName = layout.qualified(type);
                     var isState = layout.role(type).filter(Role::hasFields).isPresent();
                     var isInScope =
-                            qualified.equals(layout.base() + "." + identifier)
+                            qualifiedName.equals(layout.base() + "." + identifier)
                                     || layout.topLevel(type).equals(file);
-                    return isState || isInScope ? "" : qualified;
+                    return isState || isInScope ? "" : qualifiedName;
                 })
                 .or(() ->
                         layout.model()
@@ -142,7 +142,8 @@ final class Imports {
                         .map(each -> each.getNameAsString() + (each.isAsterisk() ? ".*" : ""));
         var fromSharedHelpers =
                 identifiers.stream()
-                        .filter(identifier -> shared.contains(identifier) && !file.equals(model))
+                        .filter(identifier ->
+                                sharedMembers.contains(identifier) && !file.equals(model))
                         .map(identifier -> layout.base() + "." + model + "." + identifier);
         return Stream.of(
                         fromModel,
@@ -152,8 +153,8 @@ final class Imports {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /// Returns the static imports from model classes in other packages, using the classes'
-    /// generated names.
+    /// Returns the static imports that the file needs for members of other model classes. Each
+    /// import uses the name that the class has in the generated project.
     private Stream<String> staticImportsFromOtherPackages(Set<String> identifiers, String file) {
         return layout.model().types().stream()
                 .filter(type -> !layout.topLevel(type).equals(file))

@@ -64,8 +64,8 @@ record Layout(ModelSource model, List<Role> roles, String base, Map<String, Stri
     }
 
     /// Returns the path of a top-level type's file.
-    String path(String qualified) {
-        return "src/main/java/" + qualified.replace('.', '/') + ".java";
+    String path(String qualifiedName) {
+        return "src/main/java/" + qualifiedName.replace('.', '/') + ".java";
     }
 
     /// Returns the role that has this state type, if any.
@@ -83,8 +83,8 @@ record Layout(ModelSource model, List<Role> roles, String base, Map<String, Stri
         return (parent == null ? base : qualifiedParent(parent)) + "." + type.name();
     }
 
-    /// Returns the canonical name of a sealed parent, which may be the generated message
-    /// interface instead of a model type.
+    /// Returns the qualified name of a sealed supertype in the generated project. The
+    /// supertype is either copied from the model or is the generated message interface.
     private String qualifiedParent(String name) {
         return model.type(name).map(this::qualified).orElse(base + "." + name);
     }
@@ -113,8 +113,8 @@ record Layout(ModelSource model, List<Role> roles, String base, Map<String, Stri
                                 .map(name -> name + "." + type.getSimpleName()));
     }
 
-    /// Returns the generated type that contains the nested types of a model class. For a
-    /// state record, this is the host class.
+    /// Returns the name of the generated class that holds the types nested in the model class
+    /// `outer`. If `outer` is a host's state record, that is the generated host class.
     private Optional<String> generatedEnclosingType(Class<?> outer) {
         return roles.stream()
                 .filter(role -> role.state().type() == outer && role.hasFields())

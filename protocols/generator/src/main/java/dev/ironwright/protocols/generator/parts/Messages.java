@@ -32,8 +32,9 @@ record Messages(
                         .filter(type ->
                                 List.of(type.type().getInterfaces()).contains(Message.class))
                         .toList();
-        var sealed = directSubtypes.size() == 1 && directSubtypes.getFirst().type().isSealed();
-        return sealed
+        var hasSealedRoot =
+                directSubtypes.size() == 1 && directSubtypes.getFirst().type().isSealed();
+        return hasSealedRoot
                 ? new Messages(
                         directSubtypes.getFirst().name(),
                         Optional.of(directSubtypes.getFirst()),
@@ -50,13 +51,13 @@ record Messages(
                 .orElseThrow();
     }
 
-    private static void collect(Class<?> type, List<Class<?>> found) {
+    private static void collect(Class<?> type, List<Class<?>> messageRecords) {
         if (Message.class.isAssignableFrom(type)
                 && !type.isInterface()
                 && !Modifier.isAbstract(type.getModifiers())) {
-            found.add(type);
+            messageRecords.add(type);
         }
-        Arrays.stream(type.getDeclaredClasses()).forEach(each -> collect(each, found));
+        Arrays.stream(type.getDeclaredClasses()).forEach(each -> collect(each, messageRecords));
     }
 
     boolean isEmpty() {

@@ -14,16 +14,17 @@ final class ParameterMethods {
     private ParameterMethods() {}
 
     static String text(BoundsType bounds) {
-        var tuning = new ArrayList<String>();
-        var legacy = new ArrayList<String>();
+        var tuningNames = new ArrayList<String>();
+        var legacyEntries = new ArrayList<String>();
         for (var each : bounds.parameters().orElse(bounds.record()).getRecordComponents()) {
             var name = literal(each.getName());
             if (each.isAnnotationPresent(Tuning.class)) {
-                tuning.add(name);
+                tuningNames.add(name);
             }
-            var running = each.getAnnotation(Running.class);
-            if (running != null && !running.before().isEmpty()) {
-                legacy.add("Map.entry(%s, %s)".formatted(name, literal(running.before())));
+            var runningAnnotation = each.getAnnotation(Running.class);
+            if (runningAnnotation != null && !runningAnnotation.before().isEmpty()) {
+                legacyEntries.add(
+                        "Map.entry(%s, %s)".formatted(name, literal(runningAnnotation.before())));
             }
         }
         return """
@@ -37,7 +38,7 @@ final class ParameterMethods {
             return Map.ofEntries(%s);
         }\
         """
-                .formatted(String.join(", ", tuning), String.join(", ", legacy));
+                .formatted(String.join(", ", tuningNames), String.join(", ", legacyEntries));
     }
 
     private static String literal(String text) {

@@ -44,14 +44,14 @@ public final class Projects {
     ///
     /// @param title the model's name, with its variant
     /// @param instance the model within its default bounds
-    /// @param verbatim the actions to copy instead of rewriting
+    /// @param verbatimActions the actions to copy instead of rewriting
     public static Project of(
             ModelSource model,
             List<Role> roles,
             String title,
             Instance instance,
-            Set<String> verbatim) {
-        var assembly = new Assembly(model, roles, verbatim, instance, title);
+            Set<String> verbatimActions) {
+        var assembly = new Assembly(model, roles, verbatimActions, instance, title);
         var bounds = BoundsText.of(model.bounds(), BoundsType.configured(instance.bounds()));
         return new Projects(model, assembly, title, bounds, instance).assemble();
     }
@@ -68,7 +68,7 @@ public final class Projects {
         }
         var imports =
                 new Imports(layout, runtime.names(), assembly.sharedNames(), ServerFile.IMPORTS);
-        makeExact(code, imports);
+        addOverflowChecks(code, imports);
         code.forEach((name, text) ->
                 files.put(
                         layout.path(layout.base() + "." + name),
@@ -96,7 +96,7 @@ public final class Projects {
     }
 
     /// Makes generated arithmetic throw on overflow, as it does during model checking.
-    private void makeExact(Map<String, String> code, Imports imports) {
+    private void addOverflowChecks(Map<String, String> code, Imports imports) {
         var completeFiles = new LinkedHashMap<String, String>();
         code.forEach((name, text) ->
                 completeFiles.put(
@@ -104,13 +104,16 @@ public final class Projects {
                         imports.file(name, generatedByComment(), text)));
         var sources = new LinkedHashMap<>(completeFiles);
         sources.putAll(requiredSupportFiles(code));
-        var exact = ExactText.of(sources, assembly.types()::runtime);
+        var overflowCheckedSources = ExactText.of(sources, assembly.types()::runtime);
         code.replaceAll((name, text) -> {
             var path = layout.path(layout.base() + "." + name);
             // Drop the header, because the imports are computed again.
             int headerLength = completeFiles.getOrDefault(path, "").length() - text.length() - 1;
             return assembly.code().containsKey(name)
-                    ? exact.getOrDefault(path, "").substring(headerLength).stripTrailing()
+                    ? overflowCheckedSources
+                            .getOrDefault(path, "")
+                            .substring(headerLength)
+                            .stripTrailing()
                     : text;
         });
     }
@@ -131,11 +134,11 @@ public final class Projects {
             // A custom class may need any of them.
             identifiers.addAll(List.of("StableSet", "StableMap", "StableHashSet", "StableHashMap"));
         }
-        var needed = new LinkedHashMap<String, String>();
+        var requiredFiles = new LinkedHashMap<String, String>();
         runtime.referencedBy(identifiers)
                 .forEach((name, text) ->
-                        needed.put(layout.path(layout.runtime() + "." + name), text));
-        return needed;
+                        requiredFiles.put(layout.path(layout.runtime() + "." + name), text));
+        return requiredFiles;
     }
 
     private void addTests() {
@@ -166,17 +169,17 @@ public final class Projects {
         while (!isSignatureLine(lines.get(signatureLine), action)) {
             signatureLine++;
         }
-        int first = signatureLine;
-        while (lines.get(first - 1).strip().startsWith("///")) {
-            first--;
+        int firstLine = signatureLine;
+        while (lines.get(firstLine - 1).strip().startsWith("///")) {
+            firstLine--;
         }
         // A verbatim action consists of a method and a record.
         int remainingBraces = action.rule().isEmpty() ? 1 : 2;
-        int last = signatureLine;
-        while (!lines.get(last).equals("    }") || --remainingBraces > 0) {
-            last++;
+        int lastLine = signatureLine;
+        while (!lines.get(lastLine).equals("    }") || --remainingBraces > 0) {
+            lastLine++;
         }
-        return new Project.Method(type, action.name(), path, first + 1, last + 1);
+        return new Project.Method(type, action.name(), path, firstLine + 1, lastLine + 1);
     }
 
     private static boolean isSignatureLine(String line, ActionText action) {
@@ -191,7 +194,8 @@ public final class Projects {
         return hosts;
     }
 
-    /// Returns the generated counterpart of each copied model class, both as binary names.
+    /// Returns a map from the binary name of each copied model class to the binary name of the
+    /// corresponding generated class.
     private Map<String, String> types() {
         var types = new LinkedHashMap<String, String>();
         for (var type : assembly.included()) {

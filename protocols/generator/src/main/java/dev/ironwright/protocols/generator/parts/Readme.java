@@ -167,7 +167,8 @@ public record Readme(
                 .formatted(step, step, example(), callingConventions());
     }
 
-    /// Lists the calling conventions that apply to this project's methods.
+    /// Returns the README's list of rules for calling the generated action methods. Rules that
+    /// do not apply to this project are omitted.
     private String callingConventions() {
         var rules = new ArrayList<String>();
         rules.add(

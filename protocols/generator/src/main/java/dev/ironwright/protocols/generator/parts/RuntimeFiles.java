@@ -63,9 +63,9 @@ final class RuntimeFiles {
         var names = Iterables.concat(NAMES, SHARED.keySet());
         for (var name : names) {
             var text = read(name);
-            for (var other : names) {
-                if (layout.model().type(other).isPresent()) {
-                    text = text.replaceAll("\\b" + other + "\\b", "Host" + other);
+            for (var otherName : names) {
+                if (layout.model().type(otherName).isPresent()) {
+                    text = text.replaceAll("\\b" + otherName + "\\b", "Host" + otherName);
                 }
             }
             var generatedName = layout.model().type(name).isPresent() ? "Host" + name : name;
@@ -103,19 +103,20 @@ final class RuntimeFiles {
 
     /// Returns the support classes that the identifiers refer to, directly or transitively.
     Map<String, String> referencedBy(Set<String> identifiers) {
-        var needed = new LinkedHashMap<String, String>();
-        var referenced = new TreeSet<>(identifiers);
-        boolean grew = true;
-        while (grew) {
-            grew = false;
+        var requiredFiles = new LinkedHashMap<String, String>();
+        var referencedNames = new TreeSet<>(identifiers);
+        boolean addedFile = true;
+        while (addedFile) {
+            addedFile = false;
             for (var each : sources.entrySet()) {
-                if (referenced.contains(each.getKey()) && !needed.containsKey(each.getKey())) {
-                    needed.put(each.getKey(), each.getValue());
-                    referenced.addAll(Tokens.of(each.getValue()));
-                    grew = true;
+                if (referencedNames.contains(each.getKey())
+                        && !requiredFiles.containsKey(each.getKey())) {
+                    requiredFiles.put(each.getKey(), each.getValue());
+                    referencedNames.addAll(Tokens.of(each.getValue()));
+                    addedFile = true;
                 }
             }
         }
-        return needed;
+        return requiredFiles;
     }
 }

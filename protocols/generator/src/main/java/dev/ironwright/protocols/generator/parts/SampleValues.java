@@ -41,34 +41,37 @@ final class SampleValues {
     }
 
     private Optional<Sample> sampleModelType(TypeToken<?> type, int seed, int depth) {
-        var raw = type.getRawType();
-        if (raw.isEnum()) {
-            return sampleEnum(raw, seed);
+        var rawType = type.getRawType();
+        if (rawType.isEnum()) {
+            return sampleEnum(rawType, seed);
         }
         if (depth > MAX_DEPTH) {
             return Optional.empty();
         }
-        if (!raw.isRecord()) {
-            var cases = Unions.cases(raw);
-            return sampleModelType(TypeToken.of(cases.get(seed % cases.size())), seed, depth + 1);
+        if (!rawType.isRecord()) {
+            var subtypes = Unions.cases(rawType);
+            return sampleModelType(
+                    TypeToken.of(subtypes.get(seed % subtypes.size())), seed, depth + 1);
         }
-        var parts = new ArrayList<Sample>();
-        for (var part : Unions.components(type)) {
-            sample(part.wire(), seed, depth + 1).ifPresent(parts::add);
+        var componentSamples = new ArrayList<Sample>();
+        for (var component : Unions.components(type)) {
+            sample(component.wire(), seed, depth + 1).ifPresent(componentSamples::add);
         }
-        return parts.size() == Records.components(raw).size()
-                ? sampleRecord(raw, parts)
+        return componentSamples.size() == Records.components(rawType).size()
+                ? sampleRecord(rawType, componentSamples)
                 : Optional.empty();
     }
 
-    private Optional<Sample> sampleRecord(Class<?> type, List<Sample> parts) {
+    private Optional<Sample> sampleRecord(Class<?> type, List<Sample> componentSamples) {
         var diamond = type.getTypeParameters().length > 0 ? "<>" : "";
         try {
             var value =
                     Records.constructor(type)
-                            .newInstance(parts.stream().map(Sample::value).toArray());
+                            .newInstance(componentSamples.stream().map(Sample::value).toArray());
             return Optional.of(
-                    new Sample(value, "new " + name(type) + diamond + "(" + texts(parts) + ")"));
+                    new Sample(
+                            value,
+                            "new " + name(type) + diamond + "(" + texts(componentSamples) + ")"));
         } catch (InvocationTargetException _) {
             return Optional.empty();
         } catch (ReflectiveOperationException e) {
@@ -89,8 +92,8 @@ final class SampleValues {
         return Optional.of(new Sample(value, name(type) + "." + value.name()));
     }
 
-    private Optional<Sample> sample(Encoding wire, int seed, int depth) {
-        return switch (wire) {
+    private Optional<Sample> sample(Encoding encoding, int seed, int depth) {
+        return switch (encoding) {
             case Encoding.Primitive(var method, var _) ->
                     Optional.of(samplePrimitive(method, seed));
             case Encoding.EnumValue(var type) -> sampleEnum(type, seed);
@@ -107,19 +110,19 @@ final class SampleValues {
             case Encoding.CollectionValue(var type, var element) ->
                     Optional.of(
                             new SampleCollections(layout)
-                                    .sampleCollection(type, elements(element, seed, depth)));
+                                    .sampleCollection(type, sampleElements(element, seed, depth)));
             case Encoding.MapValue(var type, var key, var element) ->
                     Optional.of(
                             new SampleCollections(layout)
                                     .sampleMap(
                                             type,
-                                            elements(key, seed, depth),
-                                            elements(element, seed, depth)));
+                                            sampleElements(key, seed, depth),
+                                            sampleElements(element, seed, depth)));
         };
     }
 
     /// Returns zero, one or two sample elements, depending on the seed.
-    private List<Sample> elements(Encoding element, int seed, int depth) {
+    private List<Sample> sampleElements(Encoding element, int seed, int depth) {
         return IntStream.range(0, seed % 3)
                 .mapToObj(i -> sample(element, seed + i, depth))
                 .flatMap(Optional::stream)

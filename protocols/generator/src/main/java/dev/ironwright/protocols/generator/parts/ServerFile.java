@@ -78,7 +78,7 @@ record ServerFile(
                         name(layout),
                         runtimeClass("HostCode"),
                         members.stream()
-                                .map(each -> Indent.by(4, each))
+                                .map(each -> Indent.allLines(4, each))
                                 .collect(Collectors.joining("\n\n")));
     }
 
@@ -103,7 +103,8 @@ record ServerFile(
         return Names.decapitalized(role.state().name());
     }
 
-    /// Maps each bound that specifies a role's number of hosts to that role.
+    /// Finds the model bounds that set how many hosts a role has. Returns a map from the name
+    /// of each such bound to its role.
     private Map<String, Role> hostCountBounds() {
         var counts = new HashMap<String, Role>();
         var bounds = layout.model().setup().getParameter(0).getNameAsString();
@@ -245,8 +246,8 @@ record ServerFile(
             return new @HostId@(name.role(), name.index());
         }\
         """
-                .replace("@starts@", Indent.by(8, constructorCases("at, bounds")))
-                .replace("@restores@", Indent.by(12, constructorCases("at, bounds, from")))
+                .replace("@starts@", Indent.allLines(8, constructorCases("at, bounds")))
+                .replace("@restores@", Indent.allLines(12, constructorCases("at, bounds, from")))
                 .replace("@Server@", name(layout))
                 .replace("@HostId@", types.runtime("HostId"))
                 .replace("@ByteReader@", types.runtime("ByteReader"))

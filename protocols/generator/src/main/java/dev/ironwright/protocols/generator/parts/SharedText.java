@@ -32,13 +32,14 @@ final class SharedText {
 
     /// @param declaringType the protocol class, or an interface that it implements
     static String of(Declared declaringType, BodyDeclaration<?> member, TypeNames types) {
-        var copied =
+        var copiedText =
                 Edits.apply(declaringType.text(), member, node -> replace(member, node, types));
-        var lines = new ArrayList<>(Doc.of(member).whole());
+        var lines = new ArrayList<>(Doc.of(member).commentWithTags());
         var isConstant = declaringType.type().isInterface() && member instanceof FieldDeclaration;
         lines.add(
                 (isConstant ? "static final " : "static ")
-                        + Indent.cut(copied, declaringType.text().indent(member)));
+                        + Indent.stripContinuationLines(
+                                copiedText, declaringType.text().indent(member)));
         return String.join("\n", lines);
     }
 

@@ -80,7 +80,8 @@ record StateConversion(HostCode code, TypeNames types, String bounds) {
         return types.runtime("Outbox") + " " + code.role().out();
     }
 
-    /// Generates the `startOf` method from three comma-separated lists.
+    /// Generates the `startOf` method, which creates a host from the outcome that defines its
+    /// initial state. Each argument is a comma-separated list in Java syntax.
     private String startOfMethod(
             String parameters, String constructorArguments, String recursiveArguments) {
         var role = code.role();

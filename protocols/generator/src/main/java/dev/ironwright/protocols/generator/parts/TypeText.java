@@ -45,18 +45,21 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
 
     /// Generates the sealed interface of all messages, for a model that declares none.
     String generatedRoot() {
-        var cases = layout.nestedSubtypes(messages.root());
-        var others =
-                messages.directSubtypes().stream().filter(type -> !cases.contains(type)).toList();
+        var nestedSubtypes = layout.nestedSubtypes(messages.root());
+        var topLevelSubtypes =
+                messages.directSubtypes().stream()
+                        .filter(type -> !nestedSubtypes.contains(type))
+                        .toList();
         var permits =
-                others.isEmpty()
+                topLevelSubtypes.isEmpty()
                         ? ""
                         : messages.directSubtypes().stream()
                                 .map(layout::qualified)
                                 .map(name -> name.substring(layout.base().length() + 1))
                                 .collect(Collectors.joining(", ", " permits ", ""));
         return "/// The messages of the protocol.\npublic sealed interface "
-                + withNestedSubtypes(messages.root() + " extends Message" + permits + " {}", cases);
+                + withNestedSubtypes(
+                        messages.root() + " extends Message" + permits + " {}", nestedSubtypes);
     }
 
     /// Returns the declaration of a subtype, for nesting in its sealed interface.
@@ -65,7 +68,9 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
     }
 
     private static String doc(Declared type) {
-        return type.doc().whole().stream().map(line -> line + "\n").collect(Collectors.joining());
+        return type.doc().commentWithTags().stream()
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
     }
 
     /// Returns a role's renamed state record, without the members that move to the host
@@ -81,7 +86,8 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
                                         ? Optional.of("")
                                         : stateName(role, node));
         return "/// An immutable copy of this host's state.\n"
-                + Indent.cut(text, role.state().text().indent(role.state().node()));
+                + Indent.stripContinuationLines(
+                        text, role.state().text().indent(role.state().node()));
     }
 
     private Optional<String> stateName(Role role, Node node) {
@@ -113,12 +119,12 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
 
     private String declaration(Declared type) {
         var text =
-                Indent.cut(
+                Indent.stripContinuationLines(
                         Edits.apply(type.text(), type.node(), node -> replace(type, node)),
                         type.text().indent(type.node()));
         text = Headers.joinRecordHeader(text);
-        var cases = layout.nestedSubtypes(type.name());
-        return withNestedSubtypes(withPermits(text, type, cases), cases);
+        var nestedSubtypes = layout.nestedSubtypes(type.name());
+        return withNestedSubtypes(withPermits(text, type, nestedSubtypes), nestedSubtypes);
     }
 
     private Optional<String> replace(Declared type, Node node) {
@@ -147,8 +153,8 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
                 : types.replace(node);
     }
 
-    /// Returns whether the name is that of a record's constructor, which must become public
-    /// together with the record.
+    /// Returns whether `name` is the name in a constructor declaration of the given record.
+    /// Such a constructor must be made public when the record is.
     private static boolean isConstructor(Declared type, SimpleName name) {
         return type.type().isRecord() && isConstructor(type, name.getParentNode().orElseThrow());
     }
@@ -165,7 +171,8 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
                 && isConstructor(type, modifier.getParentNode().orElseThrow());
     }
 
-    /// Returns true for a private member used by another type, which is now in a separate file.
+    /// Returns whether the modifier is `private` on a member that another type uses. Such a
+    /// member would be inaccessible in generated code, where each type has its own file.
     private boolean isPrivateButUsedOutside(Declared type, Modifier modifier) {
         return modifier.getKeyword() == Modifier.Keyword.PRIVATE
                 && modifier.getParentNode().orElseThrow() instanceof BodyDeclaration<?> member
@@ -182,8 +189,9 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
         };
     }
 
-    /// Writes a `permits` clause only if some subtype is declared outside the type.
-    private String withPermits(String text, Declared type, List<Declared> cases) {
+    /// Returns the declaration text with a `permits` clause if the sealed type has a subtype
+    /// that is not nested in it, and without one otherwise.
+    private String withPermits(String text, Declared type, List<Declared> nestedSubtypes) {
         // An enum whose constants have bodies is implicitly sealed.
         if (!type.type().isSealed() || type.type().isEnum()) {
             return text;
@@ -192,14 +200,14 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
         var nestedTypes =
                 Stream.concat(
                                 Arrays.stream(type.type().getDeclaredClasses()),
-                                cases.stream().map(Declared::type))
+                                nestedSubtypes.stream().map(Declared::type))
                         .collect(Collectors.toSet());
-        var permitted = Arrays.asList(type.type().getPermittedSubclasses());
-        if (nestedTypes.containsAll(permitted)) {
+        var permittedTypes = Arrays.asList(type.type().getPermittedSubclasses());
+        if (nestedTypes.containsAll(permittedTypes)) {
             return withoutPermits;
         }
         var names =
-                permitted.stream()
+                permittedTypes.stream()
                         .map(layout::qualified)
                         .flatMap(Optional::stream)
                         .map(name -> name.substring(layout.base().length() + 1))
@@ -207,15 +215,15 @@ record TypeText(Layout layout, Messages messages, TypeNames types) {
         return withoutPermits.replaceFirst("\\s*\\{", " permits " + names + " {");
     }
 
-    private String withNestedSubtypes(String text, List<Declared> cases) {
-        if (cases.isEmpty()) {
+    private String withNestedSubtypes(String text, List<Declared> nestedSubtypes) {
+        if (nestedSubtypes.isEmpty()) {
             return text;
         }
         int brace = text.lastIndexOf('}');
-        var all =
-                cases.stream()
-                        .map(each -> Indent.by(4, nestedDeclaration(each)))
+        var subtypeDeclarations =
+                nestedSubtypes.stream()
+                        .map(each -> Indent.allLines(4, nestedDeclaration(each)))
                         .collect(Collectors.joining("\n\n"));
-        return text.substring(0, brace).stripTrailing() + "\n\n" + all + "\n}";
+        return text.substring(0, brace).stripTrailing() + "\n\n" + subtypeDeclarations + "\n}";
     }
 }

@@ -27,27 +27,27 @@ final class Unions {
     record Component(String name, Encoding wire) {}
 
     /// Returns the records and enums that are direct or indirect subtypes of a sealed type.
-    static List<Class<?>> cases(Class<?> sealed) {
-        var cases = new ArrayList<Class<?>>();
-        for (var each : sealed.getPermittedSubclasses()) {
+    static List<Class<?>> cases(Class<?> sealedType) {
+        var subtypes = new ArrayList<Class<?>>();
+        for (var each : sealedType.getPermittedSubclasses()) {
             if (each.isRecord() || each.isEnum()) {
-                cases.add(each);
+                subtypes.add(each);
             } else if (each.isSealed()) {
-                cases.addAll(cases(each));
+                subtypes.addAll(cases(each));
             } else {
                 throw new Ungeneratable(
                         ("cannot serialize the sealed type %s; make its subtype %s a"
                                         + " record or an enum")
-                                .formatted(sealed.getSimpleName(), each.getSimpleName()));
+                                .formatted(sealedType.getSimpleName(), each.getSimpleName()));
             }
         }
-        if (cases.size() > MAX_TAGS) {
+        if (subtypes.size() > MAX_TAGS) {
             throw new Ungeneratable(
                     ("cannot serialize the sealed type %s, which has %d subtypes;"
                                     + " reduce them to at most %d")
-                            .formatted(sealed.getSimpleName(), cases.size(), MAX_TAGS));
+                            .formatted(sealedType.getSimpleName(), subtypes.size(), MAX_TAGS));
         }
-        return cases;
+        return subtypes;
     }
 
     /// Returns the components of a record, with its type arguments substituted.
@@ -67,16 +67,16 @@ final class Unions {
     private static void checkAdded(Class<?> record) {
         var components = Records.components(record);
         for (int i = 0; i < components.size(); i++) {
-            var first = components.getFirst().getType();
-            boolean allowed =
+            var firstType = components.getFirst().getType();
+            boolean isAllowed =
                     i > 0
                             && i == components.size() - 1
                             && components.get(i).getType() == Map.class
-                            && (Map.class.isAssignableFrom(first)
-                                    || Collection.class.isAssignableFrom(first))
+                            && (Map.class.isAssignableFrom(firstType)
+                                    || Collection.class.isAssignableFrom(firstType))
                             && !Message.class.isAssignableFrom(record)
                             && Arrays.stream(record.getInterfaces()).noneMatch(Class::isSealed);
-            if (!allowed && components.get(i).isAnnotationPresent(Added.class)) {
+            if (!isAllowed && components.get(i).isAnnotationPresent(Added.class)) {
                 throw new Ungeneratable(
                         "@Added is misplaced in "
                                 + record.getSimpleName()
@@ -87,8 +87,8 @@ final class Unions {
     }
 
     private static Component component(TypeToken<?> record, RecordComponent component) {
-        var where = record.getRawType().getSimpleName() + "." + component.getName();
-        var wire = Encodings.of(record.resolveType(component.getGenericType()), where);
+        var location = record.getRawType().getSimpleName() + "." + component.getName();
+        var wire = Encodings.of(record.resolveType(component.getGenericType()), location);
         var mayBeNull =
                 Arrays.stream(component.getAnnotatedType().getAnnotations())
                         .anyMatch(a -> a.annotationType().getSimpleName().equals("Nullable"));
@@ -100,14 +100,16 @@ final class Unions {
         return reaches(new Encoding.ModelType(type), type, new HashSet<>());
     }
 
-    private static boolean reaches(Encoding from, TypeToken<?> target, Set<TypeToken<?>> seen) {
+    private static boolean reaches(
+            Encoding from, TypeToken<?> target, Set<TypeToken<?>> visitedTypes) {
         var next = new ArrayList<>(from.children());
-        if (from instanceof Encoding.ModelType(var type) && seen.add(type)) {
+        if (from instanceof Encoding.ModelType(var type) && visitedTypes.add(type)) {
             next.addAll(contents(type));
         }
         return next.stream()
                 .anyMatch(each ->
-                        each.equals(new Encoding.ModelType(target)) || reaches(each, target, seen));
+                        each.equals(new Encoding.ModelType(target))
+                                || reaches(each, target, visitedTypes));
     }
 
     private static List<Encoding> contents(TypeToken<?> type) {

@@ -53,7 +53,8 @@ final class Wrap {
         return String.join("\n", lines);
     }
 
-    /// Splits the text at the best kind of break point. Each piece goes on its own line.
+    /// Splits a long line of code into pieces, one per output line. Tries the possible break
+    /// points in order of preference.
     private static List<String> split(String text, int width) {
         var depths = BracketDepths.of(text);
         if (text.matches("(public )?((sealed|final|static) )*(interface|record|class|enum) .*")) {
@@ -85,18 +86,18 @@ final class Wrap {
     /// Splits a call after its `(`, and also between its arguments unless they fit on one
     /// line.
     private static List<String> splitArguments(String text, BracketDepths depths, int width) {
-        int open = depths.lastArgumentList(text);
-        if (open < 0) {
+        int openingParenthesis = depths.lastArgumentList(text);
+        if (openingParenthesis < 0) {
             return List.of(text);
         }
-        var head = text.substring(0, open + 1);
-        var rest = text.substring(open + 1);
-        if (rest.length() <= width) {
-            return List.of(head, rest);
+        var callPrefix = text.substring(0, openingParenthesis + 1);
+        var argumentsText = text.substring(openingParenthesis + 1);
+        if (argumentsText.length() <= width) {
+            return List.of(callPrefix, argumentsText);
         }
         var pieces = new ArrayList<String>();
-        pieces.add(head);
-        pieces.addAll(BracketDepths.of(rest).splitAfter(rest, ", "));
+        pieces.add(callPrefix);
+        pieces.addAll(BracketDepths.of(argumentsText).splitAfter(argumentsText, ", "));
         return pieces;
     }
 }

@@ -79,11 +79,11 @@ record BundledLibraries(String version, Map<String, byte[]> files) {
         jars.put(artifact, Files.readAllBytes(jar));
         poms.put(artifact, pom);
         for (var element : ANY_DEPENDENCY.matcher(pom).results().toList()) {
-            var own = OWN_ARTIFACT.matcher(element.group());
-            if (own.find()
+            var ownArtifactMatcher = OWN_ARTIFACT.matcher(element.group());
+            if (ownArtifactMatcher.find()
                     && !element.group().contains("<scope>test</scope>")
-                    && !jars.containsKey(own.group(1))) {
-                collect(own.group(1), app, release, jars, poms);
+                    && !jars.containsKey(ownArtifactMatcher.group(1))) {
+                collect(ownArtifactMatcher.group(1), app, release, jars, poms);
             }
         }
     }
@@ -124,7 +124,8 @@ record BundledLibraries(String version, Map<String, byte[]> files) {
         files.put(path + ".sha1", sha1(content).getBytes(UTF_8));
     }
 
-    /// Returns the SHA-1 checksum, without which Maven warns about an artifact.
+    /// Returns the SHA-1 checksum in hexadecimal. Maven warns about artifacts that have no
+    /// checksum.
     private static String sha1(byte[] content) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(content));

@@ -89,7 +89,8 @@ public final class NewProject {
         }
     }
 
-    /// Prefixes the class name if it clashes with a name in the template, such as `Message`.
+    /// Returns the class name, prefixed with `My` if the template already uses that name, such
+    /// as `Message`.
     private String avoidNameClash(String name, String code) {
         return !name.equals(template.type()) && wholeWordPattern(name).matcher(code).find()
                 ? "My" + name

@@ -39,8 +39,9 @@ public record Declared(TypeDeclaration<?> node, Text text, Class<?> type) {
         return node.getMembers().stream()
                 .filter(member ->
                         member instanceof CompactConstructorDeclaration
-                                || member instanceof ConstructorDeclaration written
-                                        && written.getParameters().size() == components().size())
+                                || member instanceof ConstructorDeclaration constructor
+                                        && constructor.getParameters().size()
+                                                == components().size())
                 .<BodyDeclaration<?>>map(member -> member)
                 .findFirst();
     }
@@ -55,7 +56,9 @@ public record Declared(TypeDeclaration<?> node, Text text, Class<?> type) {
 
     /// Returns the method with this name, if there is exactly one.
     public Optional<MethodDeclaration> method(String name) {
-        var named = node.getMethodsByName(name);
-        return named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty();
+        var matchingMethods = node.getMethodsByName(name);
+        return matchingMethods.size() == 1
+                ? Optional.of(matchingMethods.getFirst())
+                : Optional.empty();
     }
 }

@@ -35,10 +35,11 @@ public record Doc(List<String> prose, Map<String, List<String>> parameters) {
     }
 
     /// Returns the description and tags as `///` lines.
-    public List<String> whole() {
+    public List<String> commentWithTags() {
         var lines = new ArrayList<>(comment());
-        var gap = parameters.isEmpty() || lines.isEmpty() ? List.<String>of() : List.of("///");
-        lines.addAll(gap);
+        var separatorLines =
+                parameters.isEmpty() || lines.isEmpty() ? List.<String>of() : List.of("///");
+        lines.addAll(separatorLines);
         parameters.forEach((name, description) -> {
             lines.add("/// @param %s %s".formatted(name, description.getFirst()));
             description.stream().skip(1).forEach(line -> lines.add("///     " + line));
@@ -77,17 +78,17 @@ public record Doc(List<String> prose, Map<String, List<String>> parameters) {
     private static Doc parse(Comment comment) {
         var prose = new ArrayList<String>();
         var parameters = new LinkedHashMap<String, List<String>>();
-        List<String> current = prose;
+        List<String> currentSection = prose;
         for (var line : lines(comment)) {
             if (line.startsWith("@")) {
-                current = new ArrayList<>();
+                currentSection = new ArrayList<>();
                 var words = line.split("\\s+", 3);
                 if (words[0].equals("@param") && words.length == 3) {
-                    parameters.put(words[1], current);
+                    parameters.put(words[1], currentSection);
                     line = words[2];
                 }
             }
-            current.add(parameters.isEmpty() ? line : line.strip());
+            currentSection.add(parameters.isEmpty() ? line : line.strip());
         }
         parameters.replaceAll((_, lines) -> trimBlankLines(lines));
         return new Doc(trimBlankLines(prose), parameters);

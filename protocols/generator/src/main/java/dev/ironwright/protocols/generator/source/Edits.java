@@ -62,7 +62,8 @@ public final class Edits {
         return result.append(text.content(), position, end).toString();
     }
 
-    /// Skips the whitespace after a deleted node, and the dot after a deleted qualifier.
+    /// Returns the offset after the whitespace that follows a deleted syntax node. Also skips
+    /// a following dot, which remains when a qualifier is deleted.
     private int skipSeparator(int offset, int end) {
         int next = offset;
         while (next < end && Character.isWhitespace(text.content().charAt(next))) {

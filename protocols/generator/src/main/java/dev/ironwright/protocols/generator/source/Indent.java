@@ -7,35 +7,37 @@ public final class Indent {
 
     private Indent() {}
 
-    /// Removes up to `blanks` leading spaces from every line but the first.
-    public static String cut(String text, int blanks) {
+    /// Removes up to `spaces` leading spaces from every line but the first.
+    public static String stripContinuationLines(String text, int spaces) {
         var lines = text.split("\n", -1);
         for (int i = 1; i < lines.length; i++) {
-            lines[i] = unindentLine(lines[i], blanks);
+            lines[i] = unindentLine(lines[i], spaces);
         }
         return String.join("\n", lines);
     }
 
-    /// Indents every line but the first by `blanks` spaces.
-    public static String hang(String text, int blanks) {
-        return text.replaceAll("\n(?=[^\n])", "\n" + " ".repeat(blanks));
+    /// Indents every line but the first by `spaces` spaces.
+    public static String continuationLines(String text, int spaces) {
+        return text.replaceAll("\n(?=[^\n])", "\n" + " ".repeat(spaces));
     }
 
-    /// Indents every line by `blanks` spaces.
-    public static String by(int blanks, String text) {
-        return text.isEmpty() ? text : (" ".repeat(blanks) + hang(text, blanks));
+    /// Indents every line by `spaces` spaces.
+    public static String allLines(int spaces, String text) {
+        return text.isEmpty() ? text : (" ".repeat(spaces) + continuationLines(text, spaces));
     }
 
     /// Returns a block that contains the statements.
     public static String braced(List<String> statements) {
-        return "{\n" + by(4, String.join("\n", statements)) + "\n}";
+        return "{\n" + allLines(4, String.join("\n", statements)) + "\n}";
     }
 
-    private static String unindentLine(String line, int blanks) {
-        int removed = 0;
-        while (removed < blanks && removed < line.length() && line.charAt(removed) == ' ') {
-            removed++;
+    private static String unindentLine(String line, int spaces) {
+        int removedSpaces = 0;
+        while (removedSpaces < spaces
+                && removedSpaces < line.length()
+                && line.charAt(removedSpaces) == ' ') {
+            removedSpaces++;
         }
-        return line.substring(removed);
+        return line.substring(removedSpaces);
     }
 }

@@ -84,11 +84,11 @@ public record ModelSource(
                                 homes.stream().flatMap(home -> nested(home).stream()),
                                 otherTypes.stream().filter(each -> !isHome(each.type(), model)))
                         .toList();
-        return new ModelSource(model, homes, types, distinct(imports));
+        return new ModelSource(model, homes, types, distinctImports(imports));
     }
 
     /// Removes duplicate imports, because every name lookup scans the list.
-    private static List<ImportDeclaration> distinct(List<ImportDeclaration> imports) {
+    private static List<ImportDeclaration> distinctImports(List<ImportDeclaration> imports) {
         var texts = new HashSet<String>();
         return imports.stream().filter(each -> texts.add(each.toString())).toList();
     }
@@ -214,7 +214,7 @@ public record ModelSource(
                         .filter(each -> !each.isStatic() && !each.isModule())
                         .filter(each -> each.isAsterisk() || isNamed(each, name))
                         .map(each -> each.getNameAsString() + (each.isAsterisk() ? "." + name : ""))
-                        .flatMap(qualified -> nested(qualified).stream())
+                        .flatMap(qualifiedName -> nested(qualifiedName).stream())
                         .findFirst();
     }
 
@@ -222,12 +222,14 @@ public record ModelSource(
         return each.getName().getIdentifier().equals(name);
     }
 
-    /// Returns the class with this canonical name, if it is nested in one of [#types].
-    private Optional<Class<?>> nested(String qualified) {
+    /// Returns the class with the given canonical name, if it is nested in one of the model's
+    /// types.
+    private Optional<Class<?>> nested(String qualifiedName) {
         return types.stream()
                 .map(Declared::type)
-                .filter(type -> qualified.startsWith(type.getCanonicalName() + "."))
-                .flatMap(type -> nested(type).filter(n -> n.getCanonicalName().equals(qualified)))
+                .filter(type -> qualifiedName.startsWith(type.getCanonicalName() + "."))
+                .flatMap(type ->
+                        nested(type).filter(n -> n.getCanonicalName().equals(qualifiedName)))
                 .findFirst();
     }
 

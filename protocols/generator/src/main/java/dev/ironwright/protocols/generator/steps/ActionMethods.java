@@ -37,8 +37,8 @@ final class ActionMethods {
         var choices = new Choices(helpers);
         var choice = choices.parameter(action, step);
         var reads = new Reads(scope, helpers, step);
-        var ending = new StepEnding(rewriter, reads, choice.orElse(choices.noChoice()));
-        var body = ReturnRewriter.body(step, rewriter, ending);
+        var returnConverter = new StepEnding(rewriter, reads, choice.orElse(choices.noChoice()));
+        var body = ReturnRewriter.body(step, rewriter, returnConverter);
         var parameters = new ArrayList<String>();
         for (var component : action.components()) {
             if (scope.actionParameters().contains(component.getNameAsString())) {
@@ -64,7 +64,7 @@ final class ActionMethods {
     /// The doc comment of an action's method.
     static String doc(Declared action) {
         var doc = action.doc().or("The action `" + action.name() + "` of the model.");
-        return String.join("\n", doc.whole()) + "\n";
+        return String.join("\n", doc.commentWithTags()) + "\n";
     }
 
     /// Throws [Unconvertible] if the action has nested types or a constructor, or if a local
@@ -76,8 +76,8 @@ final class ActionMethods {
                 throw new Unconvertible("the action has members other than methods and constants");
             }
         }
-        var declared = new HashSet<>(Names.declaredIn(step));
-        if (!Collections.disjoint(declared, action.componentNames())) {
+        var localNames = new HashSet<>(Names.declaredIn(step));
+        if (!Collections.disjoint(localNames, action.componentNames())) {
             throw new Unconvertible("a local variable shadows an action parameter");
         }
     }
@@ -104,10 +104,10 @@ final class ActionMethods {
     }
 
     private String inboxName() {
-        var taken = new HashSet<>(Names.declaredIn(step));
-        taken.addAll(action.componentNames());
-        taken.addAll(helpers.role().fields());
-        return Names.pick(taken, "inbox", "received");
+        var usedNames = new HashSet<>(Names.declaredIn(step));
+        usedNames.addAll(action.componentNames());
+        usedNames.addAll(helpers.role().fields());
+        return Names.pick(usedNames, "inbox", "received");
     }
 
     /// Returns the action's `reads` method as a lambda that filters its inbox, if it declares
@@ -121,17 +121,17 @@ final class ActionMethods {
                 .map(method -> filter(method, rewriter));
     }
 
-    private String filter(MethodDeclaration reads, Rewriter rewriter) {
-        var message = reads.getParameter(0).getNameAsString();
-        var statements = reads.getBody().orElseThrow().getStatements();
+    private String filter(MethodDeclaration readsMethod, Rewriter rewriter) {
+        var message = readsMethod.getParameter(0).getNameAsString();
+        var statements = readsMethod.getBody().orElseThrow().getStatements();
         var isNameUsable = !message.equals("_") && !action.componentNames().contains(message);
         if (isNameUsable
                 && statements.size() == 1
-                && statements.getFirst().get() instanceof ReturnStmt only) {
-            return message + " -> " + rewriter.text(only.getExpression().orElseThrow());
+                && statements.getFirst().get() instanceof ReturnStmt onlyStatement) {
+            return message + " -> " + rewriter.text(onlyStatement.getExpression().orElseThrow());
         }
         var name = Names.pick(Set.copyOf(action.componentNames()), "message", "each");
-        return name + " -> " + helpers.filter(reads, action).call(List.of(name));
+        return name + " -> " + helpers.filter(readsMethod, action).call(List.of(name));
     }
 
     private String withFilter(String body, Optional<String> filter, String inboxName) {

@@ -8,12 +8,12 @@ import java.util.Set;
 /// Converts a simultaneous update of several fields into sequential assignment statements.
 final class Assignments {
 
-    private final List<Assignment> pending;
+    private final List<Assignment> pendingAssignments;
     private final List<String> temporaries = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
 
     private Assignments(List<Assignment> assignments) {
-        pending = new ArrayList<>(assignments);
+        pendingAssignments = new ArrayList<>(assignments);
     }
 
     /// An assignment to one field of a generated host.
@@ -29,13 +29,13 @@ final class Assignments {
     }
 
     private List<String> toStatements() {
-        while (!pending.isEmpty()) {
-            var next = pending.stream().filter(this::isReadByNoOther).findFirst();
+        while (!pendingAssignments.isEmpty()) {
+            var next = pendingAssignments.stream().filter(this::isReadByNoOther).findFirst();
             if (next.isPresent()) {
-                pending.remove(next.get());
+                pendingAssignments.remove(next.get());
                 lines.add(next.get().target() + " = " + next.get().value() + ";");
             } else {
-                moveToTemporary(pending.getFirst());
+                moveToTemporary(pendingAssignments.getFirst());
             }
         }
         temporaries.addAll(lines);
@@ -43,7 +43,7 @@ final class Assignments {
     }
 
     private boolean isReadByNoOther(Assignment assignment) {
-        return pending.stream()
+        return pendingAssignments.stream()
                 .filter(other -> !other.field().equals(assignment.field()))
                 .noneMatch(other -> other.reads().contains(assignment.field()));
     }
@@ -51,12 +51,13 @@ final class Assignments {
     private void moveToTemporary(Assignment first) {
         var name = Names.pick(names(), "next" + Names.capitalized(first.field()));
         temporaries.add("%s %s = %s;".formatted(first.type(), name, first.value()));
-        pending.set(0, new Assignment(first.field(), first.target(), first.type(), name, Set.of()));
+        pendingAssignments.set(
+                0, new Assignment(first.field(), first.target(), first.type(), name, Set.of()));
     }
 
     private Set<String> names() {
         var names = new HashSet<String>();
-        pending.forEach(each -> names.add(each.field()));
+        pendingAssignments.forEach(each -> names.add(each.field()));
         return names;
     }
 }

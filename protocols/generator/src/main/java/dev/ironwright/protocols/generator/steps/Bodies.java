@@ -17,7 +17,7 @@ final class Bodies {
         int brace = body.indexOf('{');
         return body.substring(0, brace + 1)
                 + "\n"
-                + Indent.by(4, String.join("\n", statements))
+                + Indent.allLines(4, String.join("\n", statements))
                 + body.substring(brace + 1);
     }
 }

@@ -39,11 +39,11 @@ final class Changes {
         }
 
         Change then(Change next) {
-            var both = new ArrayList<>(lines);
-            both.addAll(next.lines);
-            var all = new HashSet<>(fields);
-            all.addAll(next.fields);
-            return new Change(both, all);
+            var combinedLines = new ArrayList<>(lines);
+            combinedLines.addAll(next.lines);
+            var combinedFields = new HashSet<>(fields);
+            combinedFields.addAll(next.fields);
+            return new Change(combinedLines, combinedFields);
         }
     }
 
@@ -87,17 +87,17 @@ final class Changes {
     }
 
     private Change convertConditional(ConditionalExpr conditional) {
-        var then = toFieldUpdates(conditional.getThenExpr());
-        var otherwise = toFieldUpdates(conditional.getElseExpr());
+        var thenChange = toFieldUpdates(conditional.getThenExpr());
+        var elseChange = toFieldUpdates(conditional.getElseExpr());
         var condition = rewriter.text(conditional.getCondition());
         var lines =
-                then.lines().isEmpty()
-                        ? "if (!(%s)) %s".formatted(condition, Indent.braced(otherwise.lines()))
-                        : "if (%s) %s".formatted(condition, Indent.braced(then.lines()))
-                                + (otherwise.lines().isEmpty()
+                thenChange.lines().isEmpty()
+                        ? "if (!(%s)) %s".formatted(condition, Indent.braced(elseChange.lines()))
+                        : "if (%s) %s".formatted(condition, Indent.braced(thenChange.lines()))
+                                + (elseChange.lines().isEmpty()
                                         ? ""
-                                        : " else " + Indent.braced(otherwise.lines()));
-        return new Change(List.of(lines), then.then(otherwise).fields());
+                                        : " else " + Indent.braced(elseChange.lines()));
+        return new Change(List.of(lines), thenChange.then(elseChange).fields());
     }
 
     /// Converts a constructor call such as `new Acceptor(ballot, self.vote)` to assignments
@@ -112,7 +112,7 @@ final class Changes {
     }
 
     private Change assignments(ObjectCreationExpr creation, Copies copies) {
-        var changed = new ArrayList<Assignments.Assignment>();
+        var changedFields = new ArrayList<Assignments.Assignment>();
         var fields = new HashSet<String>();
         for (int i = 0; i < creation.getArguments().size(); i++) {
             var component = scope.role().state().components().get(i);
@@ -121,33 +121,36 @@ final class Changes {
             var value = rewriter.text(argument);
             if (!isUnchangedField(argument, value, name)) {
                 var type = rewriter.helpers().stateTypeText(component.getType());
-                var copied = copies.of(name, value);
+                var copiedValue = copies.of(name, value);
                 var target = scope.field(name);
-                changed.add(
-                        new Assignments.Assignment(name, target, type, copied, reads.of(argument)));
+                changedFields.add(
+                        new Assignments.Assignment(
+                                name, target, type, copiedValue, reads.of(argument)));
                 fields.add(name);
             }
         }
         rewriter.helpers().emitted().assigned.addAll(fields);
-        return new Change(Assignments.inOrder(changed), fields);
+        return new Change(Assignments.inOrder(changedFields), fields);
     }
 
     private boolean isUnchangedField(Expression argument, String value, String field) {
         return value.equals(scope.field(field)) && reads.of(argument).equals(Set.of(field));
     }
 
-    /// Converts a call such as `self.in(PUT)`, which returns the next state, to a call of the
-    /// corresponding mutator of the host.
+    /// Converts a call that returns the next state, such as `self.in(PUT)`, to a call of the
+    /// generated method that updates the host's fields in place. Returns empty if that is not
+    /// possible.
     private Optional<Change> mutatorCalls(MethodCallExpr call) {
-        var first = receiverUpdates(call);
+        var receiverChange = receiverUpdates(call);
         var helper = rewriter.helpers().mutator(call, scope);
-        if (first.isEmpty()
+        if (receiverChange.isEmpty()
                 || helper.isEmpty()
-                || first.get().modifiesAny(fieldsReadByArguments(call))) {
+                || receiverChange.get().modifiesAny(fieldsReadByArguments(call))) {
             return Optional.empty();
         }
         var line = helper.get().call(rewriter.arguments(call.getArguments())) + ";";
-        return Optional.of(first.get().then(new Change(List.of(line), helper.get().changes())));
+        return Optional.of(
+                receiverChange.get().then(new Change(List.of(line), helper.get().changes())));
     }
 
     private Optional<Change> receiverUpdates(MethodCallExpr call) {
@@ -162,8 +165,8 @@ final class Changes {
     }
 
     private Set<String> fieldsReadByArguments(MethodCallExpr call) {
-        var all = new HashSet<String>();
-        call.getArguments().forEach(argument -> all.addAll(reads.of(argument)));
-        return all;
+        var readFields = new HashSet<String>();
+        call.getArguments().forEach(argument -> readFields.addAll(reads.of(argument)));
+        return readFields;
     }
 }

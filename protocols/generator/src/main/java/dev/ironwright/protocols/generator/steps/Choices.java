@@ -33,12 +33,12 @@ record Choices(Helpers helpers) {
     }
 
     private boolean isNondeterministic(Declared action) {
-        var called = new HashSet<String>();
-        action.node().walk(MethodCallExpr.class, call -> called.add(call.getNameAsString()));
+        var calledNames = new HashSet<String>();
+        action.node().walk(MethodCallExpr.class, call -> calledNames.add(call.getNameAsString()));
         return isNondeterministic(action.node())
                 || helpers.types().model().methods().stream()
                         .filter(HelperMethods::returnsOutcome)
-                        .filter(method -> called.contains(method.getNameAsString()))
+                        .filter(method -> calledNames.contains(method.getNameAsString()))
                         .anyMatch(Choices::isNondeterministic);
     }
 

@@ -51,8 +51,8 @@ public record Copies(Map<String, String> by) {
         return Optional.of(new Copies(Map.copyOf(copyingTypes)));
     }
 
-    /// Parses a statement such as `hosts = Set.copyOf(hosts);` into the component's name and
-    /// the copying type.
+    /// Parses a defensive copy such as `hosts = Set.copyOf(hosts);` into a one-entry map, here
+    /// from `hosts` to `Set`. Returns empty for any other statement.
     private static Optional<Map<String, String>> parseCopy(Statement statement) {
         return statement instanceof ExpressionStmt expression
                         && expression.getExpression() instanceof AssignExpr assign

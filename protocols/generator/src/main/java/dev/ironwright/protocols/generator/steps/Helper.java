@@ -42,12 +42,12 @@ record Helper(
 
     /// Returns a call that adds the action's components and omits the dropped arguments.
     String call(List<String> arguments) {
-        var all = new ArrayList<>(actionComponents);
+        var allArguments = new ArrayList<>(actionComponents);
         for (int i = 0; i < arguments.size(); i++) {
             if (!droppedParameters.contains(i)) {
-                all.add(arguments.get(i));
+                allArguments.add(arguments.get(i));
             }
         }
-        return call(String.join(", ", all));
+        return call(String.join(", ", allArguments));
     }
 }

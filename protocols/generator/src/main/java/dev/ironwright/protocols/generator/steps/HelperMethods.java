@@ -40,10 +40,10 @@ final class HelperMethods {
         helpers.registerPlaceholder(method, placeholder(kind, name, List.of(), Set.of()));
         var rewriter = new Rewriter(Scope.ofStateMethod(role, method), helpers);
         var reads = new Reads(rewriter.scope(), helpers, method);
-        var ending = new ChangeEnding(new Changes(rewriter, reads));
+        var returnConverter = new ChangeEnding(new Changes(rewriter, reads));
         var body =
                 returnsState
-                        ? ReturnRewriter.body(method, rewriter, ending)
+                        ? ReturnRewriter.body(method, rewriter, returnConverter)
                         : rewriter.text(method.getBody().orElseThrow());
         var signature =
                 "%s %s(%s) "
@@ -58,14 +58,14 @@ final class HelperMethods {
                 Set.of(),
                 text(method, "", signature + body),
                 reads.of(method.getBody().orElseThrow()),
-                ending.fields());
+                returnConverter.fields());
     }
 
     Helper convertActionMethod(MethodDeclaration method) {
         if (SyntaxPatterns.isType(method.getType(), role.state().name())) {
             throw new Unconvertible("a helper method of the action returns the next state");
         }
-        var dropped = new ImplicitParameters(owner, role.state().name()).of(method);
+        var droppedIndexes = new ImplicitParameters(owner, role.state().name()).of(method);
         var modelName = method.getNameAsString();
         var returnsOutcome = returnsOutcome(method);
         var placeholder =
@@ -75,40 +75,44 @@ final class HelperMethods {
                                 modelName,
                                 Names.method(owner.name()) + Names.capitalized(modelName)),
                         components(usedComponents(method)),
-                        dropped);
+                        droppedIndexes);
         helpers.registerPlaceholder(method, placeholder);
-        var rewriter = new Rewriter(scope(method, dropped), helpers);
+        var rewriter = new Rewriter(scope(method, droppedIndexes), helpers);
         var reads = new Reads(rewriter.scope(), helpers, method);
         var choices = new Choices(helpers);
         var choice = choices.parameter(owner, method).filter(_ -> returnsOutcome);
-        var ending = new StepEnding(rewriter, reads, choice.orElse(choices.noChoice()));
+        var returnConverter = new StepEnding(rewriter, reads, choice.orElse(choices.noChoice()));
         var body =
                 returnsOutcome
-                        ? ReturnRewriter.body(method, rewriter, ending)
+                        ? ReturnRewriter.body(method, rewriter, returnConverter)
                         : rewriter.text(method.getBody().orElseThrow());
         var parameters = new ArrayList<String>();
         owner.components().stream()
                 .filter(component ->
                         placeholder.actionComponents().contains(component.getNameAsString()))
                 .forEach(component -> parameters.add(rewriter.parameter(component)));
-        parameters.addAll(parameters(method, rewriter, dropped));
+        parameters.addAll(parameters(method, rewriter, droppedIndexes));
         choice.ifPresent(name -> parameters.add(choices.type() + " " + name));
         var result =
                 returnsOutcome ? helpers.types().runtime("Step") : rewriter.text(method.getType());
         var signature =
                 "%s %s(%s) ".formatted(result, placeholder.name(), String.join(", ", parameters));
         var staticModifier =
-                method.isStatic() && dropped.isEmpty() && !returnsOutcome ? "static " : "";
+                method.isStatic() && droppedIndexes.isEmpty() && !returnsOutcome ? "static " : "";
         return placeholder.withSource(
                 text(method, staticModifier, signature + body),
                 reads.of(method.getBody().orElseThrow()));
     }
 
-    /// Returns a conservative placeholder for recursive calls.
+    /// Returns a placeholder for a helper method that is still being converted, for use by
+    /// recursive calls. The placeholder is assumed to read and write every field.
     private Helper placeholder(
-            Helper.Kind kind, String name, List<String> used, Set<Integer> dropped) {
-        var all = Set.copyOf(role.fields());
-        return new Helper(kind, name, used, dropped, "", all, all);
+            Helper.Kind kind,
+            String name,
+            List<String> componentNames,
+            Set<Integer> droppedIndexes) {
+        var allFields = Set.copyOf(role.fields());
+        return new Helper(kind, name, componentNames, droppedIndexes, "", allFields, allFields);
     }
 
     static boolean returnsOutcome(MethodDeclaration method) {
@@ -116,14 +120,16 @@ final class HelperMethods {
                 .anyMatch(n -> SyntaxPatterns.isType(method.getType(), n));
     }
 
-    private Scope scope(MethodDeclaration method, Set<Integer> dropped) {
-        var self = droppedParameterName(method, dropped, role.state().name());
-        var at = droppedParameterName(method, dropped, "Local");
-        var scope = Scope.ofActionMethod(owner, role, self, at, helpers.boundsType(), method);
-        var shadowed = new HashSet<>(scope.actionParameters());
-        shadowed.retainAll(scope.localVariables());
-        shadowed.retainAll(accessors(method));
-        if (!shadowed.isEmpty()) {
+    private Scope scope(MethodDeclaration method, Set<Integer> droppedIndexes) {
+        var self = droppedParameterName(method, droppedIndexes, role.state().name());
+        var localParameter = droppedParameterName(method, droppedIndexes, "Local");
+        var scope =
+                Scope.ofActionMethod(
+                        owner, role, self, localParameter, helpers.boundsType(), method);
+        var shadowedNames = new HashSet<>(scope.actionParameters());
+        shadowedNames.retainAll(scope.localVariables());
+        shadowedNames.retainAll(accessors(method));
+        if (!shadowedNames.isEmpty()) {
             throw new Unconvertible(
                     "a local variable shadows an action parameter that the method reads");
         }
@@ -137,20 +143,20 @@ final class HelperMethods {
     }
 
     private static Optional<String> droppedParameterName(
-            MethodDeclaration method, Set<Integer> dropped, String type) {
-        return dropped.stream()
+            MethodDeclaration method, Set<Integer> droppedIndexes, String type) {
+        return droppedIndexes.stream()
                 .map(method::getParameter)
                 .filter(parameter -> SyntaxPatterns.isType(parameter.getType(), type))
                 .map(Parameter::getNameAsString)
                 .findFirst();
     }
 
-    /// Returns the action's components that the method reads, directly or through other
-    /// methods.
+    /// Returns the names of the action's record components that the method reads, directly or
+    /// through other methods.
     private Set<String> usedComponents(MethodDeclaration method) {
-        var used = new TreeSet<String>();
-        collectUsedComponents(method, new HashSet<>(), used);
-        return used;
+        var componentNames = new TreeSet<String>();
+        collectUsedComponents(method, new HashSet<>(), componentNames);
+        return componentNames;
     }
 
     private List<String> components(Set<String> names) {
@@ -158,11 +164,11 @@ final class HelperMethods {
     }
 
     private void collectUsedComponents(
-            MethodDeclaration method, Set<String> seen, Set<String> used) {
-        if (!seen.add(method.getNameAsString())) {
+            MethodDeclaration method, Set<String> visitedMethods, Set<String> componentNames) {
+        if (!visitedMethods.add(method.getNameAsString())) {
             return;
         }
-        var declared = Names.declaredIn(method);
+        var localNames = Names.declaredIn(method);
         var components =
                 Scope.ofActionMethod(
                                 owner,
@@ -173,13 +179,15 @@ final class HelperMethods {
                                 method)
                         .actionParameters();
         method.walk(node ->
-                SyntaxPatterns.ownMember(node).filter(components::contains).ifPresent(used::add));
+                SyntaxPatterns.ownMember(node)
+                        .filter(components::contains)
+                        .ifPresent(componentNames::add));
         method.walk(
                 NameExpr.class,
                 name -> {
                     var text = name.getNameAsString();
-                    if (components.contains(text) && !declared.contains(text)) {
-                        used.add(text);
+                    if (components.contains(text) && !localNames.contains(text)) {
+                        componentNames.add(text);
                     }
                 });
         method.walk(
@@ -187,24 +195,26 @@ final class HelperMethods {
                 call -> {
                     if (SyntaxPatterns.isCallOnThis(call)) {
                         owner.method(call.getNameAsString())
-                                .ifPresent(m -> collectUsedComponents(m, seen, used));
+                                .ifPresent(m ->
+                                        collectUsedComponents(m, visitedMethods, componentNames));
                     }
                 });
     }
 
     private static List<String> parameters(
-            MethodDeclaration method, Rewriter rewriter, Set<Integer> dropped) {
+            MethodDeclaration method, Rewriter rewriter, Set<Integer> droppedIndexes) {
         var parameters = new ArrayList<String>();
         for (int i = 0; i < method.getParameters().size(); i++) {
-            if (!dropped.contains(i)) {
+            if (!droppedIndexes.contains(i)) {
                 parameters.add(rewriter.parameter(method.getParameter(i)));
             }
         }
         return parameters;
     }
 
-    private static String text(MethodDeclaration method, String staticModifier, String rest) {
-        var lines = new ArrayList<>(Doc.of(method).whole());
+    private static String text(
+            MethodDeclaration method, String staticModifier, String signatureAndBody) {
+        var lines = new ArrayList<>(Doc.of(method).commentWithTags());
         var generics =
                 method.getTypeParameters().stream()
                         .map(TypeParameter::toString)
@@ -213,7 +223,7 @@ final class HelperMethods {
                 "private "
                         + staticModifier
                         + (method.getTypeParameters().isEmpty() ? "" : generics)
-                        + rest);
+                        + signatureAndBody);
         return String.join("\n", lines);
     }
 }

@@ -33,7 +33,7 @@ final class Helpers {
     private final Set<String> methodNames;
     private final IdentityHashMap<MethodDeclaration, Optional<Helper>> cache =
             new IdentityHashMap<>();
-    private final List<Helper> converted = new ArrayList<>();
+    private final List<Helper> convertedHelpers = new ArrayList<>();
 
     /// The nesting depth of conversions that must not use a snapshot of the state.
     private int noSnapshotDepth;
@@ -77,7 +77,7 @@ final class Helpers {
 
     /// Returns all converted helpers, including unused ones.
     List<Helper> convertedHelpers() {
-        return List.copyOf(converted);
+        return List.copyOf(convertedHelpers);
     }
 
     /// Reserves and returns an unused method name.
@@ -177,8 +177,8 @@ final class Helpers {
     }
 
     /// Converts an action's `reads` method.
-    Helper filter(MethodDeclaration reads, Declared action) {
-        return actionHelper(reads, action).orElseThrow();
+    Helper filter(MethodDeclaration readsMethod, Declared action) {
+        return actionHelper(readsMethod, action).orElseThrow();
     }
 
     /// Returns the mutator for a call of a state method that returns the next state.
@@ -275,15 +275,15 @@ final class Helpers {
         cache.put(method, Optional.of(helper));
     }
 
-    /// Converts a method and caches the result. Returns empty if the method cannot be
-    /// converted.
+    /// Converts a helper method of the model to a method of the generated host, and caches the
+    /// result. Returns empty if the method cannot be converted.
     private Optional<Helper> convertOnce(MethodDeclaration method, Supplier<Helper> converter) {
-        var cached = cache.get(method);
-        if (cached != null) {
-            return cached;
+        var cachedHelper = cache.get(method);
+        if (cachedHelper != null) {
+            return cachedHelper;
         }
         cache.put(method, Optional.empty());
-        var caller = emitted;
+        var callerEmitted = emitted;
         beginMethod();
         Optional<Helper> helper;
         try {
@@ -292,9 +292,9 @@ final class Helpers {
         } catch (Unconvertible _) {
             helper = Optional.empty();
         }
-        emitted = caller;
+        emitted = callerEmitted;
         cache.put(method, helper);
-        helper.ifPresent(converted::add);
+        helper.ifPresent(convertedHelpers::add);
         return helper;
     }
 

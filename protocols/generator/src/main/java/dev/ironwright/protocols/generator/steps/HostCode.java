@@ -59,31 +59,32 @@ public record HostCode(
 
     /// Generates the members for a role.
     ///
-    /// @param verbatim the actions to copy instead of rewriting
+    /// @param verbatimActions the actions to copy instead of rewriting
     /// @throws Ungeneratable if an action or the initial state has an unsupported form
-    public static HostCode of(ModelSource model, Role role, TypeNames types, Set<String> verbatim) {
+    public static HostCode of(
+            ModelSource model, Role role, TypeNames types, Set<String> verbatimActions) {
         var helpers =
                 new Helpers(role, types.inside(role), model.bounds(), usedMethodNames(model, role));
         var actions = new ArrayList<ActionText>();
         var constants = new LinkedHashSet<String>();
         var emitted = new Emitted();
         for (var action : role.actions()) {
-            var text = action(action, helpers, verbatim.contains(action.name()));
+            var text = action(action, helpers, verbatimActions.contains(action.name()));
             actions.add(text);
             emitted.add(helpers.emitted());
             if (text.rule().isEmpty()) {
                 constants.addAll(constants(action, helpers));
             }
         }
-        var used = usedHelpers(actions, helpers);
-        used.forEach(helper -> emitted.add(helpers.emitted(helper)));
+        var calledHelpers = usedHelpers(actions, helpers);
+        calledHelpers.forEach(helper -> emitted.add(helpers.emitted(helper)));
         var sends = emitted.appliesOutcome || emitted.sends;
         return new HostCode(
                 role,
                 new Starts(model, helpers, sends).generate(),
                 List.copyOf(actions),
                 List.copyOf(constants),
-                used.stream().map(Helper::text).toList(),
+                calledHelpers.stream().map(Helper::text).toList(),
                 emitted.appliesOutcome,
                 sends,
                 emitted.takesSnapshot,
@@ -99,10 +100,10 @@ public record HostCode(
         return usedNames;
     }
 
-    private static ActionText action(Declared action, Helpers helpers, boolean verbatim) {
+    private static ActionText action(Declared action, Helpers helpers, boolean copyVerbatim) {
         var step = stepMethod(action);
         var name = Names.method(action.name());
-        if (!verbatim) {
+        if (!copyVerbatim) {
             try {
                 return new ActionMethods(helpers, action, step).generate(name);
             } catch (Unconvertible _) {
@@ -131,18 +132,19 @@ public record HostCode(
     /// Returns the helpers that the actions call, directly or indirectly, in order of first
     /// call.
     private static List<Helper> usedHelpers(List<ActionText> actions, Helpers helpers) {
-        var used = new ArrayList<Helper>();
-        for (int i = 0; i < actions.size() + used.size(); i++) {
+        var calledHelpers = new ArrayList<Helper>();
+        for (int i = 0; i < actions.size() + calledHelpers.size(); i++) {
             var text =
                     i < actions.size()
                             ? actions.get(i).text()
-                            : used.get(i - actions.size()).text();
+                            : calledHelpers.get(i - actions.size()).text();
             helpers.convertedHelpers().stream()
-                    .filter(helper -> firstCallIndex(text, helper) >= 0 && !used.contains(helper))
+                    .filter(helper ->
+                            firstCallIndex(text, helper) >= 0 && !calledHelpers.contains(helper))
                     .sorted(Comparator.comparingInt(helper -> firstCallIndex(text, helper)))
-                    .forEach(used::add);
+                    .forEach(calledHelpers::add);
         }
-        return used;
+        return calledHelpers;
     }
 
     /// Returns the index of the first call of the helper in the text, or -1.
@@ -155,8 +157,10 @@ public record HostCode(
 
     /// Returns a member's doc comment and source, with the type names of the generated code.
     public static String copied(Text text, BodyDeclaration<?> member, TypeNames types) {
-        var lines = new ArrayList<>(Doc.of(member).whole());
-        lines.add(Indent.cut(Edits.apply(text, member, types), text.indent(member)));
+        var lines = new ArrayList<>(Doc.of(member).commentWithTags());
+        lines.add(
+                Indent.stripContinuationLines(
+                        Edits.apply(text, member, types), text.indent(member)));
         return String.join("\n", lines);
     }
 }

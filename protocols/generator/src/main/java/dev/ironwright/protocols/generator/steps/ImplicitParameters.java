@@ -19,13 +19,13 @@ record ImplicitParameters(Declared action, String state) {
 
     /// Returns the indexes of those parameters.
     Set<Integer> of(MethodDeclaration method) {
-        var dropped = new TreeSet<Integer>();
+        var droppedIndexes = new TreeSet<Integer>();
         for (int i = 0; i < method.getParameters().size(); i++) {
             if (isImplicit(method, i, new TreeSet<>())) {
-                dropped.add(i);
+                droppedIndexes.add(i);
             }
         }
-        return dropped;
+        return droppedIndexes;
     }
 
     private boolean isImplicit(MethodDeclaration method, int index, Set<String> visited) {

@@ -31,7 +31,7 @@ record Inlining(ModelSource model, Role role) {
                         .filter(move -> move.sends().isEmpty())
                         .map(move -> SyntaxPatterns.stripParentheses(move.next()));
         return role.hasFields() && state.isPresent()
-                ? call(state.get()).filter(inlined -> !inlined.returnsOutcome())
+                ? call(state.get()).filter(inlinedCall -> !inlinedCall.returnsOutcome())
                 : call(SyntaxPatterns.stripParentheses(start)).filter(Inlined::returnsOutcome);
     }
 
@@ -52,7 +52,7 @@ record Inlining(ModelSource model, Role role) {
                                 || SyntaxPatterns.isType(method.getType(), role.state().name()))
                 .filter(method -> method.getParameters().size() == call.getArguments().size())
                 .map(method -> new Inlined(method, arguments(method, call)))
-                .filter(inlined -> hasNoShadowing(inlined, call));
+                .filter(inlinedCall -> hasNoShadowing(inlinedCall, call));
     }
 
     private static Map<Parameter, Expression> arguments(
@@ -64,20 +64,21 @@ record Inlining(ModelSource model, Role role) {
         return arguments;
     }
 
-    /// Returns whether inlining is safe: no variable of the method shadows one that the
-    /// call's arguments use.
-    private static boolean hasNoShadowing(Inlined inlined, MethodCallExpr call) {
+    /// Returns whether the method can be inlined without a name clash, that is, whether it
+    /// declares no variable that has the same name as one used in the call's arguments.
+    private static boolean hasNoShadowing(Inlined inlinedCall, MethodCallExpr call) {
         var usedNames = new HashSet<String>();
         call.getArguments()
                 .forEach(argument ->
                         argument.walk(
                                 NameExpr.class, name -> usedNames.add(name.getNameAsString())));
-        inlined.arguments()
+        inlinedCall
+                .arguments()
                 .forEach((parameter, argument) -> {
                     if (SyntaxPatterns.isName(argument, parameter.getNameAsString())) {
                         usedNames.remove(parameter.getNameAsString());
                     }
                 });
-        return Names.declaredIn(inlined.method()).stream().noneMatch(usedNames::contains);
+        return Names.declaredIn(inlinedCall.method()).stream().noneMatch(usedNames::contains);
     }
 }

@@ -23,11 +23,11 @@ public final class Names {
 
     /// Returns the first unused candidate. If all are taken, appends a number to the last
     /// one.
-    public static String pick(Set<String> taken, String... candidates) {
+    public static String pick(Set<String> usedNames, String... candidates) {
         var last = candidates[candidates.length - 1];
         var numbered = Stream.iterate(2, n -> n + 1).map(n -> last + n);
         return Stream.concat(Arrays.stream(candidates), numbered)
-                .filter(name -> !taken.contains(name))
+                .filter(name -> !usedNames.contains(name))
                 .findFirst()
                 .orElseThrow();
     }

@@ -58,9 +58,9 @@ final class Reads {
     }
 
     Set<String> of(Node code) {
-        var reads = new HashSet<String>();
-        code.walk(node -> reads.addAll(directReads(node)));
-        return reads;
+        var readFields = new HashSet<String>();
+        code.walk(node -> readFields.addAll(directReads(node)));
+        return readFields;
     }
 
     private Set<String> directReads(Node node) {
@@ -80,21 +80,21 @@ final class Reads {
 
     private Set<String> readsOfName(NameExpr name) {
         var text = name.getNameAsString();
-        var reads = new HashSet<>(deferredReads.getOrDefault(text, Set.of()));
+        var readFields = new HashSet<>(deferredReads.getOrDefault(text, Set.of()));
         if (scope.isStateMethod()
                 && scope.isField(text)
                 && !scope.localVariables().contains(text)) {
-            reads.add(text);
+            readFields.add(text);
         }
-        if (SyntaxPatterns.isName(name, scope.self()) && !isReceiver(name)) {
-            reads.addAll(scope.role().fields());
+        if (SyntaxPatterns.isName(name, scope.self()) && !isMemberQualifier(name)) {
+            readFields.addAll(scope.role().fields());
         }
-        return reads;
+        return readFields;
     }
 
-    /// Returns whether the name only qualifies a member, as `self` does in `self.epoch`, and
-    /// therefore does not read the whole state.
-    private static boolean isReceiver(NameExpr name) {
+    /// Returns whether the name is only the qualifier of a member access, like `self` in
+    /// `self.epoch`. Such a use reads one member, not the whole state.
+    private static boolean isMemberQualifier(NameExpr name) {
         return name.getParentNode()
                 .filter(parent ->
                         parent instanceof FieldAccessExpr

@@ -32,15 +32,15 @@ import java.util.Set;
 final class ReturnRewriter implements Edits.Rule {
 
     private final Rewriter rewriter;
-    private final Ending ending;
+    private final Ending returnConverter;
     private final Text source;
 
     /// The statements that yield the value of a returned switch expression.
     private final Set<Node> yields = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    private ReturnRewriter(Rewriter rewriter, Ending ending) {
+    private ReturnRewriter(Rewriter rewriter, Ending returnConverter) {
         this.rewriter = rewriter;
-        this.ending = ending;
+        this.returnConverter = returnConverter;
         this.source = rewriter.scope().owner().text();
     }
 
@@ -67,55 +67,60 @@ final class ReturnRewriter implements Edits.Rule {
     }
 
     /// Returns the rewritten body of a method, in braces.
-    static String body(MethodDeclaration method, Rewriter rewriter, Ending ending) {
-        return body(method.getBody().orElseThrow(), rewriter, ending);
+    static String body(MethodDeclaration method, Rewriter rewriter, Ending returnConverter) {
+        return body(method.getBody().orElseThrow(), rewriter, returnConverter);
     }
 
-    static String body(BlockStmt body, Rewriter rewriter, Ending ending) {
-        var returnRewriter = new ReturnRewriter(rewriter, ending);
+    static String body(BlockStmt body, Rewriter rewriter, Ending returnConverter) {
+        var returnRewriter = new ReturnRewriter(rewriter, returnConverter);
         var text = Edits.apply(returnRewriter.source, body, returnRewriter);
-        return Indent.cut(text, returnRewriter.source.indent(returnRewriter.source.end(body) - 1))
+        return Indent.stripContinuationLines(
+                        text, returnRewriter.source.indent(returnRewriter.source.end(body) - 1))
                 .replaceAll("}\\s*\n\\s*else\\b", "} else")
                 .replaceAll("->\\s*\n\\s*\\{\n", "-> {\n");
     }
 
     /// Returns the statements for a body that consists of one expression.
-    static List<String> statements(Expression result, Rewriter rewriter, Ending ending) {
-        return new ReturnRewriter(rewriter, ending).convertResult(result, ending.exit(true));
+    static List<String> statements(Expression result, Rewriter rewriter, Ending returnConverter) {
+        return new ReturnRewriter(rewriter, returnConverter)
+                .convertResult(result, returnConverter.exit(true));
     }
 
     /// Converts a returned expression into statements that apply it and then exit.
     List<String> convertResult(Expression result, Exit exit) {
         var unwrapped = SyntaxPatterns.stripParentheses(result);
         return switch (unwrapped) {
-            case ConditionalExpr branching -> convertConditional(branching, exit);
-            case SwitchExpr branching -> convertSwitch(branching, exit);
-            default -> ending.statements(unwrapped, exit, this);
+            case ConditionalExpr conditional -> convertConditional(conditional, exit);
+            case SwitchExpr switchExpression -> convertSwitch(switchExpression, exit);
+            default -> returnConverter.statements(unwrapped, exit, this);
         };
     }
 
-    private List<String> convertConditional(ConditionalExpr branching, Exit exit) {
+    private List<String> convertConditional(ConditionalExpr conditional, Exit exit) {
         var lines = new ArrayList<String>();
-        var condition = "if (" + rewriter.text(branching.getCondition()) + ") ";
-        var then = condition + Indent.braced(convertResult(branching.getThenExpr(), exit));
-        var otherwise = convertResult(branching.getElseExpr(), exit);
-        if (exit == Exit.FALL_THROUGH && !otherwise.isEmpty()) {
-            lines.add(then + " else " + Indent.braced(otherwise));
+        var condition = "if (" + rewriter.text(conditional.getCondition()) + ") ";
+        var thenBranch = condition + Indent.braced(convertResult(conditional.getThenExpr(), exit));
+        var elseStatements = convertResult(conditional.getElseExpr(), exit);
+        if (exit == Exit.FALL_THROUGH && !elseStatements.isEmpty()) {
+            lines.add(thenBranch + " else " + Indent.braced(elseStatements));
         } else {
-            lines.add(then);
-            lines.addAll(otherwise);
+            lines.add(thenBranch);
+            lines.addAll(elseStatements);
         }
         return lines;
     }
 
-    private List<String> convertSwitch(SwitchExpr branching, Exit exit) {
-        for (var entry : branching.getEntries()) {
+    private List<String> convertSwitch(SwitchExpr switchExpression, Exit exit) {
+        for (var entry : switchExpression.getEntries()) {
             yields.addAll(yieldStatements(entry));
         }
         if (!exit.hasValue() && yields.stream().anyMatch(YieldStmt.class::isInstance)) {
             throw new Unconvertible("a switch that uses yield cannot be converted to a statement");
         }
-        var text = Indent.cut(Edits.apply(source, branching, this), source.indent(branching));
+        var text =
+                Indent.stripContinuationLines(
+                        Edits.apply(source, switchExpression, this),
+                        source.indent(switchExpression));
         var lines = new ArrayList<String>();
         lines.addAll(exit.hasValue() ? exit.statements(text) : List.of(text));
         lines.addAll(exit.hasValue() ? List.of() : exit.statements(""));
@@ -132,11 +137,11 @@ final class ReturnRewriter implements Edits.Rule {
         return statements;
     }
 
-    private static void collectYields(Node node, List<Statement> found) {
+    private static void collectYields(Node node, List<Statement> yieldStatements) {
         if (node instanceof YieldStmt exitStatement) {
-            found.add(exitStatement);
+            yieldStatements.add(exitStatement);
         } else if (!(node instanceof SwitchExpr) && !hasOwnReturnScope(node)) {
-            node.getChildNodes().forEach(child -> collectYields(child, found));
+            node.getChildNodes().forEach(child -> collectYields(child, yieldStatements));
         }
     }
 
@@ -169,16 +174,17 @@ final class ReturnRewriter implements Edits.Rule {
                                     convertResult(exitStatement.getExpression(), Exit.YIELD)));
             case ExpressionStmt exitStatement when yields.contains(exitStatement) ->
                     Optional.of(caseBody(exitStatement));
-            case ExpressionStmt variable when ending.isInlined(variable) -> Optional.of("");
+            case ExpressionStmt variable when returnConverter.isInlined(variable) ->
+                    Optional.of("");
             case BlockStmt block when isOneLineWithReturn(block) -> Optional.of(expandBlock(block));
-            case IfStmt branching when isUnbracedWithReturn(branching) ->
-                    Optional.of(addBraces(branching));
+            case IfStmt ifStatement when isUnbracedWithReturn(ifStatement) ->
+                    Optional.of(addBraces(ifStatement));
             default -> rewriter.replace(node);
         };
     }
 
-    /// Returns whether the block is on one line and contains a `return`, which may be
-    /// rewritten to several statements.
+    /// Returns whether the block is written on one line and contains a `return`. Such a block
+    /// must be expanded, because the `return` may be rewritten to several statements.
     private boolean isOneLineWithReturn(BlockStmt block) {
         return !source.of(block).contains("\n")
                 && block.getAllContainedComments().isEmpty()
@@ -194,11 +200,11 @@ final class ReturnRewriter implements Edits.Rule {
                         convertResult(exitStatement.getExpression().get(), exitOf(exitStatement)));
             } else {
                 var text = Edits.apply(source, statement, this);
-                statements.add(Indent.cut(text, source.indent(statement)));
+                statements.add(Indent.stripContinuationLines(text, source.indent(statement)));
             }
         }
         statements.removeIf(String::isEmpty);
-        return Indent.hang(Indent.braced(statements), source.indent(block));
+        return Indent.continuationLines(Indent.braced(statements), source.indent(block));
     }
 
     private Exit exitOf(ReturnStmt exitStatement) {
@@ -213,79 +219,87 @@ final class ReturnRewriter implements Edits.Rule {
                         .flatMap(Node::getParentNode)
                         .filter(MethodDeclaration.class::isInstance)
                         .isPresent();
-        return ending.exit(last);
+        return returnConverter.exit(last);
     }
 
     /// Formats the statements that replace an old one, adding braces if its position requires
     /// them.
-    private String formatReplacement(Statement old, List<String> statements) {
-        var parent = old.getParentNode().orElseThrow();
+    private String formatReplacement(Statement oldStatement, List<String> statements) {
+        var parent = oldStatement.getParentNode().orElseThrow();
         var inList = parent instanceof BlockStmt || parent instanceof SwitchEntry;
-        var all = withComments(old, statements);
-        var text = inList ? String.join("\n", all) : Indent.braced(all);
-        return Indent.hang(text, source.indent(old));
+        var commentedStatements = withComments(oldStatement, statements);
+        var text =
+                inList
+                        ? String.join("\n", commentedStatements)
+                        : Indent.braced(commentedStatements);
+        return Indent.continuationLines(text, source.indent(oldStatement));
     }
 
-    /// Prepends those comments of the old statement that the new statements do not contain.
-    private static List<String> withComments(Statement old, List<String> statements) {
+    /// Returns the new statements, preceded by any comments of the old statement that would
+    /// otherwise be lost.
+    private static List<String> withComments(Statement oldStatement, List<String> statements) {
         var newText = String.join("\n", statements);
-        var all = new ArrayList<String>();
-        for (var comment : old.getAllContainedComments()) {
+        var commentedStatements = new ArrayList<String>();
+        for (var comment : oldStatement.getAllContainedComments()) {
             if (!newText.contains(comment.getContent().strip())) {
-                all.add("// " + comment.getContent().strip());
+                commentedStatements.add("// " + comment.getContent().strip());
             }
         }
-        all.addAll(statements);
-        return all;
+        commentedStatements.addAll(statements);
+        return commentedStatements;
     }
 
     private String caseBody(ExpressionStmt exitStatement) {
         var value =
-                ending.expression(SyntaxPatterns.stripParentheses(exitStatement.getExpression()));
+                returnConverter.expression(
+                        SyntaxPatterns.stripParentheses(exitStatement.getExpression()));
         var entry = exitStatement.getParentNode().orElseThrow();
         if (value.isPresent()) {
-            return Indent.hang(value.get() + ";", source.indent(exitStatement));
+            return Indent.continuationLines(value.get() + ";", source.indent(exitStatement));
         }
-        var exit = ending.exit(true).hasValue() ? Exit.YIELD : Exit.FALL_THROUGH;
+        var exit = returnConverter.exit(true).hasValue() ? Exit.YIELD : Exit.FALL_THROUGH;
         var text = Indent.braced(convertResult(exitStatement.getExpression(), exit));
-        return Indent.hang(text, source.indent(entry));
+        return Indent.continuationLines(text, source.indent(entry));
     }
 
-    private boolean isUnbracedWithReturn(IfStmt branching) {
-        return !isBraced(branching) && branching.findFirst(ReturnStmt.class).isPresent();
+    private boolean isUnbracedWithReturn(IfStmt ifStatement) {
+        return !isBraced(ifStatement) && ifStatement.findFirst(ReturnStmt.class).isPresent();
     }
 
-    private static boolean isBraced(IfStmt branching) {
-        return branching.getThenStmt() instanceof BlockStmt
-                && branching
+    private static boolean isBraced(IfStmt ifStatement) {
+        return ifStatement.getThenStmt() instanceof BlockStmt
+                && ifStatement
                         .getElseStmt()
-                        .map(other -> other instanceof BlockStmt || other instanceof IfStmt)
+                        .map(elseStatement ->
+                                elseStatement instanceof BlockStmt
+                                        || elseStatement instanceof IfStmt)
                         .orElse(true);
     }
 
     /// Rewrites `if (…) return …;` with braces, because the `return` may become several
     /// statements.
-    private String addBraces(IfStmt branching) {
+    private String addBraces(IfStmt ifStatement) {
         var text = new StringBuilder("if (");
-        text.append(Edits.apply(source, branching.getCondition(), this)).append(") ");
-        text.append(block(branching.getThenStmt(), source.indent(branching)));
-        branching
+        text.append(Edits.apply(source, ifStatement.getCondition(), this)).append(") ");
+        text.append(block(ifStatement.getThenStmt(), source.indent(ifStatement)));
+        ifStatement
                 .getElseStmt()
-                .ifPresent(other -> text.append(" else ").append(elseBranch(other, branching)));
+                .ifPresent(elseStatement ->
+                        text.append(" else ").append(elseBranch(elseStatement, ifStatement)));
         return text.toString();
     }
 
-    private String elseBranch(Statement other, IfStmt branching) {
-        return other instanceof IfStmt
-                ? Edits.apply(source, other, this)
-                : block(other, source.indent(branching));
+    private String elseBranch(Statement elseStatement, IfStmt ifStatement) {
+        return elseStatement instanceof IfStmt
+                ? Edits.apply(source, elseStatement, this)
+                : block(elseStatement, source.indent(ifStatement));
     }
 
     private String block(Statement branch, int indent) {
         if (branch instanceof BlockStmt) {
             return Edits.apply(source, branch, this);
         }
-        var inner =
+        var branchText =
                 branch instanceof ReturnStmt exitStatement
                                 && exitStatement.getExpression().isPresent()
                         ? withComments(
@@ -293,8 +307,8 @@ final class ReturnRewriter implements Edits.Rule {
                                 convertResult(
                                         exitStatement.getExpression().get(), exitOf(exitStatement)))
                         : List.of(
-                                Indent.cut(
+                                Indent.stripContinuationLines(
                                         Edits.apply(source, branch, this), source.indent(branch)));
-        return Indent.hang(Indent.braced(inner), indent);
+        return Indent.continuationLines(Indent.braced(branchText), indent);
     }
 }

@@ -49,7 +49,7 @@ final class Rewriter implements Edits.Rule {
     /// Returns the rewritten source of the node, indented as if it began a line.
     String text(Node node) {
         var source = scope.owner().text();
-        return Indent.cut(Edits.apply(source, node, this), source.indent(node));
+        return Indent.stripContinuationLines(Edits.apply(source, node, this), source.indent(node));
     }
 
     /// Returns the rewritten arguments, separated by commas.
@@ -75,7 +75,8 @@ final class Rewriter implements Edits.Rule {
         };
     }
 
-    /// Rewrites an access to a component of the state or the action, such as `self.epoch()`.
+    /// Rewrites an access to a record component of the state or the action, such as
+    /// `self.epoch()`, to the corresponding field or parameter in generated code.
     private Optional<String> rewriteComponentAccess(Expression expression) {
         var selfMember = SyntaxPatterns.memberOf(expression, scope.self());
         var ownMember = SyntaxPatterns.ownMember(expression);
@@ -86,7 +87,8 @@ final class Rewriter implements Edits.Rule {
         return ownMember.filter(_ -> !scope.isStateMethod()).flatMap(this::actionComponent);
     }
 
-    /// Returns the method parameter or bounds field that replaces a component of the action.
+    /// Returns the generated expression for one of the action's record components: the host's
+    /// bounds field for the bounds, and a method parameter for any other component.
     private Optional<String> actionComponent(String component) {
         if (Optional.of(component).equals(scope.bounds())) {
             return Optional.of(scope.field(scope.role().bounds()));
@@ -119,8 +121,8 @@ final class Rewriter implements Edits.Rule {
         return isOwnMethod ? helpers.rewriteActionCall(call, this) : Optional.empty();
     }
 
-    /// Rewrites a call such as `skip(…)` that is not returned directly into an `Outcome`
-    /// value.
+    /// Rewrites a call such as `skip(…)` to `Outcome.skip(…)`. This is needed when the call's
+    /// result is used as a value instead of being returned directly.
     private String outcomeValue(MethodCallExpr call) {
         var name = call.getNameAsString();
         var typeArgument =

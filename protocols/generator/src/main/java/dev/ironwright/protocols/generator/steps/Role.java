@@ -43,7 +43,8 @@ public record Role(
                 Names.pick(fields, "state"));
     }
 
-    /// Returns the name that the actions use for their bounds component, or `bounds`.
+    /// Returns the name of the record component through which actions access the model's
+    /// bounds, or "bounds" if no action has one.
     private static String boundsName(ModelSource model, List<Declared> actions) {
         return actions.stream()
                 .flatMap(action -> action.components().stream())

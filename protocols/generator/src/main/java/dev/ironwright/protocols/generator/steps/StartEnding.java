@@ -77,8 +77,9 @@ final class StartEnding implements ReturnRewriter.Ending {
     private List<String> convertBinaryChoice(
             MethodCallExpr oneOf, Exit exit, ReturnRewriter returnRewriter) {
         var lines = new ArrayList<String>();
-        var first = Indent.braced(returnRewriter.convertResult(oneOf.getArgument(0), exit));
-        lines.add("if (%s.among(2) == 0) %s".formatted(names.choice(), first));
+        var firstAlternative =
+                Indent.braced(returnRewriter.convertResult(oneOf.getArgument(0), exit));
+        lines.add("if (%s.among(2) == 0) %s".formatted(names.choice(), firstAlternative));
         lines.addAll(returnRewriter.convertResult(oneOf.getArgument(1), exit));
         return lines;
     }
@@ -100,13 +101,14 @@ final class StartEnding implements ReturnRewriter.Ending {
     private List<String> convertConditional(
             ConditionalExpr conditional, List<SyntaxPatterns.Send> sends, Exit exit) {
         var lines = new ArrayList<String>();
-        var then = Indent.braced(returnHostInState(conditional.getThenExpr(), sends, exit));
-        lines.add("if (%s) %s".formatted(rewriter.text(conditional.getCondition()), then));
+        var thenBranch = Indent.braced(returnHostInState(conditional.getThenExpr(), sends, exit));
+        lines.add("if (%s) %s".formatted(rewriter.text(conditional.getCondition()), thenBranch));
         lines.addAll(returnHostInState(conditional.getElseExpr(), sends, exit));
         return lines;
     }
 
-    /// Returns the initializer of the named local variable of `setup`, unless it is shadowed.
+    /// Returns the initializer of the local variable with this name in the model's `setup`
+    /// method. Returns empty if there is none, or if an inner variable shadows it.
     private Optional<Expression> initializer(NameExpr name) {
         if (rewriter.scope().localVariables().contains(name.getNameAsString())) {
             return Optional.empty();
@@ -133,7 +135,8 @@ final class StartEnding implements ReturnRewriter.Ending {
                 && Copies.of(state).isPresent();
     }
 
-    /// Rewrites a state expression for the host constructor that takes a state record.
+    /// Rewrites an expression for the initial state as an argument of the generated host's
+    /// constructor, and records that the host needs a constructor that takes a state record.
     private String stateRecordArgument(Expression state) {
         takesState = true;
         rewriter.helpers().requireStateRecord();

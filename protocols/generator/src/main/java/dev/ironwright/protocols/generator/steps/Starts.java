@@ -51,16 +51,17 @@ final class Starts {
 
     StartText generate() {
         var start = findInitialState();
-        var inlined = start.value().flatMap(value -> new Inlining(model, role).of(value));
-        var localVariables = localVariables(start, inlined);
-        var names = parameterNames(start, inlined, localVariables);
+        var inlinedCall = start.value().flatMap(value -> new Inlining(model, role).of(value));
+        var localVariables = localVariables(start, inlinedCall);
+        var names = parameterNames(start, inlinedCall, localVariables);
         var rewriter = new Rewriter(scope(localVariables), helpers, boundsReplacements(start));
-        var ending = new StartEnding(rewriter, model.setup(), names(names));
+        var returnConverter = new StartEnding(rewriter, model.setup(), names(names));
         var body =
-                inlined.map(it -> inlinedBody(it, rewriter, ending))
-                        .orElseGet(() -> body(start, rewriter, ending));
+                inlinedCall
+                        .map(it -> inlinedBody(it, rewriter, returnConverter))
+                        .orElseGet(() -> body(start, rewriter, returnConverter));
         var name = helpers.reserveMethodName("initial", "starting", "fresh");
-        var parameters = parameters(names, body, ending);
+        var parameters = parameters(names, body, returnConverter);
         var text =
                 parameters.stream()
                         .map(each -> each.type() + " " + each.name())
@@ -70,12 +71,13 @@ final class Starts {
                 parameters,
                 "/// Creates a host in its initial state.\npublic static %s %s(%s) %s"
                         .formatted(role.host(), name, text, body),
-                ending.appliesOutcome(),
-                ending.takesState());
+                returnConverter.appliesOutcome(),
+                returnConverter.takesState());
     }
 
-    /// Returns the replacement of `bounds.parameters()` with `bounds`, because a generated
-    /// host has only the parameters record. Rejects an initial state that uses other bounds.
+    /// Returns a text substitution that maps `bounds.parameters()` to `bounds`, because a
+    /// generated host stores only the protocol parameters, not the search bounds. Throws
+    /// [Ungeneratable] if the initial state depends on a search bound.
     private Map<String, String> boundsReplacements(InitialStateFunction start) {
         var parameters = model.parametersInBounds();
         if (parameters.isEmpty()) {
@@ -92,21 +94,21 @@ final class Starts {
     }
 
     private static Set<String> localVariables(
-            InitialStateFunction start, Optional<Inlining.Inlined> inlined) {
+            InitialStateFunction start, Optional<Inlining.Inlined> inlinedCall) {
         var localVariables = Names.declaredIn(start.code());
-        inlined.ifPresent(it -> localVariables.addAll(Names.declaredIn(it.method())));
+        inlinedCall.ifPresent(it -> localVariables.addAll(Names.declaredIn(it.method())));
         localVariables.remove(start.at());
         return Set.copyOf(localVariables);
     }
 
     private ParameterNames parameterNames(
             InitialStateFunction start,
-            Optional<Inlining.Inlined> inlined,
+            Optional<Inlining.Inlined> inlinedCall,
             Set<String> localVariables) {
         var usedNames = new HashSet<>(localVariables);
         usedNames.add(start.at());
         usedNames.add(boundsName());
-        var code = start.code() + inlined.map(it -> it.method().toString()).orElse("");
+        var code = start.code() + inlinedCall.map(it -> it.method().toString()).orElse("");
         var isNondeterministic = Pattern.compile("\\boneOf\\b").matcher(code).find();
         return new ParameterNames(
                 start.at(),
@@ -144,9 +146,9 @@ final class Starts {
     }
 
     private List<StartText.Given> parameters(
-            ParameterNames names, String body, StartEnding ending) {
+            ParameterNames names, String body, StartEnding returnConverter) {
         var parameters = new ArrayList<>(List.of(new StartText.Given("Local", names.at())));
-        if (sends || mentions(body, names.out()) || ending.appliesOutcome()) {
+        if (sends || mentions(body, names.out()) || returnConverter.appliesOutcome()) {
             parameters.add(new StartText.Given(helpers.types().runtime("Outbox"), names.out()));
         }
         if (role.looksAtBounds(model.bounds()) || mentions(body, boundsName())) {
@@ -158,25 +160,30 @@ final class Starts {
         return List.copyOf(parameters);
     }
 
-    private String body(InitialStateFunction start, Rewriter rewriter, StartEnding ending) {
+    private String body(
+            InitialStateFunction start, Rewriter rewriter, StartEnding returnConverter) {
         if (start.value().isPresent()) {
-            var lines = ReturnRewriter.statements(start.value().get(), rewriter, ending);
+            var lines = ReturnRewriter.statements(start.value().get(), rewriter, returnConverter);
             return withLocals(Indent.braced(lines), rewriter);
         }
         return withLocals(
-                ReturnRewriter.body((BlockStmt) start.code(), rewriter, ending), rewriter);
+                ReturnRewriter.body((BlockStmt) start.code(), rewriter, returnConverter), rewriter);
     }
 
     /// Returns the body of an inlined method, with its parameters declared as local
     /// variables.
-    private String inlinedBody(Inlining.Inlined inlined, Rewriter rewriter, StartEnding ending) {
+    private String inlinedBody(
+            Inlining.Inlined inlinedCall, Rewriter rewriter, StartEnding returnConverter) {
         var body =
                 ReturnRewriter.body(
-                        inlined.method(),
+                        inlinedCall.method(),
                         rewriter,
-                        inlined.returnsOutcome() ? ending : ending.forStateResults());
+                        inlinedCall.returnsOutcome()
+                                ? returnConverter
+                                : returnConverter.forStateResults());
         var lines = new ArrayList<String>();
-        inlined.arguments()
+        inlinedCall
+                .arguments()
                 .forEach((parameter, argument) -> {
                     var text = rewriter.text(argument);
                     if (!text.equals(parameter.getNameAsString())) {
@@ -186,7 +193,8 @@ final class Starts {
         return withLocals(Bodies.prepend(lines, body), rewriter);
     }
 
-    /// Prepends the declarations of the local variables of `setup` that the body uses.
+    /// Returns the body, preceded by the declarations of the variables that it uses from the
+    /// model's `setup` method.
     private String withLocals(String body, Rewriter rewriter) {
         var statements = model.setup().getBody().orElseThrow().getStatements();
         var text = body;

@@ -83,11 +83,13 @@ final class StateVariableInliner {
         if (!(statement.getParentNode().orElse(null) instanceof BlockStmt block)) {
             return Optional.empty();
         }
-        var all = block.getStatements();
-        for (int i = 0; i < all.size(); i++) {
+        var statements = block.getStatements();
+        for (int i = 0; i < statements.size(); i++) {
             int index = i + distance;
-            if (Nodes.same(all.get(i), statement) && index >= 0 && index < all.size()) {
-                return Optional.of(all.get(index));
+            if (Nodes.same(statements.get(i), statement)
+                    && index >= 0
+                    && index < statements.size()) {
+                return Optional.of(statements.get(index));
             }
         }
         return Optional.empty();

@@ -45,9 +45,9 @@ final class StepEnding implements ReturnRewriter.Ending {
 
     @Override
     public List<String> statements(Expression result, Exit exit, ReturnRewriter returnRewriter) {
-        var simple = expression(result);
-        if (simple.isPresent()) {
-            return exit.statements(simple.get());
+        var resultExpression = expression(result);
+        if (resultExpression.isPresent()) {
+            return exit.statements(resultExpression.get());
         }
         var move = SyntaxPatterns.parseMove(result);
         if (move.isPresent()) {
@@ -99,8 +99,8 @@ final class StepEnding implements ReturnRewriter.Ending {
     private List<String> convertBinaryChoice(
             MethodCallExpr oneOf, Exit exit, ReturnRewriter returnRewriter) {
         var lines = new ArrayList<String>();
-        var first = returnRewriter.convertResult(oneOf.getArgument(0), exit);
-        lines.add("if (%s.among(2) == 0) %s".formatted(choice, Indent.braced(first)));
+        var firstAlternative = returnRewriter.convertResult(oneOf.getArgument(0), exit);
+        lines.add("if (%s.among(2) == 0) %s".formatted(choice, Indent.braced(firstAlternative)));
         lines.addAll(returnRewriter.convertResult(oneOf.getArgument(1), exit));
         return lines;
     }

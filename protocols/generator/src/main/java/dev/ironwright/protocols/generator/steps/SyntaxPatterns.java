@@ -117,6 +117,7 @@ final class SyntaxPatterns {
 
     /// Returns whether the type has this simple name, ignoring any qualifier.
     static boolean isType(Type type, String name) {
-        return type instanceof ClassOrInterfaceType named && named.getNameAsString().equals(name);
+        return type instanceof ClassOrInterfaceType classType
+                && classType.getNameAsString().equals(name);
     }
 }

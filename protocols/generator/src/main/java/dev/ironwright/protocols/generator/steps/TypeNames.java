@@ -108,8 +108,9 @@ public final class TypeNames implements Edits.Rule {
         };
     }
 
-    /// Returns whether an access such as `bounds.hosts` reads a record's field, which is
-    /// private once the record has its own file.
+    /// Returns whether an expression such as `bounds.hosts` reads a record's field directly.
+    /// Generated code must call the accessor instead, because the record moves to its own
+    /// file.
     private boolean isRecordField(FieldAccessExpr access) {
         var hasValueQualifier =
                 !(access.getScope() instanceof ThisExpr)
@@ -121,8 +122,9 @@ public final class TypeNames implements Edits.Rule {
                 && (!name.equals("length") || isQualifiedByComponent(access));
     }
 
-    /// Returns whether the qualifier is a component of the enclosing record, so that
-    /// `bounds.length` is not taken for an array's length.
+    /// Returns whether the qualifier, such as `bounds` in `bounds.length`, is a component of
+    /// the enclosing record. This distinguishes a record field named `length` from an array's
+    /// length.
     private static boolean isQualifiedByComponent(FieldAccessExpr access) {
         return SyntaxPatterns.ancestor(access, RecordDeclaration.class).stream()
                 .flatMap(record -> record.getParameters().stream())
@@ -154,8 +156,8 @@ public final class TypeNames implements Edits.Rule {
                         .isPresent();
     }
 
-    /// Returns whether this is the fully qualified name of a model class other than a host's
-    /// state.
+    /// Returns whether the expression is the fully qualified name of a model class. Classes
+    /// that represent a host's state are excluded.
     private boolean isQualifiedHelper(FieldAccessExpr access) {
         return role(access.getNameAsString()).isEmpty()
                 && model.type(access.getNameAsString())
@@ -163,8 +165,8 @@ public final class TypeNames implements Edits.Rule {
                         .isPresent();
     }
 
-    /// Returns whether generated code omits the qualifier: a model or API package, or the
-    /// protocol class or one of its interfaces.
+    /// Returns whether generated code drops this qualifier from names. It drops the model's
+    /// packages, the API package, the protocol class and that class's interfaces.
     private boolean isOmittedQualifier(String qualifier) {
         return qualifier.equals(API)
                 || model.isHome(qualifier)

@@ -91,7 +91,9 @@ record VerbatimAction(Helpers helpers, Declared action, MethodDeclaration step) 
     private String copiedRecord(String name) {
         var text = Edits.apply(action.text(), action.node(), this::replace);
         return "/// The model action that [#%s] evaluates.\nprivate %s"
-                .formatted(name, Indent.cut(text, action.text().indent(action.node())));
+                .formatted(
+                        name,
+                        Indent.stripContinuationLines(text, action.text().indent(action.node())));
     }
 
     private Optional<String> replace(Node node) {

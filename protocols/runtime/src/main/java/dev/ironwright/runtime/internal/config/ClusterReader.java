@@ -58,7 +58,7 @@ public final class ClusterReader {
         boolean open = readFlag("open", "true", "false");
         boolean udp = readFlag("transport", "udp", "tcp");
         var status = firstPort("status");
-        var ordered = orderedHosts();
+        var sortedHosts = orderedHosts();
         if (udp && certificates.isPresent()) {
             throw file.error(
                     file.entry("transport").orElseThrow().line(),
@@ -68,11 +68,11 @@ public final class ClusterReader {
         if (certificates.isEmpty() && !open) {
             checkOnlyLoopback(udp ? "use TCP with TLS" : "configure TLS");
         }
-        checkParameters(List.copyOf(ordered.keySet()));
+        checkParameters(List.copyOf(sortedHosts.keySet()));
         return new ClusterConfiguration(
                 code.protocol(),
                 file.entry("cluster").map(Entry::value).orElse(code.protocol()),
-                ordered,
+                sortedHosts,
                 parameters,
                 file.path("data"),
                 certificates,
@@ -105,16 +105,16 @@ public final class ClusterReader {
     }
 
     private void addHost(String name, Entry entry) throws BadConfigurationException {
-        var parts = HOST_NAME.matcher(name);
-        if (!parts.matches()) {
+        var matcher = HOST_NAME.matcher(name);
+        if (!matcher.matches()) {
             throw file.error(
                     entry.line(),
                     "expected a role and a number, as in host.%s0, but found host.%s"
                             .formatted(code.serverRoles().getFirst(), name));
         }
-        if (!code.serverRoles().contains(parts.group(1))) {
+        if (!code.serverRoles().contains(matcher.group(1))) {
             throw file.unknownWordError(
-                    entry.line(), "server role", parts.group(1), code.serverRoles());
+                    entry.line(), "server role", matcher.group(1), code.serverRoles());
         }
         var address = address(entry);
         if (hosts.containsValue(address)) {
@@ -123,22 +123,22 @@ public final class ClusterReader {
                     "each server needs its own address, but another one already uses "
                             + entry.value());
         }
-        hosts.put(new HostName(parts.group(1), Integer.parseInt(parts.group(2))), address);
+        hosts.put(new HostName(matcher.group(1), Integer.parseInt(matcher.group(2))), address);
     }
 
     private InetSocketAddress address(Entry entry) throws BadConfigurationException {
-        var parts = ADDRESS.matcher(entry.value());
-        int port = parts.matches() ? Integer.parseInt(parts.group(2)) : 0;
+        var matcher = ADDRESS.matcher(entry.value());
+        int port = matcher.matches() ? Integer.parseInt(matcher.group(2)) : 0;
         if (port < 1 || port > LAST_PORT) {
             throw file.error(
                     entry.line(),
                     "expected ADDRESS:PORT, as in 127.0.0.1:7400, but found " + entry.value());
         }
-        return new InetSocketAddress(parts.group(1), port);
+        return new InetSocketAddress(matcher.group(1), port);
     }
 
     private Map<HostName, InetSocketAddress> orderedHosts() throws BadConfigurationException {
-        var ordered = new LinkedHashMap<HostName, InetSocketAddress>();
+        var sortedHosts = new LinkedHashMap<HostName, InetSocketAddress>();
         for (var role : code.serverRoles()) {
             long count = hosts.keySet().stream().filter(host -> host.role().equals(role)).count();
             for (int index = 0; index < Math.max(1, count); index++) {
@@ -148,10 +148,10 @@ public final class ClusterReader {
                     throw file.error(
                             "a server is missing; add %s%s = ADDRESS:PORT".formatted(HOST, host));
                 }
-                ordered.put(host, address);
+                sortedHosts.put(host, address);
             }
         }
-        return ordered;
+        return sortedHosts;
     }
 
     private Optional<Certificates> certificates() throws BadConfigurationException {
@@ -167,8 +167,8 @@ public final class ClusterReader {
         return Optional.of(new Certificates(certificate.get(), key.get(), authorities.get()));
     }
 
-    /// Reads a key with two allowed values. Returns true for `trueValue`, and false for
-    /// `falseValue` or if the key is absent.
+    /// Reads a configuration key that has two allowed values. Returns true if its value is
+    /// `trueValue`, and false if it is `falseValue` or the key is absent.
     private boolean readFlag(String key, String trueValue, String falseValue)
             throws BadConfigurationException {
         var entry = file.entry(key).orElse(new Entry(falseValue, 0));
@@ -181,8 +181,8 @@ public final class ClusterReader {
         return entry.value().equals(trueValue);
     }
 
-    /// Validates the parameters by starting a host with them, and reports the line of the
-    /// invalid one if it can be identified.
+    /// Validates the protocol parameters by starting a host with them. If a single parameter
+    /// causes the failure, the error names its line in the configuration file.
     private void checkParameters(List<HostName> servers) throws BadConfigurationException {
         if (code.parameters().isEmpty()) {
             return;

@@ -70,12 +70,12 @@ public final class ConfigurationFile {
     }
 
     private void add(String line, int number) throws BadConfigurationException {
-        int equals = line.indexOf('=');
-        if (equals < 1) {
+        int equalsIndex = line.indexOf('=');
+        if (equalsIndex < 1) {
             throw error(number, "expected KEY = VALUE, found: " + line);
         }
-        var key = line.substring(0, equals).strip();
-        var value = line.substring(equals + 1).strip();
+        var key = line.substring(0, equalsIndex).strip();
+        var value = line.substring(equalsIndex + 1).strip();
         if (value.isEmpty()) {
             throw error(number, "missing value; add one or remove the key " + key);
         }
@@ -103,18 +103,19 @@ public final class ConfigurationFile {
         if (entry == null) {
             return Optional.empty();
         }
-        var literal = existing(entry.value);
+        var literalPath = pathIfExists(entry.value);
         var text = interpret(entry.value);
-        if (literal.isPresent()) {
-            var other =
-                    existing(text).filter(path -> !text.isEmpty() && !path.equals(literal.get()));
-            if (other.isPresent()) {
+        if (literalPath.isPresent()) {
+            var interpretedPath =
+                    pathIfExists(text)
+                            .filter(path -> !text.isEmpty() && !path.equals(literalPath.get()));
+            if (interpretedPath.isPresent()) {
                 throw error(
                         entry.line,
                         "%s is ambiguous: both %s and %s exist. Move the unused one away."
-                                .formatted(key, literal.get(), other.get()));
+                                .formatted(key, literalPath.get(), interpretedPath.get()));
             }
-            return literal;
+            return literalPath;
         }
         if (text.isEmpty() || "\"'~".indexOf(text.charAt(0)) >= 0) {
             throw error(
@@ -138,7 +139,7 @@ public final class ConfigurationFile {
                 : text;
     }
 
-    private Optional<Path> existing(String path) {
+    private Optional<Path> pathIfExists(String path) {
         try {
             return Optional.of(resolve(path)).filter(Files::exists);
         } catch (InvalidPathException _) {
@@ -160,27 +161,29 @@ public final class ConfigurationFile {
 
     /// Returns an error for an unknown word, which suggests the most similar known one.
     BadConfigurationException unknownWordError(
-            int line, String kind, String word, Collection<String> known) {
-        var nearest = known.stream().min(comparingInt(other -> distance(word, other)));
-        var hint = nearest.map(", did you mean %s?"::formatted).orElse("");
-        return error(line, "unknown %s %s%s".formatted(kind, word, hint));
+            int line, String kind, String unknownName, Collection<String> knownNames) {
+        var closestName =
+                knownNames.stream().min(comparingInt(other -> editDistance(unknownName, other)));
+        var hint = closestName.map(", did you mean %s?"::formatted).orElse("");
+        return error(line, "unknown %s %s%s".formatted(kind, unknownName, hint));
     }
 
     /// Returns the Levenshtein distance.
-    private static int distance(String one, String other) {
-        var row = new int[other.length() + 1];
+    private static int editDistance(String first, String second) {
+        var row = new int[second.length() + 1];
         for (int j = 0; j < row.length; j++) {
             row[j] = j;
         }
-        for (int i = 1; i <= one.length(); i++) {
+        for (int i = 1; i <= first.length(); i++) {
             int diagonal = row[0];
             row[0] = i;
             for (int j = 1; j < row.length; j++) {
-                int changed = diagonal + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
+                int substitutionCost =
+                        diagonal + (first.charAt(i - 1) == second.charAt(j - 1) ? 0 : 1);
                 diagonal = row[j];
-                row[j] = Math.min(changed, 1 + Math.min(row[j], row[j - 1]));
+                row[j] = Math.min(substitutionCost, 1 + Math.min(row[j], row[j - 1]));
             }
         }
-        return row[other.length()];
+        return row[second.length()];
     }
 }

@@ -19,7 +19,7 @@ public final class Backlog {
     private long firstUnsent;
 
     /// After an overflow, the number under which each new message replaces the previous one.
-    private long overflow = NONE;
+    private long overflowNumber = NONE;
 
     Backlog(DurableHost host, Peer peer, long capacity) {
         this.host = host;
@@ -31,11 +31,12 @@ public final class Backlog {
     /// Starts over after the messages were renumbered for a replacement of the peer.
     void reset() {
         firstUnsent = peer.outbox.end();
-        overflow = NONE;
+        overflowNumber = NONE;
     }
 
-    /// Returns the queue's limit in bytes. It is at least twice the largest message, so that
-    /// a large message is not dropped as soon as another follows it.
+    /// Returns the send queue's size limit in bytes. The limit is at least twice the size of
+    /// the largest message, so that queuing one more message does not cause a large one to be
+    /// dropped.
     private long limit() {
         return Math.max(capacity, 2 * peer.outbox.largest());
     }
@@ -46,7 +47,7 @@ public final class Backlog {
 
     /// Returns the number after the last message that may be transmitted now.
     long end() {
-        return Math.min(overflow, peer.outbox.end());
+        return Math.min(overflowNumber, peer.outbox.end());
     }
 
     void transmitted(long end) {
@@ -56,20 +57,20 @@ public final class Backlog {
     /// Drops the messages that do not fit, and returns their count.
     public long trim() {
         var outbox = peer.outbox;
-        if (outbox.first() >= overflow) {
-            overflow = NONE;
+        if (outbox.first() >= overflowNumber) {
+            overflowNumber = NONE;
         }
-        if (overflow == NONE && exceeds(1)) {
-            overflow = outbox.end();
+        if (overflowNumber == NONE && exceeds(1)) {
+            overflowNumber = outbox.end();
             for (long bytes = outbox.bytesBehindFirst();
-                    bytes > limit() && overflow > firstUnsent; ) {
-                overflow--;
-                bytes -= Outbox.cost(outbox.get(overflow));
+                    bytes > limit() && overflowNumber > firstUnsent; ) {
+                overflowNumber--;
+                bytes -= Outbox.cost(outbox.get(overflowNumber));
             }
         }
-        long dropped = Math.max(0, outbox.end() - 1 - overflow);
+        long dropped = Math.max(0, outbox.end() - 1 - overflowNumber);
         if (dropped > 0) {
-            host.supersede(peer, overflow);
+            host.supersede(peer, overflowNumber);
         }
         return dropped;
     }

@@ -10,7 +10,7 @@ public final class ChangeLog {
     private static final int MAX_REUSED_BYTES = 1 << 20;
 
     private ByteWriter bytes = new ByteWriter(1 << 12);
-    private ByteWriter drained = new ByteWriter(1 << 12);
+    private ByteWriter spareBuffer = new ByteWriter(1 << 12);
     private long time;
     private long actionRounds;
 
@@ -57,16 +57,16 @@ public final class ChangeLog {
 
     /// Appends a [JournalRecordType#SENT] record and drains the buffer. The result is valid until the next
     /// call.
-    public ByteBuffer take(long sent) {
-        add(JournalRecordType.SENT, time).putNumber(sent);
-        var filled = bytes;
-        bytes = drained.size() > MAX_REUSED_BYTES ? new ByteWriter(1 << 12) : drained;
+    public ByteBuffer take(long sentCount) {
+        add(JournalRecordType.SENT, time).putNumber(sentCount);
+        var filledBuffer = bytes;
+        bytes = spareBuffer.size() > MAX_REUSED_BYTES ? new ByteWriter(1 << 12) : spareBuffer;
         bytes.clear();
-        drained = filled;
+        spareBuffer = filledBuffer;
         return lastTaken();
     }
 
     public ByteBuffer lastTaken() {
-        return drained.view();
+        return spareBuffer.view();
     }
 }

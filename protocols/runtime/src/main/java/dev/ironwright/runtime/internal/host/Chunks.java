@@ -19,12 +19,12 @@ final class Chunks {
 
     private final int size;
 
-    private long sending;
-    private int sent;
-    private int acknowledged;
+    private long outgoingNumber;
+    private int sentBytes;
+    private int acknowledgedBytes;
 
-    private long receiving;
-    private ByteArrayOutputStream received = new ByteArrayOutputStream();
+    private long incomingNumber;
+    private ByteArrayOutputStream receivedBytes = new ByteArrayOutputStream();
     private boolean progressDue;
 
     /// @param capacity the bytes that may be queued for the peer
@@ -37,32 +37,33 @@ final class Chunks {
     }
 
     boolean canSend(long number, byte[] message) {
-        return number != sending || (sent < message.length && sent - acknowledged < WINDOW * size);
+        return number != outgoingNumber
+                || (sentBytes < message.length && sentBytes - acknowledgedBytes < WINDOW * size);
     }
 
     byte[] next(ByteWriter frame, long number, byte[] message) {
-        if (number != sending) {
-            sending = number;
-            sent = 0;
-            acknowledged = 0;
+        if (number != outgoingNumber) {
+            outgoingNumber = number;
+            sentBytes = 0;
+            acknowledgedBytes = 0;
         }
-        int from = sent;
-        sent = Math.min(message.length, from + size);
+        int from = sentBytes;
+        sentBytes = Math.min(message.length, from + size);
         return frame.putNumber(number)
                 .putNumber(message.length)
                 .putNumber(from)
-                .putBytes(Arrays.copyOfRange(message, from, sent))
+                .putBytes(Arrays.copyOfRange(message, from, sentBytes))
                 .finish();
     }
 
     void rewind() {
-        sending = 0;
+        outgoingNumber = 0;
     }
 
     void acknowledge(long number, int bytes) {
-        if (number == sending) {
-            acknowledged = Math.max(acknowledged, bytes);
-            sent = Math.max(sent, bytes);
+        if (number == outgoingNumber) {
+            acknowledgedBytes = Math.max(acknowledgedBytes, bytes);
+            sentBytes = Math.max(sentBytes, bytes);
         }
     }
 
@@ -76,25 +77,25 @@ final class Chunks {
                     "the chunk at offset %d is invalid for a message of %d bytes"
                             .formatted(offset, length));
         }
-        if (number != receiving) {
+        if (number != incomingNumber) {
             discard();
-            receiving = number;
+            incomingNumber = number;
         }
-        if (offset == received.size()) {
-            received.writeBytes(chunk);
+        if (offset == receivedBytes.size()) {
+            receivedBytes.writeBytes(chunk);
         }
-        if (received.size() < length) {
+        if (receivedBytes.size() < length) {
             progressDue = true;
             return null;
         }
-        var message = received.toByteArray();
+        var message = receivedBytes.toByteArray();
         discard();
         return message;
     }
 
     /// Discards a partly received message.
     void discard() {
-        received = new ByteArrayOutputStream();
+        receivedBytes = new ByteArrayOutputStream();
         progressDue = false;
     }
 
@@ -104,6 +105,6 @@ final class Chunks {
 
     byte[] progress(ByteWriter frame) {
         progressDue = false;
-        return frame.putNumber(receiving).putNumber(received.size()).finish();
+        return frame.putNumber(incomingNumber).putNumber(receivedBytes.size()).finish();
     }
 }

@@ -77,7 +77,7 @@ public final class CodeDigest {
 
     private final Class<?> root;
     private final String rootName;
-    private final ArrayDeque<String> pending = new ArrayDeque<>();
+    private final ArrayDeque<String> classesToVisit = new ArrayDeque<>();
     private final Set<String> members = new TreeSet<>();
 
     private CodeDigest(Class<?> root) {
@@ -103,13 +103,13 @@ public final class CodeDigest {
                 ClassFile.of(
                         ClassFile.DebugElementsOption.DROP_DEBUG,
                         ClassFile.LineNumbersOption.DROP_LINE_NUMBERS);
-        var support = root.getPackageName().replace('.', '/') + "/runtime/";
-        var seen = new HashSet<String>();
-        pending.add(rootName);
-        while (!pending.isEmpty()) {
-            var name = pending.remove();
-            if (seen.add(name)
-                    && !name.startsWith(support)
+        var supportPackage = root.getPackageName().replace('.', '/') + "/runtime/";
+        var visitedClasses = new HashSet<String>();
+        classesToVisit.add(rootName);
+        while (!classesToVisit.isEmpty()) {
+            var name = classesToVisit.remove();
+            if (visitedClasses.add(name)
+                    && !name.startsWith(supportPackage)
                     && LIBRARIES.stream().noneMatch(name::startsWith)) {
                 var bytes = resource(name + ".class");
                 if (bytes.length > 0) {
@@ -129,7 +129,7 @@ public final class CodeDigest {
     private void add(String name, ClassModel type) throws IOException {
         for (var entry : type.constantPool()) {
             if (entry instanceof ClassEntry other) {
-                pending.add(other.asInternalName());
+                classesToVisit.add(other.asInternalName());
             }
         }
         if (type.flags().has(AccessFlag.INTERFACE)) {
@@ -140,7 +140,7 @@ public final class CodeDigest {
                     .findFirst()
                     .ifPresent(provider -> {
                         members.add(name + " " + provider);
-                        pending.add(provider);
+                        classesToVisit.add(provider);
                     });
         }
         for (var method : type.methods()) {
@@ -171,7 +171,7 @@ public final class CodeDigest {
         for (var element : code) {
             if (element instanceof Instruction it) {
                 text.append(it.opcode().name().replace("_W", "")).append(' ');
-                text.append(operands(it, labels)).append(';');
+                text.append(formatOperands(it, labels)).append(';');
             } else if (element instanceof ExceptionCatch it) {
                 text.append(it.catchType().map(ClassEntry::asInternalName).orElse(""));
                 Stream.of(it.tryStart(), it.tryEnd(), it.handler())
@@ -181,21 +181,21 @@ public final class CodeDigest {
         return text.toString();
     }
 
-    private static Object operands(Instruction instruction, Map<Label, Integer> labels) {
+    private static Object formatOperands(Instruction instruction, Map<Label, Integer> labels) {
         return switch (instruction) {
             case LoadInstruction it -> it.slot();
             case StoreInstruction it -> it.slot();
             case IncrementInstruction it -> List.of(it.slot(), it.constant());
-            case ConstantInstruction it -> constant(it.constantValue());
-            case FieldInstruction it -> member(it.field());
-            case InvokeInstruction it -> member(it.method());
+            case ConstantInstruction it -> formatConstant(it.constantValue());
+            case FieldInstruction it -> formatMember(it.field());
+            case InvokeInstruction it -> formatMember(it.method());
             case InvokeDynamicInstruction it ->
                     it.name().stringValue()
                             + it.type().stringValue()
-                            + it.bootstrapArgs().stream().map(CodeDigest::constant).toList();
+                            + it.bootstrapArgs().stream().map(CodeDigest::formatConstant).toList();
             case BranchInstruction it -> labels.getOrDefault(it.target(), -1);
-            case TableSwitchInstruction it -> cases(it.cases(), it.defaultTarget(), labels);
-            case LookupSwitchInstruction it -> cases(it.cases(), it.defaultTarget(), labels);
+            case TableSwitchInstruction it -> formatCases(it.cases(), it.defaultTarget(), labels);
+            case LookupSwitchInstruction it -> formatCases(it.cases(), it.defaultTarget(), labels);
             case TypeCheckInstruction it -> it.type().asInternalName();
             case NewObjectInstruction it -> it.className().asInternalName();
             case NewReferenceArrayInstruction it -> it.componentType().asInternalName();
@@ -205,9 +205,9 @@ public final class CodeDigest {
         };
     }
 
-    /// Formats a constant without the descriptors' `toString`, whose format may change with
-    /// the JDK.
-    private static String constant(ConstantDesc constant) {
+    /// Formats a class-file constant as text for hashing. Avoids `toString` on descriptors,
+    /// because its format may change between JDK versions.
+    private static String formatConstant(ConstantDesc constant) {
         return switch (constant) {
             case ClassDesc it -> it.descriptorString();
             case MethodTypeDesc it -> it.descriptorString();
@@ -215,21 +215,24 @@ public final class CodeDigest {
                     it.owner().descriptorString() + it.methodName() + it.lookupDescriptor();
             case DynamicConstantDesc<?> it ->
                     it.constantName()
-                            + it.bootstrapArgsList().stream().map(CodeDigest::constant).toList();
+                            + it.bootstrapArgsList().stream()
+                                    .map(CodeDigest::formatConstant)
+                                    .toList();
             default -> constant.toString();
         };
     }
 
-    private static String member(MemberRefEntry it) {
+    private static String formatMember(MemberRefEntry it) {
         return it.owner().asInternalName()
                 + "."
                 + it.name().stringValue()
                 + it.type().stringValue();
     }
 
-    private static String cases(List<SwitchCase> cases, Label other, Map<Label, Integer> labels) {
+    private static String formatCases(
+            List<SwitchCase> cases, Label defaultTarget, Map<Label, Integer> labels) {
         return cases.stream().map(it -> it.caseValue() + ":" + labels.get(it.target())).toList()
                 + ":"
-                + labels.get(other);
+                + labels.get(defaultTarget);
     }
 }

@@ -31,7 +31,7 @@ final class DeferredPackets {
     private final TreeSet<DeferredPacket> byTime = new TreeSet<>();
 
     private long bytes;
-    private long added;
+    private long addedCount;
 
     /// A deferred packet and its retry schedule.
     static final class DeferredPacket implements Comparable<DeferredPacket> {
@@ -61,7 +61,7 @@ final class DeferredPackets {
     }
 
     void add(HostName source, byte[] message, long now) {
-        var packet = new DeferredPacket(source, message, added++, now);
+        var packet = new DeferredPacket(source, message, addedCount++, now);
         packets.add(packet);
         byTime.add(packet);
         bytes += message.length + OVERHEAD;
@@ -97,24 +97,24 @@ final class DeferredPackets {
 
     /// Returns the packets that are due for a retry, oldest first.
     ///
-    /// @param changed whether the host's state has changed, so that it may accept a skipped
+    /// @param stateChanged whether the host's state changed, so that it may accept a skipped
     ///     packet
-    List<DeferredPacket> due(boolean changed, long now) {
-        if (byTime.isEmpty() || (byTime.first().retryAt > now && !(changed && isShort()))) {
+    List<DeferredPacket> due(boolean stateChanged, long now) {
+        if (byTime.isEmpty() || (byTime.first().retryAt > now && !(stateChanged && isShort()))) {
             return List.of();
         }
         if (isShort()) {
             return all();
         }
-        var due = new ArrayList<DeferredPacket>();
+        var duePackets = new ArrayList<DeferredPacket>();
         for (var packet : byTime) {
             if (packet.retryAt > now) {
                 break;
             }
-            due.add(packet);
+            duePackets.add(packet);
         }
-        due.sort(BY_AGE);
-        return due;
+        duePackets.sort(BY_AGE);
+        return duePackets;
     }
 
     /// Returns all packets, oldest first.

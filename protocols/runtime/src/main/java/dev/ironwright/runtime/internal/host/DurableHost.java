@@ -28,7 +28,7 @@ public final class DurableHost {
     private final Peer self;
     private final ChangeLog log = new ChangeLog();
     private List<Host.Sent> replies = new ArrayList<>();
-    private long oversized;
+    private long oversizedCount;
 
     /// Whether running the host's actions might let it accept a packet that it just skipped.
     private boolean mayHaveWork;
@@ -170,12 +170,12 @@ public final class DurableHost {
 
     /// Runs one round of the actions that need no packet.
     boolean act() {
-        boolean acted = host.act(time);
-        if (acted) {
+        boolean tookStep = host.act(time);
+        if (tookStep) {
             log.addActionRound(time);
         }
-        mayHaveWork = acted;
-        return acted;
+        mayHaveWork = tookStep;
+        return tookStep;
     }
 
     /// Keeps the next delivery from running other actions implicitly.
@@ -190,7 +190,7 @@ public final class DurableHost {
             var peer = peers.get(message.to());
             digests.add(message, peer != null);
             if (message.message().length > Link.MAX_MESSAGE_BYTES) {
-                oversized++;
+                oversizedCount++;
             } else if (peer == null) {
                 replies.add(message);
             } else {
@@ -215,8 +215,8 @@ public final class DurableHost {
 
     /// Returns and resets the count of messages dropped for their size.
     public long takeOversized() {
-        long result = oversized;
-        oversized = 0;
+        long result = oversizedCount;
+        oversizedCount = 0;
         return result;
     }
 

@@ -30,7 +30,7 @@ public final class Handshake {
     private int peerConnection;
 
     private long claimedIncarnation;
-    private boolean complete;
+    private boolean isComplete;
     private boolean rejectionReported;
     private long nextHelloAt = Long.MAX_VALUE;
 
@@ -50,7 +50,7 @@ public final class Handshake {
     void begin() {
         connection = ThreadLocalRandom.current().nextInt() | 1;
         peerConnection = 0;
-        complete = false;
+        isComplete = false;
         rejectionReported = false;
         nextHelloAt = host.time;
         acknowledgedAtOpen = peer.acknowledged;
@@ -58,7 +58,7 @@ public final class Handshake {
     }
 
     boolean isComplete() {
-        return complete;
+        return isComplete;
     }
 
     /// Returns true if a frame belongs to this connection. A stale ID triggers a new hello,
@@ -67,7 +67,7 @@ public final class Handshake {
         if (echo != connection && connection != 0) {
             nextHelloAt = host.time;
         }
-        return complete && echo == connection;
+        return isComplete && echo == connection;
     }
 
     /// Returns the peer's connection ID, which every frame to it must echo.
@@ -80,19 +80,19 @@ public final class Handshake {
     }
 
     Hello nextHello() {
-        nextHelloAt = complete ? Long.MAX_VALUE : host.time + RETRY_MILLIS;
-        boolean replaced =
+        nextHelloAt = isComplete ? Long.MAX_VALUE : host.time + RETRY_MILLIS;
+        boolean peerWasReplaced =
                 claimedIncarnation != peer.incarnation
                         && options.admitted().contains(claimedIncarnation);
         return new Hello(
                 connection,
                 peerConnection,
-                complete,
+                isComplete,
                 incarnation,
-                replaced ? 0 : peer.incarnation,
-                replaced ? 0 : peer.outbox.end() - 1,
-                replaced ? 0 : peer.received,
-                replaced ? 0 : peer.acknowledged,
+                peerWasReplaced ? 0 : peer.incarnation,
+                peerWasReplaced ? 0 : peer.outbox.end() - 1,
+                peerWasReplaced ? 0 : peer.received,
+                peerWasReplaced ? 0 : peer.acknowledged,
                 PeerProfile.of(host, incarnation));
     }
 
@@ -106,14 +106,14 @@ public final class Handshake {
         claimedIncarnation = hello.incarnation();
         if (hello.connection() != peerConnection) {
             peerConnection = hello.connection();
-            complete = false;
+            isComplete = false;
         }
         if (hello.echo() != connection) {
             nextHelloAt = host.time;
             return false;
         }
-        boolean completes = !complete;
-        if (completes) {
+        boolean completesHandshake = !isComplete;
+        if (completesHandshake) {
             if (!isCompatible(hello)) {
                 return false;
             }
@@ -121,16 +121,17 @@ public final class Handshake {
             if (!isAccepted(hello)) {
                 return false;
             }
-            complete = true;
+            isComplete = true;
             learnMembers(hello.profile());
             ServerLog.info(options.reports(), "connected to " + peer.name);
         }
         nextHelloAt = hello.complete() ? Long.MAX_VALUE : host.time;
-        return completes;
+        return completesHandshake;
     }
 
-    /// Returns whether the peer has this server's cluster, code and parameters, and rejects
-    /// it otherwise. Stops this server if a majority belongs to another cluster.
+    /// Returns whether the peer has the same cluster identity, code and parameters as this
+    /// server, and reports a rejection if not. Stops this server if most servers belong to a
+    /// different cluster.
     private boolean isCompatible(Hello hello) {
         var profile = PeerProfile.of(host, incarnation);
         peer.foreign =
@@ -149,16 +150,17 @@ public final class Handshake {
         return problem.isEmpty();
     }
 
-    /// Adopts the incarnations that the peer knows, so that this server can detect the lost
-    /// disk of a member that it has never been connected to.
+    /// Records the data directory IDs (incarnations) that the peer reports for other cluster
+    /// members. This server can then detect that a member has lost its disk, even if the two
+    /// have never been connected.
     private void learnMembers(PeerProfile profile) {
         for (var member : host.peers()) {
-            long known =
+            long reportedIncarnation =
                     member.index < profile.members().size()
                             ? profile.members().get(member.index)
                             : 0;
-            if (member != host.self() && member.incarnation == 0 && known != 0) {
-                host.learnIncarnation(member, known);
+            if (member != host.self() && member.incarnation == 0 && reportedIncarnation != 0) {
+                host.learnIncarnation(member, reportedIncarnation);
             }
         }
     }
@@ -171,8 +173,8 @@ public final class Handshake {
                          + " that with the replace command.")
                             .formatted(peer.name, hello.receiverIncarnation(), incarnation));
         }
-        boolean known = hello.incarnation() == peer.incarnation;
-        if (known
+        boolean isKnownIncarnation = hello.incarnation() == peer.incarnation;
+        if (isKnownIncarnation
                 && (hello.received() >= peer.outbox.end()
                         || hello.acknowledged() > peer.received)) {
             throw new HostStoppedException(
@@ -210,7 +212,7 @@ public final class Handshake {
         return false;
     }
 
-    /// Reports a rejection once per connection.
+    /// Reports why the peer was rejected, at most once per connection.
     private void reject(String report) {
         if (!rejectionReported) {
             rejectionReported = true;

@@ -20,9 +20,9 @@ public final class HostClock {
     public long elapsed(long hostTime, long now) {
         long interval = now > previous ? Math.min(now - previous, MAX_INTERVAL) : 0;
         previous = now;
-        long behind = now - hostTime;
-        return behind > 0 && (behind <= MAX_JUMP || hostTime < EARLIEST_VALID_TIME)
-                ? behind
+        long lagMillis = now - hostTime;
+        return lagMillis > 0 && (lagMillis <= MAX_JUMP || hostTime < EARLIEST_VALID_TIME)
+                ? lagMillis
                 : interval;
     }
 }

@@ -31,15 +31,19 @@ public record HostState(
             long first,
             List<byte[]> messages) {}
 
-    static Supplier<byte[]> of(DurableHost durable) {
-        var waiting = new ArrayList<Host.Sent>(durable.deferred.size());
-        for (int i = 0; i < durable.deferred.size(); i++) {
-            var packet = durable.deferred.get(i);
-            waiting.add(new Host.Sent(packet.source, packet.message));
+    static Supplier<byte[]> of(DurableHost durableHost) {
+        var deferredPackets = new ArrayList<Host.Sent>(durableHost.deferred.size());
+        for (int i = 0; i < durableHost.deferred.size(); i++) {
+            var packet = durableHost.deferred.get(i);
+            deferredPackets.add(new Host.Sent(packet.source, packet.message));
         }
-        var links = durable.peers().stream().map(HostState::link).toList();
+        var links = durableHost.peers().stream().map(HostState::link).toList();
         return new HostState(
-                        durable.log().time(), durable.sent, durable.host.state(), waiting, links)
+                        durableHost.log().time(),
+                        durableHost.sent,
+                        durableHost.host.state(),
+                        deferredPackets,
+                        links)
                 ::write;
     }
 
@@ -94,13 +98,14 @@ public record HostState(
         return new HostState(time, sent, () -> host, waiting, links);
     }
 
-    static void read(byte[] snapshot, DurableHost to, HostSetup setup) throws IOException {
-        var state = parse(snapshot, to.peers().size());
-        to.time = state.time;
-        to.sent = state.sent;
-        to.host = setup.restore(state.host.get());
-        state.waiting.forEach(packet -> to.deferred.add(packet.to(), packet.message(), to.time));
-        for (var peer : to.peers()) {
+    static void read(byte[] snapshot, DurableHost durableHost, HostSetup setup) throws IOException {
+        var state = parse(snapshot, durableHost.peers().size());
+        durableHost.time = state.time;
+        durableHost.sent = state.sent;
+        durableHost.host = setup.restore(state.host.get());
+        state.waiting.forEach(packet ->
+                durableHost.deferred.add(packet.to(), packet.message(), durableHost.time));
+        for (var peer : durableHost.peers()) {
             var link = state.links.get(peer.index);
             peer.incarnation = link.incarnation;
             peer.received = link.received;

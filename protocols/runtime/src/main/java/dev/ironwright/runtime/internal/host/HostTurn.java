@@ -40,16 +40,16 @@ public final class HostTurn {
 
     /// Runs rounds until the host is idle or the round limit is reached.
     ///
-    /// @param changed whether packets were delivered earlier in this turn
+    /// @param stateChanged whether packets were delivered earlier in this turn
     /// @return true if another turn should follow immediately
-    public boolean runUntilIdle(boolean changed) {
-        boolean hasChanged = host.drain() || changed;
+    public boolean runUntilIdle(boolean stateChanged) {
+        boolean hasChanged = host.drain() || stateChanged;
         for (int round = 0; round < MAX_ROUNDS; round++) {
-            boolean progressed = receiveFromSelf();
-            progressed |= host.act();
-            progressed |= host.drain();
-            progressed |= retry(hasChanged || progressed);
-            if (!progressed) {
+            boolean madeProgress = receiveFromSelf();
+            madeProgress |= host.act();
+            madeProgress |= host.drain();
+            madeProgress |= retry(hasChanged || madeProgress);
+            if (!madeProgress) {
                 busyTurns = 0;
                 return false;
             }
@@ -63,32 +63,32 @@ public final class HostTurn {
     private boolean receiveFromSelf() {
         var selfAddressed = host.self().outbox;
         long end = Math.min(selfAddressed.end(), selfAddressed.first() + options.packetsPerTurn());
-        boolean consumed = false;
+        boolean consumedAny = false;
         while (selfAddressed.first() < end) {
-            consumed |= host.receiveFromSelf() == Reception.TAKEN;
+            consumedAny |= host.receiveFromSelf() == Reception.TAKEN;
         }
-        return consumed;
+        return consumedAny;
     }
 
-    private boolean retry(boolean changed) {
-        var deferred = host.deferred;
-        var due = deferred.due(changed, host.time);
-        if (due.isEmpty()) {
+    private boolean retry(boolean stateChanged) {
+        var deferredPackets = host.deferred;
+        var duePackets = deferredPackets.due(stateChanged, host.time);
+        if (duePackets.isEmpty()) {
             return false;
         }
-        boolean consumed = false;
-        var heldBack = new HashSet<HostName>();
-        for (var packet : code.ordered() ? deferred.all() : due) {
-            if (heldBack.contains(packet.source)) {
+        boolean consumedAny = false;
+        var blockedSenders = new HashSet<HostName>();
+        for (var packet : code.ordered() ? deferredPackets.all() : duePackets) {
+            if (blockedSenders.contains(packet.source)) {
                 continue;
             }
-            int index = deferred.index(packet);
+            int index = deferredPackets.index(packet);
             switch (host.retry(index)) {
-                case TAKEN -> consumed = true;
+                case TAKEN -> consumedAny = true;
                 case MALFORMED -> counters.add(Count.MALFORMED);
                 case SKIPPED -> {
                     if (code.ordered()) {
-                        heldBack.add(packet.source);
+                        blockedSenders.add(packet.source);
                     }
                     if (code.toleratesLoss() && packet.isStale()) {
                         dropDeferred(index);
@@ -97,7 +97,7 @@ public final class HostTurn {
             }
         }
         limitDeferred();
-        return consumed;
+        return consumedAny;
     }
 
     private void dropDeferred(int index) {
@@ -106,27 +106,32 @@ public final class HostTurn {
     }
 
     private void limitDeferred() {
-        var deferred = host.deferred;
+        var deferredPackets = host.deferred;
         if (!code.toleratesLoss()) {
             // A client retransmits a packet that it still needs.
-            for (int i = 0; i < deferred.size() && deferred.bytes() > options.bytesPerPeer(); ) {
-                if (host.peer(deferred.get(i).source) == null) {
+            for (int i = 0;
+                    i < deferredPackets.size()
+                            && deferredPackets.bytes() > options.bytesPerPeer(); ) {
+                if (host.peer(deferredPackets.get(i).source) == null) {
                     dropDeferred(i);
                 } else {
                     i++;
                 }
             }
-            if (deferred.bytes() > options.bytesPerPeer()) {
+            if (deferredPackets.bytes() > options.bytesPerPeer()) {
                 throw new HostStoppedException(
                         ("no action accepts %d queued packets, whose %d bytes exceed the limit of"
                              + " %d. The protocol does not tolerate loss, so add an action that"
                              + " consumes them.")
                                 .formatted(
-                                        deferred.size(), deferred.bytes(), options.bytesPerPeer()));
+                                        deferredPackets.size(),
+                                        deferredPackets.bytes(),
+                                        options.bytesPerPeer()));
             }
             return;
         }
-        while (deferred.size() > MAX_DEFERRED_PACKETS || deferred.bytes() > MAX_DEFERRED_BYTES) {
+        while (deferredPackets.size() > MAX_DEFERRED_PACKETS
+                || deferredPackets.bytes() > MAX_DEFERRED_BYTES) {
             dropDeferred(0);
         }
     }

@@ -14,45 +14,48 @@ import java.util.Optional;
 /// replay diverges from the recorded run.
 final class JournalReplayer implements Journal.Replay {
 
-    private final DurableHost durable;
+    private final DurableHost durableHost;
     private HostSetup setup;
     private Upgrade upgrade;
     private Optional<ScopedValue<Boolean>> hashOrder = Optional.empty();
 
-    JournalReplayer(DurableHost durable, HostSetup setup) {
-        this.durable = durable;
+    JournalReplayer(DurableHost durableHost, HostSetup setup) {
+        this.durableHost = durableHost;
         this.setup = setup;
         upgrade = new Upgrade(setup, Map.of(), Map.of(), false);
     }
 
     @Override
-    public void begin(Map<String, String> stored, Map<String, String> wanted, boolean forced)
+    public void begin(
+            Map<String, String> storedProperties,
+            Map<String, String> currentProperties,
+            boolean forced)
             throws IOException {
-        upgrade = new Upgrade(setup, stored, wanted, forced);
+        upgrade = new Upgrade(setup, storedProperties, currentProperties, forced);
         upgrade.check();
         hashOrder = upgrade.hashOrder();
-        if (!stored.equals(wanted)) {
+        if (!storedProperties.equals(currentProperties)) {
             setup = upgrade.previous();
-            inStoredOrder(() -> durable.reset(setup));
+            inStoredOrder(() -> durableHost.reset(setup));
         }
     }
 
     @Override
     public Optional<Journal.Migration> finish() throws IOException {
-        var properties = upgrade.properties(durable.host);
-        durable.baseline = properties.getOrDefault(Upgrade.BASELINE, "");
+        var properties = upgrade.properties(durableHost.host);
+        durableHost.baseline = properties.getOrDefault(Upgrade.BASELINE, "");
         if (properties.equals(upgrade.stored()) && !upgrade.forced()) {
             return Optional.empty();
         }
-        var state = Snapshots.verified(durable.state(), durable.setup());
-        durable.host = durable.setup().restore(ReplayDigests.encode(durable.host));
+        var state = Snapshots.verified(durableHost.state(), durableHost.setup());
+        durableHost.host = durableHost.setup().restore(ReplayDigests.encode(durableHost.host));
         return Optional.of(new Journal.Migration(properties, state));
     }
 
     @Override
     public void snapshot(byte[] state) throws IOException {
-        inStoredOrder(() -> HostState.read(state, durable, setup));
-        durable.log().begin(durable.time);
+        inStoredOrder(() -> HostState.read(state, durableHost, setup));
+        durableHost.log().begin(durableHost.time);
     }
 
     @Override
@@ -65,7 +68,8 @@ final class JournalReplayer implements Journal.Replay {
         void run() throws IOException;
     }
 
-    /// Runs model code with the collection order under which the journal was written.
+    /// Runs the action with the iteration order of sets and maps that was in effect when the
+    /// journal was written, so that replay gives the same results.
     private void inStoredOrder(Action action) throws IOException {
         if (hashOrder.isEmpty()) {
             action.run();
@@ -82,48 +86,49 @@ final class JournalReplayer implements Journal.Replay {
         while (in.hasMore()) {
             apply(JournalRecordType.of(in.read()), in);
             // Actions must run only where the journal recorded them.
-            durable.suppressImplicitActions();
-            durable.drain();
+            durableHost.suppressImplicitActions();
+            durableHost.drain();
         }
-        durable.takeReplies();
-        durable.digests.takeOutput();
-        durable.log().begin(durable.time);
+        durableHost.takeReplies();
+        durableHost.digests.takeOutput();
+        durableHost.log().begin(durableHost.time);
     }
 
     private void apply(JournalRecordType change, ByteReader in) throws IOException {
         switch (change) {
-            case TIME -> durable.advance(in.readNumber());
+            case TIME -> durableHost.advance(in.readNumber());
             case CONSUMED -> expect(Reception.TAKEN, receive(in));
             case DEFERRED -> expect(Reception.SKIPPED, receive(in));
             case MALFORMED -> skipMalformed(peer(in));
-            case SELF_CONSUMED -> expect(Reception.TAKEN, durable.receiveFromSelf());
-            case SELF_DEFERRED -> expect(Reception.SKIPPED, durable.receiveFromSelf());
-            case RETRIED -> expect(Reception.TAKEN, durable.retry(in.readInt()));
-            case DEFERRED_DROPPED -> durable.dropDeferred(in.readInt());
+            case SELF_CONSUMED -> expect(Reception.TAKEN, durableHost.receiveFromSelf());
+            case SELF_DEFERRED -> expect(Reception.SKIPPED, durableHost.receiveFromSelf());
+            case RETRIED -> expect(Reception.TAKEN, durableHost.retry(in.readInt()));
+            case DEFERRED_DROPPED -> durableHost.dropDeferred(in.readInt());
             case ACTION_ROUNDS -> act(in.readNumber());
-            case INCARNATION_LEARNED -> durable.learnIncarnation(peer(in), in.readLong());
-            case ADMITTED -> durable.admit(peer(in), in.readLong());
-            case ACKNOWLEDGED -> durable.acknowledge(peer(in), in.readNumber());
-            case LOST -> durable.dropQueuedBefore(peer(in), in.readNumber());
-            case SKIPPED_TO -> durable.skipTo(peer(in), in.readNumber());
-            case OUTPUT_DIGEST -> verify("output", in.readFixedInt(), durable.digests.takeOutput());
+            case INCARNATION_LEARNED -> durableHost.learnIncarnation(peer(in), in.readLong());
+            case ADMITTED -> durableHost.admit(peer(in), in.readLong());
+            case ACKNOWLEDGED -> durableHost.acknowledge(peer(in), in.readNumber());
+            case LOST -> durableHost.dropQueuedBefore(peer(in), in.readNumber());
+            case SKIPPED_TO -> durableHost.skipTo(peer(in), in.readNumber());
+            case OUTPUT_DIGEST ->
+                    verify("output", in.readFixedInt(), durableHost.digests.takeOutput());
             case STATE_DIGEST ->
                     verify(
                             "state",
                             in.readFixedInt(),
-                            ReplayDigests.unorderedHash(ReplayDigests.encode(durable.host)));
-            case SUPERSEDED -> durable.supersede(peer(in), in.readNumber());
-            case SENT -> expect(in.readNumber(), durable.sent);
+                            ReplayDigests.unorderedHash(ReplayDigests.encode(durableHost.host)));
+            case SUPERSEDED -> durableHost.supersede(peer(in), in.readNumber());
+            case SENT -> expect(in.readNumber(), durableHost.sent);
         }
     }
 
     private Reception receive(ByteReader in) throws IOException {
         int server = in.readInt();
-        return durable.receive(server == 0 ? in.readName() : peer(server).name, in.readBytes());
+        return durableHost.receive(server == 0 ? in.readName() : peer(server).name, in.readBytes());
     }
 
     private void skipMalformed(Peer peer) {
-        if (peer == durable.self()) {
+        if (peer == durableHost.self()) {
             peer.outbox.removeBefore(peer.outbox.first() + 1);
         } else {
             peer.received++;
@@ -132,7 +137,7 @@ final class JournalReplayer implements Journal.Replay {
 
     private void act(long times) throws IOException {
         for (long i = 0; i < times; i++) {
-            expect(true, durable.act());
+            expect(true, durableHost.act());
         }
     }
 
@@ -144,11 +149,11 @@ final class JournalReplayer implements Journal.Replay {
         if (server < 1 || server > setup.hosts().size()) {
             throw new IOException("the journal refers to the unknown server number " + server);
         }
-        return durable.peers().get(server - 1);
+        return durableHost.peers().get(server - 1);
     }
 
-    private void verify(String subject, int stored, int replayed) throws IOException {
-        if (stored != replayed && !upgrade.forced()) {
+    private void verify(String subject, int storedDigest, int replayedDigest) throws IOException {
+        if (storedDigest != replayedDigest && !upgrade.forced()) {
             throw new IOException(
                     "replaying the journal produced different %s than the original run. The code may depend on time, randomness or its environment. Restore that environment, or replace %s."
                             .formatted(subject, setup.self()));

@@ -66,7 +66,7 @@ public final class Link {
     private final Chunks chunks;
 
     /// The sequence number of the next message to send.
-    private long next = 1;
+    private long nextToSend = 1;
 
     private long bytesInFlight;
     private final RetransmissionTimeout timeout;
@@ -131,10 +131,10 @@ public final class Link {
 
     /// Processes a frame and delivers its messages to the host.
     ///
-    /// @param accepting false to ignore the messages, which the peer then retransmits
+    /// @param acceptsMessages false to ignore the messages, which the peer then retransmits
     /// @return the number of messages delivered
     /// @throws IOException if the frame is malformed
-    public int receive(byte[] frame, boolean accepting) throws IOException {
+    public int receive(byte[] frame, boolean acceptsMessages) throws IOException {
         var in = new ByteReader(ByteBuffer.wrap(frame));
         int kind = in.read();
         if (kind < HELLO || kind > PROGRESS) {
@@ -148,7 +148,7 @@ public final class Link {
                 retransmitRequested = true;
             } else if (kind == PROGRESS) {
                 chunks.acknowledge(in.readNumber(), in.readInt());
-            } else if (accepting) {
+            } else if (acceptsMessages) {
                 return kind == CHUNK
                         ? receiveChunk(in)
                         : receiveMessages(in, kind == MESSAGES_AFTER_LOSS, frame.length);
@@ -158,9 +158,9 @@ public final class Link {
     }
 
     private void receiveHello(Hello hello) throws IOException {
-        long known = peer.incarnation;
+        long knownIncarnation = peer.incarnation;
         if (handshake.receive(hello)) {
-            if (known != 0 && known != peer.incarnation) {
+            if (knownIncarnation != 0 && knownIncarnation != peer.incarnation) {
                 backlog.reset();
                 chunks.discard();
             }
@@ -169,8 +169,9 @@ public final class Link {
         }
     }
 
-    /// Receives a chunk, and returns 1 if it completes a message or 0 otherwise. Only the
-    /// sender's oldest message is chunked, so any gap before it is permanent.
+    /// Receives one chunk of a large message, and returns the number of messages delivered (0
+    /// or 1). The sender splits only its oldest queued message into chunks, so earlier
+    /// messages that are still missing will never arrive and are skipped.
     private int receiveChunk(ByteReader in) throws IOException {
         long number = in.readNumber();
         acknowledgeAt = host.time;
@@ -217,9 +218,9 @@ public final class Link {
         return messages;
     }
 
-    private int deliverInOrder(long first, ByteReader in) throws IOException {
+    private int deliverInOrder(long firstNumber, ByteReader in) throws IOException {
         int messages = 0;
-        for (long number = first; in.hasMore(); number++) {
+        for (long number = firstNumber; in.hasMore(); number++) {
             var message = in.readBytes();
             if (number == peer.received + 1) {
                 deliver(message);
@@ -237,17 +238,17 @@ public final class Link {
         if (number <= peer.acknowledged) {
             return;
         }
-        long before = peer.outbox.bytes();
+        long bytesBefore = peer.outbox.bytes();
         host.acknowledge(peer, number);
-        shrinkBytesInFlight(before - peer.outbox.bytes());
+        shrinkBytesInFlight(bytesBefore - peer.outbox.bytes());
         timeout.acknowledged(number, host.time);
         resendAt = bytesInFlight > 0 ? retransmitDeadline() : Long.MAX_VALUE;
     }
 
     /// Updates the send window after the oldest messages were removed from the outbox.
     private void shrinkBytesInFlight(long bytes) {
-        bytesInFlight = next < peer.outbox.first() ? 0 : bytesInFlight - bytes;
-        next = Math.max(next, peer.outbox.first());
+        bytesInFlight = nextToSend < peer.outbox.first() ? 0 : bytesInFlight - bytes;
+        nextToSend = Math.max(nextToSend, peer.outbox.first());
     }
 
     private long retransmitDeadline() {
@@ -256,7 +257,7 @@ public final class Link {
 
     private void rewind() {
         chunks.rewind();
-        next = peer.outbox.first();
+        nextToSend = peer.outbox.first();
         bytesInFlight = 0;
         resendAt = Long.MAX_VALUE;
     }
@@ -273,12 +274,12 @@ public final class Link {
     }
 
     private boolean hasMessages() {
-        if (next >= backlog.end() || bytesInFlight >= WINDOW_BYTES) {
+        if (nextToSend >= backlog.end() || bytesInFlight >= WINDOW_BYTES) {
             return false;
         }
-        var message = peer.outbox.get(next);
+        var message = peer.outbox.get(nextToSend);
         return !chunks.isLarge(message)
-                || (next == peer.outbox.first() && chunks.canSend(next, message));
+                || (nextToSend == peer.outbox.first() && chunks.canSend(nextToSend, message));
     }
 
     private boolean mustAcknowledge() {
@@ -306,15 +307,17 @@ public final class Link {
             timeout.backOff();
             rewind();
         }
-        long oldest = peer.outbox.first();
-        if (retransmitRequested && oldest < next) {
-            to.accept(peer.name, frame(oldest, endOfFrame(oldest, next)));
+        long oldestNumber = peer.outbox.first();
+        if (retransmitRequested && oldestNumber < nextToSend) {
+            to.accept(peer.name, frame(oldestNumber, endOfFrame(oldestNumber, nextToSend)));
         }
         retransmitRequested = false;
         while (hasMessages()) {
             to.accept(
                     peer.name,
-                    chunks.isLarge(peer.outbox.get(next)) ? nextChunkFrame() : nextMessagesFrame());
+                    chunks.isLarge(peer.outbox.get(nextToSend))
+                            ? nextChunkFrame()
+                            : nextMessagesFrame());
         }
         if (chunks.isProgressDue()) {
             to.accept(peer.name, chunks.progress(startFrame(PROGRESS, 32)));
@@ -329,28 +332,29 @@ public final class Link {
     }
 
     private byte[] nextChunkFrame() {
-        backlog.transmitted(next + 1);
+        backlog.transmitted(nextToSend + 1);
         counters.add(Count.CHUNKS_SENT);
         resendAt = retransmitDeadline() + WINDOW_BYTES / BYTES_PER_MILLI;
-        return chunks.next(startFrame(CHUNK, 32), next, peer.outbox.get(next));
+        return chunks.next(startFrame(CHUNK, 32), nextToSend, peer.outbox.get(nextToSend));
     }
 
     private byte[] nextMessagesFrame() {
-        long end = endOfFrame(next, backlog.end());
+        long end = endOfFrame(nextToSend, backlog.end());
         backlog.transmitted(end);
-        var frame = frame(next, end);
-        timeout.sent(next, host.time);
-        boolean first = bytesInFlight == 0;
-        for (; next < end; next++) {
-            bytesInFlight += Outbox.cost(peer.outbox.get(next));
+        var frame = frame(nextToSend, end);
+        timeout.sent(nextToSend, host.time);
+        boolean isFirstInFlight = bytesInFlight == 0;
+        for (; nextToSend < end; nextToSend++) {
+            bytesInFlight += Outbox.cost(peer.outbox.get(nextToSend));
         }
-        if (first) {
+        if (isFirstInFlight) {
             resendAt = retransmitDeadline();
         }
         return frame;
     }
 
-    /// Returns the exclusive end of the range of messages that fits in one frame.
+    /// Returns the sequence number after the last message that fits in a frame that starts
+    /// with message `from`. The result is at most `limit`.
     private long endOfFrame(long from, long limit) {
         var outbox = peer.outbox;
         long end = from;

@@ -23,9 +23,9 @@ public record PeerProfile(List<Long> members, Map<String, String> settings) {
         var code = host.setup().code();
         var settings = new TreeMap<String, String>();
         settings.put(Upgrade.CODE, code.codeDigest());
-        var fixed = host.setup().allParameters();
-        fixed.keySet().removeAll(code.tuningParameters());
-        fixed.forEach((name, value) -> settings.put(Upgrade.PARAMETER + name, value));
+        var fixedParameters = host.setup().allParameters();
+        fixedParameters.keySet().removeAll(code.tuningParameters());
+        fixedParameters.forEach((name, value) -> settings.put(Upgrade.PARAMETER + name, value));
         if (!host.baseline.isEmpty()) {
             settings.put(Upgrade.BASELINE, host.baseline);
         }
@@ -40,12 +40,12 @@ public record PeerProfile(List<Long> members, Map<String, String> settings) {
     public boolean isForeign(PeerProfile other) {
         boolean conflict = false;
         for (int i = 0; i < Math.min(members.size(), other.members.size()); i++) {
-            long mine = members.get(i);
-            long theirs = other.members.get(i);
-            if (mine != 0 && mine == theirs) {
+            long ownIncarnation = members.get(i);
+            long otherIncarnation = other.members.get(i);
+            if (ownIncarnation != 0 && ownIncarnation == otherIncarnation) {
                 return false;
             }
-            conflict |= mine != 0 && theirs != 0;
+            conflict |= ownIncarnation != 0 && otherIncarnation != 0;
         }
         return conflict && hasJoined() && other.hasJoined();
     }
@@ -57,15 +57,15 @@ public record PeerProfile(List<Long> members, Map<String, String> settings) {
     /// Returns the reason why the other server is incompatible, if it is.
     Optional<String> mismatch(PeerProfile other) {
         for (var entry : settings.entrySet()) {
-            var theirs = other.settings.getOrDefault(entry.getKey(), entry.getValue());
-            if (!theirs.equals(entry.getValue())) {
+            var otherValue = other.settings.getOrDefault(entry.getKey(), entry.getValue());
+            if (!otherValue.equals(entry.getValue())) {
                 return Optional.of(
                         entry.getKey().equals(Upgrade.BASELINE)
                                 ? "it was upgraded at another state of the state machine. Return to"
                                         + " the previous code and let all servers catch up before"
                                         + " upgrading, or replace the member."
                                 : "its %s is %s, but this server's is %s. Use the same on all servers."
-                                        .formatted(entry.getKey(), theirs, entry.getValue()));
+                                        .formatted(entry.getKey(), otherValue, entry.getValue()));
             }
         }
         return Optional.empty();

@@ -16,12 +16,12 @@ public final class RequestBatching {
     private boolean expectsReply;
 
     /// Returns how many milliseconds the queued packets should still wait.
-    public long delay(int queued, long now) {
+    public long delay(int queuedPackets, long now) {
         if (deadline != 0 && now >= deadline) {
             deadline = 0;
             expectsReply = false;
         }
-        return deadline == 0 || queued >= FULL_BATCH ? 0 : deadline - now;
+        return deadline == 0 || queuedPackets >= FULL_BATCH ? 0 : deadline - now;
     }
 
     /// Records the outcome of a turn.

@@ -8,7 +8,7 @@ public final class RetransmissionTimeout {
     private static final long MIN_MILLIS = 40;
     private static final long MAX_MILLIS = 8000;
 
-    private final boolean lossy;
+    private final boolean losesFrames;
     private long baseMillis = DEFAULT_MILLIS;
     private long currentMillis = DEFAULT_MILLIS;
 
@@ -17,9 +17,9 @@ public final class RetransmissionTimeout {
 
     private long sampleSentAt;
 
-    /// @param lossy whether frames can be lost while the connection is open
-    public RetransmissionTimeout(boolean lossy) {
-        this.lossy = lossy;
+    /// @param losesFrames whether frames can be lost while the connection is open
+    public RetransmissionTimeout(boolean losesFrames) {
+        this.losesFrames = losesFrames;
     }
 
     long millis() {
@@ -28,7 +28,7 @@ public final class RetransmissionTimeout {
 
     /// Records the first transmission of a message.
     void sent(long number, long time) {
-        if (lossy && sampledMessage == 0) {
+        if (losesFrames && sampledMessage == 0) {
             sampledMessage = number;
             sampleSentAt = time;
         }

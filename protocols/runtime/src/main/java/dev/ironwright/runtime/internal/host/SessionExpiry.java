@@ -33,14 +33,15 @@ public final class SessionExpiry {
             return;
         }
         nextSweep = host.time + 1000;
-        var absent = new HashMap<HostName, Integer>();
+        var updatedAbsences = new HashMap<HostName, Integer>();
         for (var client : sessions.clients()) {
             int seconds = transport.isConnected(client) ? 0 : absences.getOrDefault(client, 0) + 1;
-            boolean ended = seconds > SECONDS && inbox.offer(client, SessionEnvelope.END.bytes());
-            if (seconds > 0 && !ended) {
-                absent.put(client, seconds);
+            boolean sessionEnded =
+                    seconds > SECONDS && inbox.offer(client, SessionEnvelope.END.bytes());
+            if (seconds > 0 && !sessionEnded) {
+                updatedAbsences.put(client, seconds);
             }
         }
-        absences = absent;
+        absences = updatedAbsences;
     }
 }

@@ -38,8 +38,8 @@ public final class Snapshots {
             var bytes = withLargeStack(state::get);
             var copy = new DurableHost(setup);
             copy.replay().snapshot(bytes);
-            var reencoded = withLargeStack(copy.state()::get);
-            if (ReplayDigests.unorderedHash(bytes) != ReplayDigests.unorderedHash(reencoded)) {
+            var reencodedState = withLargeStack(copy.state()::get);
+            if (ReplayDigests.unorderedHash(bytes) != ReplayDigests.unorderedHash(reencodedState)) {
                 throw new IOException("the restored state differs. Check save() and restore().");
             }
             return bytes;

@@ -30,13 +30,13 @@ public final class StoredTypes {
     }
 
     private void visit(Type type) {
-        if (type instanceof ParameterizedType generic) {
-            visit(generic.getRawType());
-            Arrays.stream(generic.getActualTypeArguments()).forEach(this::visit);
-        } else if (type instanceof Class<?> named
-                && (named.isRecord() || named.isEnum() || named.isSealed())
-                && layouts.putIfAbsent(PREFIX + named.getName(), "") == null) {
-            layouts.put(PREFIX + named.getName(), layout(named));
+        if (type instanceof ParameterizedType parameterizedType) {
+            visit(parameterizedType.getRawType());
+            Arrays.stream(parameterizedType.getActualTypeArguments()).forEach(this::visit);
+        } else if (type instanceof Class<?> namedClass
+                && (namedClass.isRecord() || namedClass.isEnum() || namedClass.isSealed())
+                && layouts.putIfAbsent(PREFIX + namedClass.getName(), "") == null) {
+            layouts.put(PREFIX + namedClass.getName(), layout(namedClass));
         }
     }
 

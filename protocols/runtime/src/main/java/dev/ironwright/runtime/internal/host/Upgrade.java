@@ -30,34 +30,34 @@ public record Upgrade(
     /// Rejects changes that are unsafe even after a clean shutdown.
     public void check() throws IOException {
         for (var entry : stored.entrySet()) {
-            var current = wanted.getOrDefault(entry.getKey(), entry.getValue());
-            if (!forced && !current.equals(entry.getValue())) {
-                check(entry.getKey(), entry.getValue(), current);
+            var currentValue = wanted.getOrDefault(entry.getKey(), entry.getValue());
+            if (!forced && !currentValue.equals(entry.getValue())) {
+                check(entry.getKey(), entry.getValue(), currentValue);
             }
         }
     }
 
-    private void check(String key, String before, String current) throws IOException {
+    private void check(String key, String storedValue, String currentValue) throws IOException {
         if (key.equals("cluster")) {
             throw new IOException(
                     "the data directory belongs to cluster %s, not %s. Start %s with its own directory."
-                            .formatted(before, current, setup.self()));
+                            .formatted(storedValue, currentValue, setup.self()));
         }
         var tuning = new TreeSet<>(setup.code().tuningParameters());
         if (key.startsWith(PARAMETER) && !tuning.contains(key.substring(PARAMETER.length()))) {
             throw new IOException(
                     "%s is %s, but the data directory was written with %s. Restore that value. Only parameters marked @Tuning can change: %s"
-                            .formatted(key, current, before, tuning));
+                            .formatted(key, currentValue, storedValue, tuning));
         }
-        if (key.startsWith(StoredTypes.PREFIX) && !current.startsWith(before)) {
+        if (key.startsWith(StoredTypes.PREFIX) && !currentValue.startsWith(storedValue)) {
             throw new IOException(
                     "stored %s has changed from %s to %s. Restore its declaration, and append a new case or state component instead."
-                            .formatted(key, before, current));
+                            .formatted(key, storedValue, currentValue));
         }
     }
 
-    /// Returns whether the stored code digest differs from this process's. Returns false for
-    /// directories of early releases, which have no digest.
+    /// Returns whether the data directory was written by different protocol code than this
+    /// process runs. Returns false if the directory has no code digest, as in early releases.
     private boolean changesCode() {
         return stored.containsKey(CODE) && !Objects.equals(stored.get(CODE), wanted.get(CODE));
     }
@@ -78,13 +78,13 @@ public record Upgrade(
         if (stored.isEmpty() || stored.containsKey(CODE)) {
             return Optional.empty();
         }
-        var generated = setup.code().getClass();
+        var generatedClass = setup.code().getClass();
         try {
             var order =
                     Class.forName(
-                            generated.getPackageName() + ".runtime.ValueOrder",
+                            generatedClass.getPackageName() + ".runtime.ValueOrder",
                             true,
-                            generated.getClassLoader());
+                            generatedClass.getClassLoader());
             return Optional.of((ScopedValue<Boolean>) order.getField("HASH_ORDER").get(null));
         } catch (ReflectiveOperationException _) {
             return Optional.empty(); // The model uses no hash collections.
@@ -102,24 +102,24 @@ public record Upgrade(
 
     /// Returns the properties to store for the recovered host.
     Map<String, String> properties(Host host) {
-        var next = new TreeMap<>(wanted);
+        var newProperties = new TreeMap<>(wanted);
         if (forced) {
-            return next;
+            return newProperties;
         }
         if (!changesCode()) {
-            stored.forEach(next::putIfAbsent);
-            return next;
+            stored.forEach(newProperties::putIfAbsent);
+            return newProperties;
         }
         var state = host.stateMachine().map(CodeDigest::hash).orElse("");
         var baseline = stored.getOrDefault(BASELINE, "");
         if (state.equals(baseline) && Objects.equals(stored.get(PREVIOUS_CODE), wanted.get(CODE))) {
             // The upgrade is rolled back before it has changed the state.
-            next.put(BASELINE, stored.getOrDefault(PREVIOUS_BASELINE, ""));
+            newProperties.put(BASELINE, stored.getOrDefault(PREVIOUS_BASELINE, ""));
         } else {
-            next.put(BASELINE, state);
-            next.put(PREVIOUS_CODE, stored.getOrDefault(CODE, ""));
-            next.put(PREVIOUS_BASELINE, baseline);
+            newProperties.put(BASELINE, state);
+            newProperties.put(PREVIOUS_CODE, stored.getOrDefault(CODE, ""));
+            newProperties.put(PREVIOUS_BASELINE, baseline);
         }
-        return next;
+        return newProperties;
     }
 }

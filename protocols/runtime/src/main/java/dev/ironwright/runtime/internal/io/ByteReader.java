@@ -27,9 +27,9 @@ public final class ByteReader {
     public long readNumber() throws IOException {
         long number = 0;
         for (int shift = 0; shift < 64; shift += 7) {
-            int next = read();
-            number |= (long) (next & 0x7F) << shift;
-            if (next < 0x80) {
+            int nextByte = read();
+            number |= (long) (nextByte & 0x7F) << shift;
+            if (nextByte < 0x80) {
                 return number;
             }
         }

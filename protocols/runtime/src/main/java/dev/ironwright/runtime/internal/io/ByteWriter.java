@@ -36,12 +36,12 @@ public final class ByteWriter {
 
     public ByteWriter putNumber(long number) {
         ensureCapacity(lengthOf(number));
-        long rest = number;
-        while ((rest & ~0x7FL) != 0) {
-            bytes[size++] = (byte) (rest | 0x80);
-            rest >>>= 7;
+        long remainingBits = number;
+        while ((remainingBits & ~0x7FL) != 0) {
+            bytes[size++] = (byte) (remainingBits | 0x80);
+            remainingBits >>>= 7;
         }
-        bytes[size++] = (byte) rest;
+        bytes[size++] = (byte) remainingBits;
         return this;
     }
 

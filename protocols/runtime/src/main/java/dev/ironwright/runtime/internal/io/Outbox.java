@@ -57,11 +57,11 @@ public final class Outbox {
 
     public void add(byte[] message) {
         if (end - first == ring.length) {
-            var larger = new byte[2 * ring.length][];
+            var largerRing = new byte[2 * ring.length][];
             for (long number = first; number < end; number++) {
-                larger[(int) number & (larger.length - 1)] = get(number);
+                largerRing[(int) number & (largerRing.length - 1)] = get(number);
             }
-            ring = larger;
+            ring = largerRing;
         }
         largest = Math.max(isEmpty() ? 0 : largest, cost(message));
         ring[slot(end)] = message;
@@ -83,13 +83,13 @@ public final class Outbox {
     @SuppressWarnings("NullAway")
     public // A slot outside of first to end is never read.
     void supersede(long number) {
-        var newest = get(end - 1);
+        var newestMessage = get(end - 1);
         while (end > number) {
             end--;
             bytes -= cost(get(end));
             ring[slot(end)] = null;
         }
-        add(newest);
+        add(newestMessage);
     }
 
     /// Renumbers the messages from 1, for a replacement peer.
@@ -107,10 +107,10 @@ public final class Outbox {
     }
 
     public List<byte[]> messages() {
-        var all = new ArrayList<byte[]>((int) (end - first));
+        var storedMessages = new ArrayList<byte[]>((int) (end - first));
         for (long number = first; number < end; number++) {
-            all.add(get(number));
+            storedMessages.add(get(number));
         }
-        return all;
+        return storedMessages;
     }
 }

@@ -55,12 +55,12 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     private final FrameReader reader = new FrameReader(Greeting.MAX_BYTES);
     private final SendQueue queue;
     private @Nullable Greeting peer;
-    private boolean accepted;
+    private boolean isAccepted;
     private @Nullable CloseReason closeReason;
     private String detail = "";
     private boolean receivedSinceTick;
     private boolean sentSinceTick;
-    private boolean unflushed;
+    private boolean needsFlush;
     private int ticks;
     private int silentTicks;
 
@@ -86,12 +86,12 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     public boolean isAccepted() {
-        return accepted;
+        return isAccepted;
     }
 
     /// Returns whether a frame was queued since the last flush.
     public boolean isUnflushed() {
-        return unflushed;
+        return needsFlush;
     }
 
     /// Returns true if the client has turned replies off and sent no request since. This saves
@@ -102,17 +102,17 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
     /// Records whether a reply was needed, and turns the server's replies off or on
     /// accordingly.
-    public void recordReply(boolean useful) {
-        if (!useful) {
+    public void recordReply(boolean wasUseful) {
+        if (!wasUseful) {
             redundantReplies++;
         }
-        if (useful
+        if (wasUseful
                 ? redundantReplies >= MAX_REDUNDANT_REPLIES
                 : redundantReplies == MAX_REDUNDANT_REPLIES) {
-            send(HEARTBEAT, useful ? REPLIES_ON : REPLIES_OFF);
+            send(HEARTBEAT, wasUseful ? REPLIES_ON : REPLIES_OFF);
             flush();
         }
-        if (useful) {
+        if (wasUseful) {
             redundantReplies = 0;
         }
     }
@@ -123,12 +123,12 @@ public final class Connection extends ChannelInboundHandlerAdapter {
             redundantReplies = 0;
         }
         sentSinceTick = true;
-        unflushed = true;
+        needsFlush = true;
         return closeReason == null && queue.add(client, frame);
     }
 
     public void flush() {
-        unflushed = false;
+        needsFlush = false;
         if (closeReason == null) {
             queue.flush();
         }
@@ -139,11 +139,11 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         ticks++;
         silentTicks = receivedSinceTick ? 0 : silentTicks + 1;
         receivedSinceTick = false;
-        if (!accepted && ticks > GREETING_TIMEOUT_TICKS) {
+        if (!isAccepted && ticks > GREETING_TIMEOUT_TICKS) {
             close(CloseReason.NO_HELLO, "timed out waiting for the peer's greeting");
         } else if (silentTicks > HEARTBEAT_TIMEOUT_TICKS) {
             close(CloseReason.SILENT, "timed out waiting for the peer's heartbeat");
-        } else if (accepted && !sentSinceTick) {
+        } else if (isAccepted && !sentSinceTick) {
             send(HEARTBEAT, EMPTY);
             flush();
         }
@@ -183,7 +183,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
             var greeting = Greeting.read(frame);
             peer = greeting;
             reader.limit(owner.greeted(this, greeting));
-            accepted = true;
+            isAccepted = true;
         } else if (client != HEARTBEAT) {
             repliesDisabled = false;
             owner.received(this, client, frame);
@@ -193,7 +193,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void refuse(RefusedException e) {
-        if (!accepted && e.reason() != CloseReason.REFUSED_BY_PEER) {
+        if (!isAccepted && e.reason() != CloseReason.REFUSED_BY_PEER) {
             send(0, Greeting.refusal(String.valueOf(e.getMessage())));
             flush();
         }

@@ -43,32 +43,35 @@ public final class ConnectionRegistry {
                             .formatted(self, host));
         }
         Tls.checkName(connection.channel(), host);
-        var existing = servers.get(host);
-        if (existing != null) {
-            replace(existing, greeting);
+        var existingConnection = servers.get(host);
+        if (existingConnection != null) {
+            replace(existingConnection, greeting);
         }
         servers.put(host, connection);
     }
 
     private void registerClient(Connection connection, Greeting greeting) throws RefusedException {
-        int first = greeting.host().index();
-        var existing = clients.floorEntry(first + greeting.names() - 1);
-        if (existing != null && owns(existing.getValue(), Math.max(first, existing.getKey()))) {
-            replace(existing.getValue(), greeting);
+        int firstIndex = greeting.host().index();
+        var existingConnection = clients.floorEntry(firstIndex + greeting.names() - 1);
+        if (existingConnection != null
+                && owns(
+                        existingConnection.getValue(),
+                        Math.max(firstIndex, existingConnection.getKey()))) {
+            replace(existingConnection.getValue(), greeting);
         }
-        clients.put(first, connection);
+        clients.put(firstIndex, connection);
     }
 
-    private void replace(Connection existing, Greeting greeting) throws RefusedException {
-        var known = existing.peer();
-        if (known != null && known.process() != greeting.process()) {
+    private void replace(Connection existingConnection, Greeting greeting) throws RefusedException {
+        var existingGreeting = existingConnection.peer();
+        if (existingGreeting != null && existingGreeting.process() != greeting.process()) {
             throw new RefusedException(
                     CloseReason.WRONG_NAME,
                     "another process is connected to %s as %s; stop one of them"
-                            .formatted(self, known.host()));
+                            .formatted(self, existingGreeting.host()));
         }
-        unregister(existing);
-        existing.close(CloseReason.HERE, "replaced by a newer connection");
+        unregister(existingConnection);
+        existingConnection.close(CloseReason.HERE, "replaced by a newer connection");
     }
 
     /// Unregisters a closed connection, unless a newer one has replaced it.
@@ -85,9 +88,9 @@ public final class ConnectionRegistry {
         if (!host.role().equals(CLIENT)) {
             return servers.get(host);
         }
-        var nearest = clients.floorEntry(host.index());
-        return nearest != null && owns(nearest.getValue(), host.index())
-                ? nearest.getValue()
+        var floorEntry = clients.floorEntry(host.index());
+        return floorEntry != null && owns(floorEntry.getValue(), host.index())
+                ? floorEntry.getValue()
                 : null;
     }
 
@@ -98,8 +101,8 @@ public final class ConnectionRegistry {
 
     /// Returns whether the client has reserved the session with this number.
     public static boolean owns(Greeting client, int number) {
-        int first = client.host().index();
-        return number >= first && number - first < client.names();
+        int firstIndex = client.host().index();
+        return number >= firstIndex && number - firstIndex < client.names();
     }
 
     public boolean isConnected(HostName server) {

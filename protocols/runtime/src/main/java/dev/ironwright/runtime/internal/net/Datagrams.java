@@ -45,9 +45,9 @@ public final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket>
     private final Map<Long, Route> byToken = new HashMap<>();
     private final Map<Connection, Route> routes = new HashMap<>();
     private Map<HostName, InetSocketAddress> addresses = Map.of();
-    private long sent;
-    private long received;
-    private long dropped;
+    private long sentCount;
+    private long receivedCount;
+    private long droppedCount;
 
     /// Handles frames received over UDP.
     public interface Receiver {
@@ -159,7 +159,7 @@ public final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket>
             return false;
         }
         write(route, frame);
-        sent++;
+        sentCount++;
         return true;
     }
 
@@ -191,14 +191,14 @@ public final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket>
         var in = packet.content();
         var route = in.readableBytes() < HEADER_BYTES ? null : byToken.get(in.readLong());
         if (route == null) {
-            dropped++;
+            droppedCount++;
             return;
         }
         int checksum = in.readInt();
         var frame = new byte[in.readableBytes()];
         in.readBytes(frame);
         if (checksum != checksum(frame)) {
-            dropped++;
+            droppedCount++;
             return;
         }
         route.receiving = true;
@@ -206,7 +206,7 @@ public final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket>
             route.sendControl();
         }
         if (frame.length > 0) {
-            received++;
+            receivedCount++;
             receiver.received(route.server, frame);
         }
     }
@@ -214,7 +214,7 @@ public final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket>
     /// Counts a datagram that cannot be sent as dropped.
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        dropped++;
+        droppedCount++;
     }
 
     /// Returns the number of servers that are reachable by UDP, and the datagram counts.
@@ -222,9 +222,9 @@ public final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket>
         var status = new LinkedHashMap<String, Long>();
         status.put(
                 "servers", routes.values().stream().filter(route -> route.peerIsReceiving).count());
-        status.put("sent", sent);
-        status.put("received", received);
-        status.put("dropped", dropped);
+        status.put("sent", sentCount);
+        status.put("received", receivedCount);
+        status.put("dropped", droppedCount);
         return status;
     }
 }

@@ -47,8 +47,8 @@ public final class Dialer {
         }
         // A DNS lookup can take seconds and must not block the event loop.
         Thread.startVirtualThread(() -> {
-            var resolved = new InetSocketAddress(name, address.getPort());
-            endpoint.loop().execute(() -> connect(resolved));
+            var resolvedAddress = new InetSocketAddress(name, address.getPort());
+            endpoint.loop().execute(() -> connect(resolvedAddress));
         });
     }
 
@@ -57,15 +57,15 @@ public final class Dialer {
         stopped = true;
     }
 
-    private void connect(InetSocketAddress resolved) {
+    private void connect(InetSocketAddress resolvedAddress) {
         if (stopped) {
             return;
         }
-        if (resolved.isUnresolved()) {
-            failed("cannot resolve the host name " + resolved.getHostString());
+        if (resolvedAddress.isUnresolved()) {
+            failed("cannot resolve the host name " + resolvedAddress.getHostString());
             return;
         }
-        endpoint.dial(resolved, handlerFactory)
+        endpoint.dial(resolvedAddress, handlerFactory)
                 .addListener((ChannelFuture future) -> connected(future));
     }
 

@@ -68,11 +68,12 @@ public final class Endpoint implements AutoCloseable {
         scheduleTicks();
     }
 
-    /// Creates an endpoint that shares the thread of another and is closed with it.
-    private Endpoint(Endpoint other) {
-        tls = other.tls;
-        group = other.group;
-        loop = other.loop;
+    /// Creates an endpoint that shares the parent's thread and is closed together with the
+    /// parent.
+    private Endpoint(Endpoint parent) {
+        tls = parent.tls;
+        group = parent.group;
+        loop = parent.loop;
         ownsThread = false;
         scheduleTicks();
     }
@@ -85,12 +86,12 @@ public final class Endpoint implements AutoCloseable {
     /// Moves a connection's socket operations to a second thread, which starts on first use.
     public void offload(Connection connection) {
         if (io == null) {
-            var started = newThread("client-io");
+            var ioGroup = newThread("client-io");
             loop.terminationFuture()
                     .addListener(_ -> {
-                        var _ = shutDown(started);
+                        var _ = shutDown(ioGroup);
                     });
-            io = started;
+            io = ioGroup;
         }
         OffloadedSocket.move(connection, io.next());
     }
@@ -124,7 +125,7 @@ public final class Endpoint implements AutoCloseable {
     /// @throws IOException when the address cannot be used
     public InetSocketAddress listen(InetSocketAddress address, HandlerFactory handlerFactory)
             throws IOException {
-        var bound =
+        var bindFuture =
                 new ServerBootstrap()
                         .group(group)
                         .channel(
@@ -136,15 +137,15 @@ public final class Endpoint implements AutoCloseable {
                         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_WATER_MARK)
                         .childHandler(handler(handlerFactory, Tls::accept))
                         .bind(address);
-        listeners.add(bound.channel());
-        return (InetSocketAddress) awaitBind(address, "listen", bound).localAddress();
+        listeners.add(bindFuture.channel());
+        return (InetSocketAddress) awaitBind(address, "listen", bindFuture).localAddress();
     }
 
     /// Receives datagrams from now on.
     ///
     /// @throws IOException when the address cannot be used
     Channel bindDatagrams(InetSocketAddress address, ChannelHandler handler) throws IOException {
-        var bound =
+        var bindFuture =
                 new Bootstrap()
                         .group(group)
                         .channel(
@@ -154,22 +155,23 @@ public final class Endpoint implements AutoCloseable {
                         .option(ChannelOption.SO_RCVBUF, DATAGRAM_BUFFER)
                         .handler(handler)
                         .bind(address);
-        return awaitBind(address, "receive datagrams", bound);
+        return awaitBind(address, "receive datagrams", bindFuture);
     }
 
     private static Channel awaitBind(
-            InetSocketAddress address, String operation, ChannelFuture bound) throws IOException {
-        if (!bound.awaitUninterruptibly().isSuccess()) {
+            InetSocketAddress address, String operation, ChannelFuture bindFuture)
+            throws IOException {
+        if (!bindFuture.awaitUninterruptibly().isSuccess()) {
             throw new IOException(
                     "cannot %s on %s:%d: %s"
                             .formatted(
                                     operation,
                                     address.getHostString(),
                                     address.getPort(),
-                                    reason(bound.cause())),
-                    bound.cause());
+                                    reason(bindFuture.cause())),
+                    bindFuture.cause());
         }
-        return bound.channel();
+        return bindFuture.channel();
     }
 
     /// Returns the operating system's error message, without the prefix that epoll adds.

@@ -144,14 +144,14 @@ public record Greeting(Cluster cluster, HostName host, int names, long process) 
         }
     }
 
-    private void requireSameSetting(String setting, String mine, String theirs)
+    private void requireSameSetting(String setting, String ownValue, String peerValue)
             throws RefusedException {
-        if (!mine.equals(theirs)) {
+        if (!ownValue.equals(peerValue)) {
             throw new RefusedException(
                     CloseReason.OTHER_CLUSTER,
                     ("the %s setting differs: %s has %s, but its peer has %s; use the"
                                     + " same configuration on both")
-                            .formatted(setting, host, mine, theirs));
+                            .formatted(setting, host, ownValue, peerValue));
         }
     }
 }

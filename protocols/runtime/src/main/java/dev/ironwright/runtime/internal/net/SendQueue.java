@@ -19,7 +19,7 @@ final class SendQueue {
 
     private final Channel channel;
     private final int limit;
-    private final Queue<QueuedFrame> waiting = new ArrayDeque<>();
+    private final Queue<QueuedFrame> waitingFrames = new ArrayDeque<>();
     private long waitingBytes;
     private int copiedBytes;
     private @Nullable ByteBuf buffer;
@@ -38,18 +38,18 @@ final class SendQueue {
         if (waitingBytes > limit) {
             return false;
         }
-        if (waiting.isEmpty() && frame.length < COPY_BYTES && channel.isWritable()) {
+        if (waitingFrames.isEmpty() && frame.length < COPY_BYTES && channel.isWritable()) {
             writeHeader(client, frame.length).writeBytes(frame);
             return true;
         }
-        waiting.add(new QueuedFrame(client, frame));
+        waitingFrames.add(new QueuedFrame(client, frame));
         waitingBytes += frame.length;
         return true;
     }
 
     /// Writes queued frames for as long as the channel is writable.
     void flush() {
-        while (!waiting.isEmpty() && channel.isWritable()) {
+        while (!waitingFrames.isEmpty() && channel.isWritable()) {
             copyNextPiece();
         }
         writeBuffer();
@@ -57,15 +57,16 @@ final class SendQueue {
     }
 
     private void copyNextPiece() {
-        var first = waiting.element();
-        var frame = first.frame;
-        var target = copiedBytes == 0 ? writeHeader(first.client, frame.length) : currentBuffer();
+        var firstFrame = waitingFrames.element();
+        var frame = firstFrame.frame;
+        var target =
+                copiedBytes == 0 ? writeHeader(firstFrame.client, frame.length) : currentBuffer();
         int count = Math.min(COPY_BYTES, frame.length - copiedBytes);
         target.writeBytes(frame, copiedBytes, count);
         copiedBytes += count;
         waitingBytes -= count;
         if (copiedBytes == frame.length) {
-            waiting.remove();
+            waitingFrames.remove();
             copiedBytes = 0;
         }
     }
@@ -86,15 +87,15 @@ final class SendQueue {
 
     private void writeBuffer() {
         if (buffer != null) {
-            var full = buffer;
+            var fullBuffer = buffer;
             buffer = null;
-            var _ = channel.write(full, channel.voidPromise());
+            var _ = channel.write(fullBuffer, channel.voidPromise());
         }
     }
 
     /// Discards all queued frames when the connection closes.
     void clear() {
-        waiting.clear();
+        waitingFrames.clear();
         waitingBytes = 0;
         if (buffer != null) {
             buffer.release();

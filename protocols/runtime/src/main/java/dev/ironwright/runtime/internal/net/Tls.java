@@ -124,10 +124,10 @@ public final class Tls {
     private static List<String> names(X509Certificate certificate) throws RefusedException {
         try {
             var names = new ArrayList<String>();
-            for (var part :
+            for (var nameComponent :
                     new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
-                if (part.getType().equalsIgnoreCase("CN")) {
-                    names.add(part.getValue().toString());
+                if (nameComponent.getType().equalsIgnoreCase("CN")) {
+                    names.add(nameComponent.getValue().toString());
                 }
             }
             Collection<List<?>> alternativeNames = certificate.getSubjectAlternativeNames();

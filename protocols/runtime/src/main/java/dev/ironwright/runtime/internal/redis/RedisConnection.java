@@ -39,11 +39,11 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
     private final KeyValueClient store;
     private final RedisParser parser = new RedisParser();
     private ByteBuf input = Unpooled.EMPTY_BUFFER;
-    private @Nullable CompletableFuture<?> pending;
+    private @Nullable CompletableFuture<?> pendingReply;
     private int seconds;
     private boolean processing;
     private boolean inputEnded;
-    private boolean finished;
+    private boolean isFinished;
 
     RedisConnection(Channel channel, KeyValueClient store) {
         this.channel = channel;
@@ -53,7 +53,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         var bytes = (ByteBuf) message;
-        if (finished) {
+        if (isFinished) {
             bytes.release();
             return;
         }
@@ -62,7 +62,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
     }
 
     private boolean isReady() {
-        return !finished && pending == null && channel.isWritable();
+        return !isFinished && pendingReply == null && channel.isWritable();
     }
 
     private void process() {
@@ -84,13 +84,13 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
             finish("-ERR Protocol error: " + e.getMessage());
         }
         processing = false;
-        if (finished || !input.isReadable()) {
+        if (isFinished || !input.isReadable()) {
             input.release();
             input = Unpooled.EMPTY_BUFFER;
         } else {
             input.discardSomeReadBytes();
         }
-        if (inputEnded && (finished || isReady())) {
+        if (inputEnded && (isFinished || isReady())) {
             channel.write(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         }
         channel.config().setAutoRead(isReady() || input.readableBytes() < READ_AHEAD);
@@ -158,23 +158,27 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
         };
     }
 
-    private void delete(List<byte[]> command, int next, int deleted) {
-        if (next == command.size()) {
-            writeLine(":" + deleted);
+    private void delete(List<byte[]> command, int keyIndex, int deletedCount) {
+        if (keyIndex == command.size()) {
+            writeLine(":" + deletedCount);
         } else {
             await(
-                    store.delete(command.get(next)),
-                    existed -> delete(command, next + 1, existed ? deleted + 1 : deleted));
+                    store.delete(command.get(keyIndex)),
+                    existed ->
+                            delete(
+                                    command,
+                                    keyIndex + 1,
+                                    existed ? deletedCount + 1 : deletedCount));
         }
     }
 
     private <T> void await(CompletableFuture<T> request, Consumer<T> reply) {
-        pending = request;
+        pendingReply = request;
         seconds = 0;
         var _ =
                 request.whenComplete((result, failure) -> {
-                    pending = null;
-                    if (finished) {
+                    pendingReply = null;
+                    if (isFinished) {
                         return;
                     }
                     if (failure == null) {
@@ -220,10 +224,10 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void stop() {
-        finished = true;
+        isFinished = true;
         seconds = 0;
-        if (pending != null) {
-            pending.cancel(false);
+        if (pendingReply != null) {
+            pendingReply.cancel(false);
         }
     }
 
@@ -232,9 +236,9 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
         if (++seconds <= TIMEOUT_SECONDS) {
             return;
         }
-        if (finished) {
+        if (isFinished) {
             var _ = channel.close();
-        } else if (pending != null) {
+        } else if (pendingReply != null) {
             // Later commands could overtake this one, so the connection ends here.
             finish(
                     "-ERR the cluster did not respond, and the command may still take effect; check"

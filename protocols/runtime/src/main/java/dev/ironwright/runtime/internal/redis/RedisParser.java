@@ -86,15 +86,15 @@ final class RedisParser {
     }
 
     private static long length(ByteBuf in, int end) throws ProtocolException {
-        int first = in.readerIndex() + 1;
-        boolean valid = first < end - 1 && in.getByte(end - 1) == '\r';
+        int firstDigitIndex = in.readerIndex() + 1;
+        boolean isValid = firstDigitIndex < end - 1 && in.getByte(end - 1) == '\r';
         long length = 0;
-        for (int index = first; valid && index < end - 1; index++) {
+        for (int index = firstDigitIndex; isValid && index < end - 1; index++) {
             int digit = in.getByte(index) - '0';
-            valid = digit >= 0 && digit <= 9;
+            isValid = digit >= 0 && digit <= 9;
             length = Math.min(10 * length + digit, Integer.MAX_VALUE);
         }
-        if (!valid) {
+        if (!isValid) {
             throw new ProtocolException("invalid length");
         }
         return length;
@@ -102,55 +102,57 @@ final class RedisParser {
 
     /// Splits an inline command into its arguments. The line must end with a line feed.
     private static List<byte[]> parseInline(ByteBuf line) throws ProtocolException {
-        var words = new ArrayList<byte[]>();
+        var inlineArguments = new ArrayList<byte[]>();
         while (line.isReadable()) {
-            byte next = line.readByte();
-            if (!isSpace(next)) {
-                var word = new ByteArrayOutputStream();
-                for (; !isSpace(next); next = line.readByte()) {
-                    if (next == '"' || next == '\'') {
-                        readQuoted(line, next, word);
+            byte nextByte = line.readByte();
+            if (!isSpace(nextByte)) {
+                var inlineArgument = new ByteArrayOutputStream();
+                for (; !isSpace(nextByte); nextByte = line.readByte()) {
+                    if (nextByte == '"' || nextByte == '\'') {
+                        readQuoted(line, nextByte, inlineArgument);
                     } else {
-                        word.write(next);
+                        inlineArgument.write(nextByte);
                     }
                 }
-                words.add(word.toByteArray());
+                inlineArguments.add(inlineArgument.toByteArray());
             }
         }
-        return words;
+        return inlineArguments;
     }
 
-    private static void readQuoted(ByteBuf line, byte quote, ByteArrayOutputStream word)
+    private static void readQuoted(ByteBuf line, byte quote, ByteArrayOutputStream inlineArgument)
             throws ProtocolException {
         while (line.readableBytes() > 1) {
-            byte next = line.readByte();
-            byte following = line.getByte(line.readerIndex());
-            if (next == quote) {
-                if (isSpace(following)) {
+            byte nextByte = line.readByte();
+            byte followingByte = line.getByte(line.readerIndex());
+            if (nextByte == quote) {
+                if (isSpace(followingByte)) {
                     return;
                 }
                 break;
             }
-            word.write(
-                    next == '\\' && (quote == '"' || following == quote) ? readEscape(line) : next);
+            inlineArgument.write(
+                    nextByte == '\\' && (quote == '"' || followingByte == quote)
+                            ? readEscape(line)
+                            : nextByte);
         }
         throw new ProtocolException("unbalanced quotes in request");
     }
 
     private static int readEscape(ByteBuf line) {
-        byte next = line.readByte();
+        byte nextByte = line.readByte();
         int index = line.readerIndex();
-        if (next == 'x'
+        if (nextByte == 'x'
                 && HexFormat.isHexDigit(line.getByte(index))
                 && HexFormat.isHexDigit(line.getByte(index + 1))) {
             return 16 * HexFormat.fromHexDigit(line.readByte())
                     + HexFormat.fromHexDigit(line.readByte());
         }
-        int known = "nrtba".indexOf(next);
-        return known < 0 ? next : "\n\r\t\b\007".charAt(known);
+        int escapeIndex = "nrtba".indexOf(nextByte);
+        return escapeIndex < 0 ? nextByte : "\n\r\t\b\007".charAt(escapeIndex);
     }
 
-    private static boolean isSpace(byte next) {
-        return next == ' ' || next == '\t' || next == '\r' || next == '\n';
+    private static boolean isSpace(byte nextByte) {
+        return nextByte == ' ' || nextByte == '\t' || nextByte == '\r' || nextByte == '\n';
     }
 }

@@ -19,10 +19,10 @@ import java.util.TreeSet;
 public final class RegisteredSession implements ClientSession {
 
     private final ClientSession session;
-    private final Set<HostName> registered = new TreeSet<>();
+    private final Set<HostName> registeredServers = new TreeSet<>();
 
     /// Messages that wait for the registration.
-    private final Map<HostName, List<Host.Sent>> pending = new HashMap<>();
+    private final Map<HostName, List<Host.Sent>> heldMessages = new HashMap<>();
 
     public RegisteredSession(ClientSession session) {
         this.session = session;
@@ -34,9 +34,9 @@ public final class RegisteredSession implements ClientSession {
     }
 
     @Override
-    public void replace(ClientSession abandoned) {
-        if (abandoned instanceof RegisteredSession other) {
-            session.replace(other.session);
+    public void replace(ClientSession abandonedSession) {
+        if (abandonedSession instanceof RegisteredSession previousSession) {
+            session.replace(previousSession.session);
         }
     }
 
@@ -47,9 +47,9 @@ public final class RegisteredSession implements ClientSession {
 
     @Override
     public List<Host.Sent> askAgain() {
-        pending.clear();
+        heldMessages.clear();
         var frames = wrap(session.askAgain());
-        registered.forEach(
+        registeredServers.forEach(
                 server -> frames.add(new Host.Sent(server, SessionEnvelope.MESSAGE.bytes())));
         return frames;
     }
@@ -57,10 +57,10 @@ public final class RegisteredSession implements ClientSession {
     private List<Host.Sent> wrap(List<Host.Sent> messages) {
         var frames = new ArrayList<Host.Sent>();
         for (var sent : messages) {
-            if (registered.contains(sent.to())) {
+            if (registeredServers.contains(sent.to())) {
                 frames.add(new Host.Sent(sent.to(), SessionEnvelope.MESSAGE.wrap(sent.message())));
             } else {
-                pending.computeIfAbsent(sent.to(), _ -> new ArrayList<>()).add(sent);
+                heldMessages.computeIfAbsent(sent.to(), _ -> new ArrayList<>()).add(sent);
                 frames.add(new Host.Sent(sent.to(), SessionEnvelope.OPEN.bytes()));
             }
         }
@@ -74,9 +74,11 @@ public final class RegisteredSession implements ClientSession {
             throw new SessionExpiredException(source, 0);
         }
         if (envelope == SessionEnvelope.OPENED) {
-            registered.add(source);
-            var held = pending.remove(source);
-            return new Heard(Optional.empty(), held == null ? List.of() : wrap(held));
+            registeredServers.add(source);
+            var releasedMessages = heldMessages.remove(source);
+            return new Heard(
+                    Optional.empty(),
+                    releasedMessages == null ? List.of() : wrap(releasedMessages));
         }
         var reaction = session.hear(source, message);
         return new Heard(reaction.answer(), wrap(reaction.next()));

@@ -19,9 +19,9 @@ public final class ReliableSession implements ClientSession {
     private final Map<HostName, SessionChannel> channels = new HashMap<>();
 
     /// The messages of the current request, which a retry must not send under a new number.
-    private final List<Host.Sent> sent = new ArrayList<>();
+    private final List<Host.Sent> sentMessages = new ArrayList<>();
 
-    private long base;
+    private long baseNumber;
 
     public ReliableSession(ClientSession session, List<HostName> servers) {
         this.session = session;
@@ -30,20 +30,20 @@ public final class ReliableSession implements ClientSession {
 
     @Override
     public void startAfter(long number) {
-        base = number;
+        baseNumber = number;
         session.startAfter(number);
     }
 
     @Override
-    public void replace(ClientSession abandoned) {
-        if (abandoned instanceof ReliableSession other) {
-            session.replace(other.session);
+    public void replace(ClientSession abandonedSession) {
+        if (abandonedSession instanceof ReliableSession previousSession) {
+            session.replace(previousSession.session);
         }
     }
 
     @Override
     public List<Host.Sent> ask(byte[] request) {
-        sent.clear();
+        sentMessages.clear();
         return session.ask(request).stream().map(this::send).toList();
     }
 
@@ -64,19 +64,19 @@ public final class ReliableSession implements ClientSession {
     }
 
     private boolean wasSent(Host.Sent message) {
-        return sent.stream()
+        return sentMessages.stream()
                 .anyMatch(it ->
                         it.to().equals(message.to())
                                 && Arrays.equals(it.message(), message.message()));
     }
 
     private Host.Sent send(Host.Sent message) {
-        sent.add(message);
+        sentMessages.add(message);
         return new Host.Sent(message.to(), channel(message.to()).send(message.message()));
     }
 
     private SessionChannel channel(HostName server) {
-        return channels.computeIfAbsent(server, _ -> new SessionChannel(base));
+        return channels.computeIfAbsent(server, _ -> new SessionChannel(baseNumber));
     }
 
     @Override
@@ -87,19 +87,19 @@ public final class ReliableSession implements ClientSession {
             return new Heard(Optional.empty(), List.of());
         }
         boolean isNew = channel.isNew(frame);
-        var next = new ArrayList<Host.Sent>();
+        var outgoing = new ArrayList<Host.Sent>();
         if (channel.accept(frame)) {
-            next.add(new Host.Sent(source, channel.control(SessionFrame.ACK)));
+            outgoing.add(new Host.Sent(source, channel.control(SessionFrame.ACK)));
         }
         if (!isNew) {
-            return new Heard(Optional.empty(), next);
+            return new Heard(Optional.empty(), outgoing);
         }
         var reaction = session.hear(source, frame.message());
         if (reaction.answer().isPresent() && session.takesFirstAnswer()) {
             channels.values().forEach(SessionChannel::withdraw);
         }
-        reaction.next().forEach(message -> next.add(send(message)));
-        return new Heard(reaction.answer(), next);
+        reaction.next().forEach(message -> outgoing.add(send(message)));
+        return new Heard(reaction.answer(), outgoing);
     }
 
     @Override

@@ -29,8 +29,8 @@ public final class RequestTracker {
     private final ClientSession session;
     private final Predicate<Host.Sent> sender;
     private final List<HostName> recipients = new ArrayList<>();
-    private final List<Host.Sent> unsent = new ArrayList<>();
-    private final Set<HostName> contacted = new HashSet<>();
+    private final List<Host.Sent> unsentMessages = new ArrayList<>();
+    private final Set<HostName> contactedServers = new HashSet<>();
     private @Nullable CompletableFuture<byte[]> response;
     private long backoffNanos;
 
@@ -49,13 +49,13 @@ public final class RequestTracker {
     }
 
     /// Starts a request. Fails it and returns false if the protocol cannot encode it.
-    public boolean start(PendingRequest pending, long now) {
-        response = pending.response();
+    public boolean start(PendingRequest pendingRequest, long now) {
+        response = pendingRequest.response();
         backoffNanos = INITIAL_BACKOFF_NANOS;
-        transferNanos = pending.request().length * NANOS_PER_BYTE;
+        transferNanos = pendingRequest.request().length * NANOS_PER_BYTE;
         maxTransferNanos = Math.min(MAX_TRANSFER_GROWTH * transferNanos, MAX_TRANSFER_NANOS);
         try {
-            send(session.ask(pending.request()), now);
+            send(session.ask(pendingRequest.request()), now);
             return true;
         } catch (IllegalArgumentException e) {
             fail(e);
@@ -77,7 +77,7 @@ public final class RequestTracker {
     private void send(List<Host.Sent> messages, long now) {
         sentAt = now;
         recipients.clear();
-        unsent.clear();
+        unsentMessages.clear();
         transmitAll(messages);
     }
 
@@ -85,29 +85,29 @@ public final class RequestTracker {
         for (var message : messages) {
             recipients.add(message.to());
             if (!transmit(message)) {
-                unsent.add(message);
+                unsentMessages.add(message);
             }
         }
     }
 
     private boolean transmit(Host.Sent message) {
-        boolean sent = sender.test(message);
-        if (sent) {
-            contacted.add(message.to());
+        boolean wasSent = sender.test(message);
+        if (wasSent) {
+            contactedServers.add(message.to());
         }
-        return sent;
+        return wasSent;
     }
 
     /// Returns the servers that may have received a message of this session.
     Set<HostName> contacted() {
-        return contacted;
+        return contactedServers;
     }
 
-    /// Raises the request numbers to `first` if they lag by more than the tolerance.
-    void renumber(long first, long tolerance) {
-        if (first - numberedFrom > tolerance) {
-            numberedFrom = first;
-            session.startAfter(first);
+    /// Raises the request numbers to `firstNumber` if they lag by more than the tolerance.
+    void renumber(long firstNumber, long tolerance) {
+        if (firstNumber - numberedFrom > tolerance) {
+            numberedFrom = firstNumber;
+            session.startAfter(firstNumber);
         }
     }
 
@@ -134,7 +134,7 @@ public final class RequestTracker {
     /// Sends the messages that were waiting for a connection to this server.
     public void connected(HostName server) {
         if (isAwaited()) {
-            unsent.removeIf(message -> message.to().equals(server) && transmit(message));
+            unsentMessages.removeIf(message -> message.to().equals(server) && transmit(message));
         }
     }
 

@@ -18,14 +18,14 @@ final class SessionChannel {
     private final Outbox outbox = new Outbox();
 
     /// All messages up to this number were delivered, or withdrawn by their sender.
-    private long received;
+    private long lastReceived;
 
     /// Later messages that were delivered out of order.
     private final TreeSet<Long> outOfOrder = new TreeSet<>();
 
-    /// @param after at least the highest number that an earlier channel of this name has sent
-    SessionChannel(long after) {
-        outbox.restore(after + 1, List.of());
+    /// @param lastUsedNumber an upper bound on the numbers used by earlier channels of this name
+    SessionChannel(long lastUsedNumber) {
+        outbox.restore(lastUsedNumber + 1, List.of());
     }
 
     /// Retains a message until it is acknowledged, and returns its frame.
@@ -34,20 +34,20 @@ final class SessionChannel {
         return data(outbox.end() - 1);
     }
 
-    void retransmit(Consumer<byte[]> to) {
+    void retransmit(Consumer<byte[]> sender) {
         for (long number = outbox.first(); number < outbox.end(); number++) {
-            to.accept(data(number));
+            sender.accept(data(number));
         }
     }
 
     private byte[] data(long number) {
         return new SessionFrame(
-                        SessionFrame.DATA, received, outbox.first(), number, outbox.get(number))
+                        SessionFrame.DATA, lastReceived, outbox.first(), number, outbox.get(number))
                 .bytes();
     }
 
     byte[] control(int kind) {
-        return new SessionFrame(kind, received, outbox.first(), 0, new byte[0]).bytes();
+        return new SessionFrame(kind, lastReceived, outbox.first(), 0, new byte[0]).bytes();
     }
 
     /// Stops retransmitting the messages sent so far.
@@ -57,12 +57,12 @@ final class SessionChannel {
 
     boolean isNew(SessionFrame frame) {
         return frame.kind() == SessionFrame.DATA
-                && frame.number() > received
+                && frame.number() > lastReceived
                 && !outOfOrder.contains(frame.number());
     }
 
     boolean followsGap(SessionFrame frame) {
-        return frame.number() > Math.max(received + 1, frame.first());
+        return frame.number() > Math.max(lastReceived + 1, frame.first());
     }
 
     /// Records a frame, and its message as delivered.
@@ -70,10 +70,10 @@ final class SessionChannel {
     /// @return whether a separate acknowledgement is due
     boolean accept(SessionFrame frame) {
         outbox.removeBefore(frame.acknowledged() + 1);
-        received = Math.max(received, frame.first() - 1);
+        lastReceived = Math.max(lastReceived, frame.first() - 1);
         outOfOrder.add(frame.number());
-        while (!outOfOrder.isEmpty() && outOfOrder.first() <= received + 1) {
-            received = Math.max(received, outOfOrder.removeFirst());
+        while (!outOfOrder.isEmpty() && outOfOrder.first() <= lastReceived + 1) {
+            lastReceived = Math.max(lastReceived, outOfOrder.removeFirst());
         }
         return frame.kind() == SessionFrame.POLL
                 || frame.number() - frame.first() >= ACKNOWLEDGE_AFTER;
@@ -82,7 +82,7 @@ final class SessionChannel {
     void write(ByteWriter out) {
         out.putNumber(outbox.first() - 1).putNumber(outbox.end() - outbox.first());
         outbox.messages().forEach(out::putBytes);
-        out.putNumber(received).putNumber(outOfOrder.size());
+        out.putNumber(lastReceived).putNumber(outOfOrder.size());
         outOfOrder.forEach(out::putNumber);
     }
 
@@ -91,7 +91,7 @@ final class SessionChannel {
         for (int remaining = in.readInt(); remaining > 0; remaining--) {
             channel.outbox.add(in.readBytes());
         }
-        channel.received = in.readNumber();
+        channel.lastReceived = in.readNumber();
         for (int remaining = in.readInt(); remaining > 0; remaining--) {
             channel.outOfOrder.add(in.readNumber());
         }

@@ -37,10 +37,10 @@ public final class SessionHost implements Host {
     private final Map<HostName, SessionChannel> sessions = new TreeMap<>();
 
     /// The clients whose registration is current.
-    private final Set<HostName> registered = new TreeSet<>();
+    private final Set<HostName> registeredClients = new TreeSet<>();
 
     /// Clients of earlier releases, which neither register nor number their packets.
-    private final Set<HostName> legacy = new TreeSet<>();
+    private final Set<HostName> legacyClients = new TreeSet<>();
 
     private @Nullable StepListener listener;
     private List<Sent> outgoing = new ArrayList<>();
@@ -57,33 +57,39 @@ public final class SessionHost implements Host {
     public static SessionHost restore(HostSetup setup, byte[] state) throws IOException {
         var in = new ByteReader(ByteBuffer.wrap(state));
         boolean hasSessions = state.length > Long.BYTES && in.readLong() == MAGIC;
-        var inner = hasSessions ? in.readBytes() : state;
-        var restored =
+        var wrappedState = hasSessions ? in.readBytes() : state;
+        var restoredHost =
                 new SessionHost(
                         setup,
                         setup.code()
                                 .restoreSnapshot(
-                                        setup.self(), setup.hosts(), setup.parameters(), inner));
+                                        setup.self(),
+                                        setup.hosts(),
+                                        setup.parameters(),
+                                        wrappedState));
         if (hasSessions) {
             var table = new ByteReader(ByteBuffer.wrap(in.readBytes()));
-            restored.replies = table.readNumber();
+            restoredHost.replies = table.readNumber();
             while (table.hasMore()) {
                 var client = table.readName();
                 int kind = table.read();
                 if (kind != 0) {
-                    (kind == REGISTERED ? restored.registered : restored.legacy).add(client);
+                    (kind == REGISTERED
+                                    ? restoredHost.registeredClients
+                                    : restoredHost.legacyClients)
+                            .add(client);
                 }
-                restored.sessions.put(client, SessionChannel.read(table));
+                restoredHost.sessions.put(client, SessionChannel.read(table));
             }
         }
-        return restored;
+        return restoredHost;
     }
 
     private int kind(HostName client) {
-        if (registered.contains(client)) {
+        if (registeredClients.contains(client)) {
             return REGISTERED;
         }
-        return legacy.contains(client) ? LEGACY : 0;
+        return legacyClients.contains(client) ? LEGACY : 0;
     }
 
     public Host inner() {
@@ -112,8 +118,8 @@ public final class SessionHost implements Host {
         var reception = host.receive(client, message, now);
         if (reception == Reception.TAKEN
                 && !setup.code().toleratesDuplicates()
-                && !registered.contains(client)) {
-            legacy.add(client);
+                && !registeredClients.contains(client)) {
+            legacyClients.add(client);
             var _ = channel(client);
         }
         collectOutput();
@@ -121,15 +127,15 @@ public final class SessionHost implements Host {
     }
 
     private Reception open(HostName client) {
-        legacy.remove(client);
-        registered.add(client);
+        legacyClients.remove(client);
+        registeredClients.add(client);
         var _ = channel(client);
         outgoing.add(new Sent(client, SessionEnvelope.OPENED.bytes()));
         return Reception.TAKEN;
     }
 
     private Reception receiveMessage(HostName client, byte[] content, long now) {
-        if (!registered.contains(client)) {
+        if (!registeredClients.contains(client)) {
             outgoing.add(new Sent(client, SessionEnvelope.EXPIRED.bytes()));
             return Reception.TAKEN;
         }
@@ -183,8 +189,8 @@ public final class SessionHost implements Host {
     }
 
     private Reception end(HostName client, long now) {
-        if (!registered.contains(client)) {
-            legacy.remove(client);
+        if (!registeredClients.contains(client)) {
+            legacyClients.remove(client);
             sessions.remove(client);
             return Reception.TAKEN;
         }
@@ -192,7 +198,7 @@ public final class SessionHost implements Host {
         var reception = farewell.isEmpty() ? Reception.TAKEN : deliver(client, farewell.get(), now);
         if (reception == Reception.TAKEN) {
             sessions.remove(client);
-            registered.remove(client);
+            registeredClients.remove(client);
         }
         return reception;
     }
@@ -201,13 +207,14 @@ public final class SessionHost implements Host {
         return sessions.computeIfAbsent(client, _ -> new SessionChannel(replies));
     }
 
-    /// Moves the wrapped host's output to the outgoing queue, numbering messages to clients.
-    /// Must run after every step, because a replay calls [#drain] at different times.
+    /// Moves the messages that the wrapped host has sent to the outgoing queue, and adds
+    /// sequence numbers to those for clients. Must run after every step, so that the numbers
+    /// do not depend on when [#drain] is called, which differs during journal replay.
     private void collectOutput() {
         for (var sent : host.drain()) {
             if (setup.code().toleratesDuplicates()
                     || setup.hosts().contains(sent.to())
-                    || legacy.contains(sent.to())) {
+                    || legacyClients.contains(sent.to())) {
                 outgoing.add(sent);
             } else {
                 outgoing.add(new Sent(sent.to(), channel(sent.to()).send(sent.message())));
@@ -218,16 +225,16 @@ public final class SessionHost implements Host {
 
     @Override
     public boolean act(long now) {
-        boolean acted = host.act(now);
+        boolean tookStep = host.act(now);
         collectOutput();
-        return acted;
+        return tookStep;
     }
 
     @Override
     public List<Sent> drain() {
-        var drained = outgoing;
+        var messages = outgoing;
         outgoing = new ArrayList<>();
-        return drained;
+        return messages;
     }
 
     @Override
@@ -235,9 +242,13 @@ public final class SessionHost implements Host {
         var out = new ByteWriter(64).putNumber(replies);
         sessions.forEach((client, channel) -> channel.write(out.putName(client).put(kind(client))));
         var table = out.finish();
-        var inner = host.state();
+        var wrappedState = host.state();
         return () ->
-                new ByteWriter(64).putLong(MAGIC).putBytes(inner.get()).putBytes(table).finish();
+                new ByteWriter(64)
+                        .putLong(MAGIC)
+                        .putBytes(wrappedState.get())
+                        .putBytes(table)
+                        .finish();
     }
 
     @Override

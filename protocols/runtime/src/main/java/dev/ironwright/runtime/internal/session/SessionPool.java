@@ -34,13 +34,13 @@ public final class SessionPool implements ServerConnections.Listener {
     private final List<@Nullable RequestTracker> trackers = new ArrayList<>();
 
     /// The most recently used session, which is last, is the most likely to know the leader.
-    private final Deque<RequestTracker> idle = new ArrayDeque<>();
+    private final Deque<RequestTracker> idleTrackers = new ArrayDeque<>();
 
-    private @Nullable ClientSession abandoned;
+    private @Nullable ClientSession abandonedSession;
     private int openSessions;
 
     /// Added to the clock's request numbers after a server has rejected them as too old.
-    private long correction;
+    private long numberOffset;
 
     /// @param onAvailable called when another request may be able to start
     public SessionPool(
@@ -59,27 +59,27 @@ public final class SessionPool implements ServerConnections.Listener {
     }
 
     public int inFlight() {
-        return openSessions - idle.size();
+        return openSessions - idleTrackers.size();
     }
 
     public boolean isExhausted() {
-        return idle.isEmpty() && trackers.size() == connections.sessions();
+        return idleTrackers.isEmpty() && trackers.size() == connections.sessions();
     }
 
     /// Starts a request. The pool must not be exhausted.
-    public void startRequest(PendingRequest pending) {
-        var tracker = idle.isEmpty() ? openSession() : idle.removeLast();
+    public void startRequest(PendingRequest pendingRequest) {
+        var tracker = idleTrackers.isEmpty() ? openSession() : idleTrackers.removeLast();
         if (code.boundsSessions()) {
             // An idle session may have been evicted. A recent number is admitted again.
             tracker.renumber(firstNumber(), 1000L << NUMBERS_PER_MILLI_BITS);
         }
-        if (!tracker.start(pending, System.nanoTime())) {
-            idle.add(tracker);
+        if (!tracker.start(pendingRequest, System.nanoTime())) {
+            idleTrackers.add(tracker);
         }
     }
 
     private long firstNumber() {
-        return (System.currentTimeMillis() << NUMBERS_PER_MILLI_BITS) + correction;
+        return (System.currentTimeMillis() << NUMBERS_PER_MILLI_BITS) + numberOffset;
     }
 
     private RequestTracker openSession() {
@@ -87,9 +87,9 @@ public final class SessionPool implements ServerConnections.Listener {
         var session =
                 ClientSession.open(code, name, configuration.servers(), configuration.parameters());
         session.startAfter(firstNumber());
-        if (abandoned != null) {
-            session.replace(abandoned);
-            abandoned = null;
+        if (abandonedSession != null) {
+            session.replace(abandonedSession);
+            abandonedSession = null;
         }
         var tracker =
                 new RequestTracker(
@@ -99,8 +99,8 @@ public final class SessionPool implements ServerConnections.Listener {
         return tracker;
     }
 
-    /// Returns the open sessions as a copy, because a request's callback may open further
-    /// ones.
+    /// Returns the request trackers of all open sessions. The list is a copy, because a
+    /// request's callback may open more sessions while the caller iterates.
     private List<RequestTracker> openTrackers() {
         return trackers.stream().filter(Objects::nonNull).toList();
     }
@@ -113,7 +113,7 @@ public final class SessionPool implements ServerConnections.Listener {
     public void tick(long now) {
         for (var tracker : openTrackers()) {
             if (tracker.isAbandoned()) {
-                abandoned = tracker.session();
+                abandonedSession = tracker.session();
                 end(tracker);
             } else {
                 tracker.tick(now);
@@ -124,7 +124,7 @@ public final class SessionPool implements ServerConnections.Listener {
     private void end(RequestTracker tracker) {
         int number = trackers.indexOf(tracker);
         trackers.set(number, null);
-        idle.remove(tracker);
+        idleTrackers.remove(tracker);
         openSessions--;
         if (code.expiresSessions()) {
             for (var server : tracker.contacted()) {
@@ -134,9 +134,9 @@ public final class SessionPool implements ServerConnections.Listener {
     }
 
     public void close() {
-        var ended = openTrackers();
-        ended.forEach(this::end);
-        ended.forEach(each -> each.fail(new IllegalStateException("the client is closed")));
+        var endedTrackers = openTrackers();
+        endedTrackers.forEach(this::end);
+        endedTrackers.forEach(each -> each.fail(new IllegalStateException("the client is closed")));
         connections.retire();
     }
 
@@ -145,7 +145,7 @@ public final class SessionPool implements ServerConnections.Listener {
         if (code.expiresSessions()) {
             // Idle sessions with this server may have expired, which would fail their next
             // requests.
-            idle.stream()
+            idleTrackers.stream()
                     .filter(each -> each.contacted().contains(server))
                     .toList()
                     .forEach(this::end);
@@ -171,7 +171,7 @@ public final class SessionPool implements ServerConnections.Listener {
         try {
             return deliver(tracker, server, message);
         } catch (SessionExpiredException e) {
-            correction += Math.max(0, e.floor() - firstNumber());
+            numberOffset += Math.max(0, e.floor() - firstNumber());
             end(tracker);
             tracker.fail(e);
             onAvailable.run();
@@ -182,7 +182,7 @@ public final class SessionPool implements ServerConnections.Listener {
     private boolean deliver(RequestTracker tracker, HostName server, byte[] message) {
         var completion = tracker.receive(server, message);
         if (completion != null) {
-            idle.add(tracker);
+            idleTrackers.add(tracker);
             onAvailable.run();
             completion.run();
         }

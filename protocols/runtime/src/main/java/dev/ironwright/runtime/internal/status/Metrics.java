@@ -44,15 +44,16 @@ public final class Metrics {
     private void addNetworkMetrics(Map<String, Object> status) {
         var network = section(status, "network");
         addMetric("ironwright_clients", "Open client connections.", network.get("clients"));
-        var closed =
+        var closedConnections =
                 family("ironwright_connections_closed_total", "counter", "Closed connections.");
         section(network, "closed")
                 .forEach((reason, count) ->
-                        sample(closed + label("reason", snakeCase(reason)), count));
-        var up = family("ironwright_peer_up", "gauge", "Whether a peer is connected and accepted.");
+                        sample(closedConnections + label("reason", snakeCase(reason)), count));
+        var peerUp =
+                family("ironwright_peer_up", "gauge", "Whether a peer is connected and accepted.");
         section(status, "peers")
                 .forEach((peer, isUp) ->
-                        sample(up + label("peer", peer), isUp.equals(true) ? 1 : 0));
+                        sample(peerUp + label("peer", peer), isUp.equals(true) ? 1 : 0));
         var queue =
                 family(
                         "ironwright_peer_queue_bytes",

@@ -43,9 +43,9 @@ public final class ServerEvents {
             counters.add(Counters.Count.LEADER_CHANGES);
             ServerLog.info(log, leader ? "became leader" : "is no longer leader");
         }
-        var current = replica.members();
-        if (!current.equals(members)) {
-            members = current;
+        var currentMembers = replica.members();
+        if (!currentMembers.equals(members)) {
+            members = currentMembers;
             ServerLog.info(log, "members are " + members);
         }
     }

@@ -26,7 +26,7 @@ public final class ServerLog implements Consumer<String> {
     private final HostName self;
     private final InstantSource clock;
     private final Consumer<String> lines;
-    private final SequencedMap<String, Instant> recent = new LinkedHashMap<>();
+    private final SequencedMap<String, Instant> recentMessages = new LinkedHashMap<>();
 
     public ServerLog(HostName self, InstantSource clock, Consumer<String> lines) {
         this.self = self;
@@ -45,11 +45,11 @@ public final class ServerLog implements Consumer<String> {
     @Override
     public synchronized void accept(String message) {
         var now = clock.instant();
-        var last = recent.get(message);
+        var last = recentMessages.get(message);
         if (last == null || Duration.between(last, now).abs().compareTo(REPEAT_AFTER) >= 0) {
-            recent.putLast(message, now);
-            if (recent.size() > RECENT_WARNINGS) {
-                recent.pollFirstEntry();
+            recentMessages.putLast(message, now);
+            if (recentMessages.size() > RECENT_WARNINGS) {
+                recentMessages.pollFirstEntry();
             }
             write("WARN", message);
         }

@@ -34,9 +34,9 @@ public final class StepValues {
             new ClassValue<>() {
                 @Override
                 protected RecordComponent[] computeValue(Class<?> type) {
-                    var all = type.getRecordComponents();
-                    Stream.of(all).forEach(each -> each.getAccessor().setAccessible(true));
-                    return all;
+                    var components = type.getRecordComponents();
+                    Stream.of(components).forEach(each -> each.getAccessor().setAccessible(true));
+                    return components;
                 }
             };
 
@@ -113,14 +113,14 @@ public final class StepValues {
 
     /// Escapes surrogates: unpaired ones represent binary data, and UTF-8 cannot encode them.
     public static String text(JsonElement json) {
-        var plain = json.toString();
-        var escaped = new StringBuilder(plain.length());
-        for (int i = 0; i < plain.length(); i++) {
-            char next = plain.charAt(i);
-            if (Character.isSurrogate(next)) {
-                escaped.append("\\u").append(Integer.toHexString(next));
+        var unescaped = json.toString();
+        var escaped = new StringBuilder(unescaped.length());
+        for (int i = 0; i < unescaped.length(); i++) {
+            char character = unescaped.charAt(i);
+            if (Character.isSurrogate(character)) {
+                escaped.append("\\u").append(Integer.toHexString(character));
             } else {
-                escaped.append(next);
+                escaped.append(character);
             }
         }
         return escaped.toString();
