@@ -117,15 +117,15 @@ public record Forecast(double states, double low, double high, double share, Lis
             sumOfSquares += (i - meanLevel) * (i - meanLevel);
         }
         slope /= sumOfSquares;
-        double remaining = 0;
+        double remainingStates = 0;
         double level = levels[levels.length - 1];
         for (int i = levels.length; level >= 1; i++) {
             level *= Math.exp(meanGrowth + slope * (i - meanLevel));
-            remaining += level;
-            if (remaining > MAX_STATES || i > MAX_LEVELS) {
+            remainingStates += level;
+            if (remainingStates > MAX_STATES || i > MAX_LEVELS) {
                 return Double.POSITIVE_INFINITY;
             }
         }
-        return remaining;
+        return remainingStates;
     }
 }

@@ -55,7 +55,7 @@ public record Storage(
         return new Storage(identity, memory, bytes, checkpoints);
     }
 
-    public Storage withCheckpoints(Checkpoints saved) {
-        return new Storage(identity, memory, room, Optional.of(saved));
+    public Storage withCheckpoints(Checkpoints newCheckpoints) {
+        return new Storage(identity, memory, room, Optional.of(newCheckpoints));
     }
 }

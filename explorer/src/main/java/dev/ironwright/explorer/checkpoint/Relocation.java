@@ -71,17 +71,17 @@ record Relocation(Path from, Path to) {
         return Optional.empty();
     }
 
-    private List<String> relocateArguments(List<String> saved) {
-        var arguments = new ArrayList<>(saved);
-        var model = withoutVariant(saved.getFirst());
+    private List<String> relocateArguments(List<String> savedArguments) {
+        var arguments = new ArrayList<>(savedArguments);
+        var model = withoutVariant(savedArguments.getFirst());
         arguments.set(
                 0,
                 relocate(model, Relocation::hasSources)
-                        + saved.getFirst().substring(model.length()));
-        boolean projectMoved = !arguments.equals(saved);
-        for (int i = 2; i < saved.size(); i++) {
-            var value = saved.get(i);
-            switch (saved.get(i - 1)) {
+                        + savedArguments.getFirst().substring(model.length()));
+        boolean projectMoved = !arguments.equals(savedArguments);
+        for (int i = 2; i < savedArguments.size(); i++) {
+            var value = savedArguments.get(i);
+            switch (savedArguments.get(i - 1)) {
                 case "--class-path" -> arguments.set(i, relocateClassPath(value));
                 case "--trace", "--scenario" -> {
                     if (projectMoved

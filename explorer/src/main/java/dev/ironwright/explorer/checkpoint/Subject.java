@@ -54,20 +54,21 @@ public final class Subject {
     /// Returns true if saved results must be rechecked, because the code may have changed.
     ///
     /// @throws CheckpointException if the checkpoint belongs to a different search
-    public static boolean needsRecheck(Map<String, String> saved, Map<String, String> current) {
-        var names = new TreeSet<>(saved.keySet());
-        names.addAll(current.keySet());
+    public static boolean needsRecheck(
+            Map<String, String> savedSubject, Map<String, String> currentSubject) {
+        var names = new TreeSet<>(savedSubject.keySet());
+        names.addAll(currentSubject.keySet());
         var differences = new ArrayList<String>();
         for (var name : names) {
-            var before = saved.getOrDefault(name, NONE);
-            var after = current.getOrDefault(name, NONE);
+            var before = savedSubject.getOrDefault(name, NONE);
+            var after = currentSubject.getOrDefault(name, NONE);
             // Adding or removing a bound changes the code, so the recheck decides.
             boolean mustMatch =
                     IDENTITY.contains(name)
                             || name.startsWith("option ")
                             || (name.startsWith("bound ")
-                                    && saved.containsKey(name)
-                                    && current.containsKey(name));
+                                    && savedSubject.containsKey(name)
+                                    && currentSubject.containsKey(name));
             if (mustMatch && !before.equals(after)) {
                 differences.add("%s was %s, is now %s".formatted(name, before, after));
             }
@@ -75,6 +76,7 @@ public final class Subject {
         if (!differences.isEmpty()) {
             throw CheckpointException.modelChanged(String.join("; ", differences));
         }
-        return !saved.containsKey(CODE) || !Objects.equals(saved.get(CODE), current.get(CODE));
+        return !savedSubject.containsKey(CODE)
+                || !Objects.equals(savedSubject.get(CODE), currentSubject.get(CODE));
     }
 }

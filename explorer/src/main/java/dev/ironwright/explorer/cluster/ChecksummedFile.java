@@ -88,16 +88,16 @@ record ChecksummedFile(Path folder, String name) {
     private static final class Content extends InputStream {
 
         private final InputStream in;
-        private long remaining;
+        private long remainingBytes;
 
         Content(InputStream in, long length) {
             this.in = in;
-            remaining = length;
+            remainingBytes = length;
         }
 
         @Override
         public int available() {
-            return Ints.saturatedCast(remaining);
+            return Ints.saturatedCast(remainingBytes);
         }
 
         @Override
@@ -108,12 +108,12 @@ record ChecksummedFile(Path folder, String name) {
 
         @Override
         public int read(byte[] bytes, int offset, int length) throws IOException {
-            if (remaining == 0) {
+            if (remainingBytes == 0) {
                 return -1;
             }
             int count = Math.min(length, available());
             ByteStreams.readFully(in, bytes, offset, count);
-            remaining -= count;
+            remainingBytes -= count;
             return count;
         }
 

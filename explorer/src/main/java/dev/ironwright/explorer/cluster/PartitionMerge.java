@@ -26,7 +26,7 @@ public final class PartitionMerge {
     private final ValueCoding coding;
     private final long[] byAction;
     private final long[] leftOut;
-    private final List<Expanded> expanded = new ArrayList<>();
+    private final List<Expanded> expansionResults = new ArrayList<>();
     private long newStateCount;
 
     /// The visited fingerprints of one partition.
@@ -65,7 +65,7 @@ public final class PartitionMerge {
                 Arrays.stream(byAction).boxed().toList(),
                 Arrays.stream(leftOut).boxed().toList(),
                 bytes + nestedBytes[0],
-                expanded);
+                expansionResults);
     }
 
     private long write(Iterator<PartitionData> incomingData, DataOutputStream prunedOut) {
@@ -104,7 +104,7 @@ public final class PartitionMerge {
                     newStates = new StateBlock();
                 }
             } else {
-                expanded.add(coding.read(data.content(), Expanded.class));
+                expansionResults.add(coding.read(data.content(), Expanded.class));
             }
         }
         if (newStates.size() > 0) {

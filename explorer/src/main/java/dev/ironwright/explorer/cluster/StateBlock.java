@@ -158,13 +158,15 @@ public final class StateBlock {
         }
 
         private int learn(int index, int id) {
-            var known = numbers[index];
-            if (id >= known.length) {
-                known = Arrays.copyOf(known, Math.max(2 * known.length, id + 1));
-                numbers[index] = known;
+            var cachedNumbers = numbers[index];
+            if (id >= cachedNumbers.length) {
+                cachedNumbers =
+                        Arrays.copyOf(cachedNumbers, Math.max(2 * cachedNumbers.length, id + 1));
+                numbers[index] = cachedNumbers;
             }
-            known[id] = columns.get(columnOfSlot[index]).numberOf(names.name(index, id)) + 1;
-            return known[id];
+            cachedNumbers[id] =
+                    columns.get(columnOfSlot[index]).numberOf(names.name(index, id)) + 1;
+            return cachedNumbers[id];
         }
     }
 

@@ -264,8 +264,8 @@ public final class DirectSteps {
     private void observe(Ghost<?> first, Action<?> action, Move<?> move, Object extraInput) {
         var received =
                 Optional.<Packet<?>>ofNullable(extraInput instanceof Packet<?> it ? it : null);
-        var sent = move.sent().stream().<Packet<?>>map(this::packet).toList();
-        var step = new Step.Taken(tables.hostId(host), action, received, sent);
+        var sentPackets = move.sent().stream().<Packet<?>>map(this::packet).toList();
+        var step = new Step.Taken(tables.hostId(host), action, received, sentPackets);
         if (invoker.sees(first, step)) {
             int slot = tables.ghostSlot();
             values.write(state, slot, invoker.observe((Ghost<?>) valueOf(slot), step), moves);

@@ -109,14 +109,14 @@ public final class Environments {
     }
 
     private List<Next> ticks(Environment current, Faults.Clocks clocks) {
-        var all = new ArrayList<Next>();
+        var successors = new ArrayList<Next>();
         int slowestTick = current.clocks().values().stream().mapToInt(Clock::tick).min().orElse(0);
         for (var host : instance.hosts()) {
             int tick = current.clock(host).tick() + 1;
             if (tick <= clocks.last() && tick - slowestTick <= clocks.skew()) {
                 var advancedClocks = new LinkedHashMap<>(current.clocks());
                 advancedClocks.put(host, new Clock(tick));
-                all.add(
+                successors.add(
                         new Next(
                                 new Step.Tick(host),
                                 new Environment(
@@ -126,7 +126,7 @@ public final class Environments {
                                         advancedClocks)));
             }
         }
-        return all;
+        return successors;
     }
 
     /// Returns the environment after a host crashes.
@@ -136,10 +136,13 @@ public final class Environments {
                 .crashes()
                 .forEach((role, left) ->
                         crashes.put(role, role.equals(host.role()) ? left - 1 : left));
-        var left = current.left();
+        var remainingBudget = current.left();
         var reducedBudget =
                 new Budget(
-                        crashes.buildOrThrow(), left.drops(), left.duplicates(), left.partitions());
+                        crashes.buildOrThrow(),
+                        remainingBudget.drops(),
+                        remainingBudget.duplicates(),
+                        remainingBudget.partitions());
         var crashedHosts = ImmutableSet.<HostId>builder().addAll(current.down()).add(host).build();
         return new Environment(reducedBudget, crashedHosts, current.groups(), current.clocks());
     }

@@ -20,11 +20,11 @@ record Partitions(List<HostId> hosts, Set<Faults.Partition> kinds) {
         return kinds.stream()
                 .flatMap(kind ->
                         switch (kind) {
-                            case COMPLETE -> complete(Set.of());
+                            case COMPLETE -> splitsWithOverlap(Set.of());
                             case PARTIAL ->
                                     subsets(hosts)
                                             .filter(overlap -> !overlap.isEmpty())
-                                            .flatMap(this::complete);
+                                            .flatMap(this::splitsWithOverlap);
                             case ONE_WAY ->
                                     subsets(hosts)
                                             .filter(group ->
@@ -36,7 +36,7 @@ record Partitions(List<HostId> hosts, Set<Faults.Partition> kinds) {
     /// Returns every split of the hosts into two groups whose intersection is exactly
     /// `overlap`. To fix an order, each split starts with the group that contains the first
     /// host outside `overlap`.
-    private Stream<Set<Set<HostId>>> complete(Set<HostId> overlap) {
+    private Stream<Set<Set<HostId>>> splitsWithOverlap(Set<HostId> overlap) {
         var nonOverlapHosts = hosts.stream().filter(host -> !overlap.contains(host)).toList();
         return subsets(nonOverlapHosts)
                 .filter(group -> !group.isEmpty() && !group.contains(nonOverlapHosts.getFirst()))

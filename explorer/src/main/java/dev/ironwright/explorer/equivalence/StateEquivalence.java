@@ -54,7 +54,7 @@ public final class StateEquivalence extends Equivalence<Object> {
 
     private final Class<?> protocol;
     private final Supplier<CodeIndex> code;
-    private final Map<Query, Boolean> observed = new ConcurrentHashMap<>();
+    private final Map<Query, Boolean> observationCache = new ConcurrentHashMap<>();
     private final Map<Class<?>, List<Field>> constants = new ConcurrentHashMap<>();
     private volatile boolean hasDistinguished;
 
@@ -238,7 +238,7 @@ public final class StateEquivalence extends Equivalence<Object> {
         if (this == STRICT) {
             return aspect != Aspect.IDENTITY;
         }
-        return observed.computeIfAbsent(
+        return observationCache.computeIfAbsent(
                 new Query(field, aspect),
                 _ -> new ValueFlow(code.get(), aspect, field).isObserved());
     }

@@ -46,7 +46,7 @@ final class ValueFlow {
     private final Set<Operand> visitedOperands = new HashSet<>();
     private final Deque<Operand> pending = new ArrayDeque<>();
     private boolean tracksElements;
-    private boolean observed;
+    private boolean aspectIsObserved;
 
     /// @param source null to track all collections that are elements of other containers
     ValueFlow(CodeIndex code, Aspect aspect, @Nullable Field source) {
@@ -74,10 +74,10 @@ final class ValueFlow {
             } else {
                 return true;
             }
-            while (!observed && !pending.isEmpty()) {
+            while (!aspectIsObserved && !pending.isEmpty()) {
                 findConsumer(pending.remove());
             }
-            return observed;
+            return aspectIsObserved;
         }
     }
 
@@ -172,8 +172,8 @@ final class ValueFlow {
                         track(site, 0);
                         track(site, 1);
                     }
-                    case IFNULL, IFNONNULL -> observed |= aspect == Aspect.VALUE;
-                    case IF_ACMPEQ, IF_ACMPNE -> observed = true;
+                    case IFNULL, IFNONNULL -> aspectIsObserved |= aspect == Aspect.VALUE;
+                    case IF_ACMPEQ, IF_ACMPNE -> aspectIsObserved = true;
                     default -> recordUnknownUse();
                 }
             }
@@ -184,12 +184,12 @@ final class ValueFlow {
     /// assumed to observe the value, unless the analysis is about object identity, which only
     /// `==` can observe.
     private void recordUnknownUse() {
-        observed |= aspect != Aspect.IDENTITY;
+        aspectIsObserved |= aspect != Aspect.IDENTITY;
     }
 
     private void trackStore(FieldInstruction field) {
         // In another field, the value takes part in equals.
-        observed |=
+        aspectIsObserved |=
                 aspect == Aspect.VALUE
                         && source != null
                         && !(field.name().equalsString(source.getName())
@@ -297,7 +297,7 @@ final class ValueFlow {
         switch (aspect.effectOf(call)) {
             case IGNORES -> {}
             case PROPAGATES -> propagate.run();
-            case OBSERVES -> observed = true;
+            case OBSERVES -> aspectIsObserved = true;
         }
     }
 

@@ -40,7 +40,7 @@ final class Conflicts {
         private final int element;
         private final HostGraph hostGraph;
         private final BitSet others = new BitSet();
-        private boolean observed;
+        private boolean observedByGhost;
         private boolean invisibleToStates = true;
         private boolean invisibleToSteps = true;
 
@@ -77,14 +77,14 @@ final class Conflicts {
                     }
                 }
             }
-            return new Conflict(others, observed, invisibleToStates, invisibleToSteps);
+            return new Conflict(others, observedByGhost, invisibleToStates, invisibleToSteps);
         }
 
         /// Records whether the analyzed step, taken in this host state, is visible to the
         /// ghost variables, the invariants or the step claims.
         private void recordVisibility(int state) {
             for (var move : hostGraph.cell(state, element).moves()) {
-                observed |= move.observed();
+                observedByGhost |= move.observed();
                 invisibleToStates &= visibility.hides(host, state, element, move);
                 invisibleToSteps &= visibility.hidesStep(host, state, element, move);
             }

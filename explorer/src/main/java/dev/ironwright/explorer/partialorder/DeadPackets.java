@@ -38,13 +38,13 @@ final class DeadPackets {
         if (applicable) {
             for (var channel : tables.channels()) {
                 int content = state.state()[channel.slot()];
-                int remaining =
+                int liveContent =
                         content == 0
                                 ? 0
                                 : withoutDeadPackets(channel, state.state()[channel.to()], content);
-                if (remaining != content) {
-                    state.write(channel.slot(), remaining);
-                    change += new ReachedValues(tables).change(channel, content, remaining);
+                if (liveContent != content) {
+                    state.write(channel.slot(), liveContent);
+                    change += new ReachedValues(tables).change(channel, content, liveContent);
                 }
             }
         }
@@ -58,16 +58,16 @@ final class DeadPackets {
             liveContents.add(new PairMap());
         }
         var cache = liveContents.get(channel.slot());
-        int remaining = cache.get(receiver, content);
-        if (remaining == PairMap.ABSENT) {
-            remaining =
+        int liveContent = cache.get(receiver, content);
+        if (liveContent == PairMap.ABSENT) {
+            liveContent =
                     receiver < graph.states(channel.to())
                             ? new ReachedValues(tables)
                                     .contentOnly(channel, content, it -> isLive(it, receiver))
                             : content;
-            cache.put(receiver, content, remaining);
+            cache.put(receiver, content, liveContent);
         }
-        return remaining;
+        return liveContent;
     }
 
     private boolean isLive(Packet<?> packet, int receiver) {

@@ -62,9 +62,9 @@ final class KnownLocalSteps {
 
         /// The outcomes by state id and element key. The key of a delivery is its packet id,
         /// and local actions have the keys -1, -2 and so on.
-        final List<Map<Integer, LocalOutcomes>> cells = new ArrayList<>();
+        final List<Map<Integer, LocalOutcomes>> outcomeTable = new ArrayList<>();
 
-        /// Whether each element is enabled, even without an effect, indexed like `cells`.
+        /// Whether each element is enabled, even without an effect, indexed like `outcomeTable`.
         final List<Map<Integer, Boolean>> accepted = new ArrayList<>();
     }
 
@@ -101,14 +101,14 @@ final class KnownLocalSteps {
     ///
     /// @param states the states of each host; those of the previous call must be a prefix
     /// @throws TooMuchException if the limit on action evaluations is exceeded
-    LocalGraph of(List<List<Object>> states, List<Packet<?>> sent) {
+    LocalGraph of(List<List<Object>> states, List<Packet<?>> sentPackets) {
         for (int host = 0; host < hosts.size(); host++) {
             var hostStates = states.get(host);
             for (int id = hosts.get(host).states.size(); id < hostStates.size(); id++) {
                 addState(hosts.get(host), hostStates.get(id));
             }
         }
-        sent.forEach(this::addPacket);
+        sentPackets.forEach(this::addPacket);
         var graphs = new ArrayList<HostGraph>();
         for (int host = 0; host < hosts.size(); host++) {
             evaluateMissing(host);
@@ -120,7 +120,7 @@ final class KnownLocalSteps {
     private void addState(Host hostData, Object state) {
         hostData.ids.put(equivalence.wrap(state), hostData.states.size());
         hostData.states.add(state);
-        hostData.cells.add(new HashMap<>());
+        hostData.outcomeTable.add(new HashMap<>());
         hostData.accepted.add(new HashMap<>());
     }
 
@@ -155,14 +155,14 @@ final class KnownLocalSteps {
     }
 
     private void evaluateMissing(int host, int state, int key, Element element) {
-        var at = hosts.get(host);
-        var cached = at.cells.get(state).get(key);
-        if (cached != null ? cached.fails() : !at.accepted.get(state).containsKey(key)) {
+        var hostData = hosts.get(host);
+        var cached = hostData.outcomeTable.get(state).get(key);
+        if (cached != null ? cached.fails() : !hostData.accepted.get(state).containsKey(key)) {
             var anyEnabled = new BitSet();
-            var elementOutcomes = cell(host, at.states.get(state), element, anyEnabled);
-            at.accepted.get(state).put(key, elementOutcomes.fails() || !anyEnabled.isEmpty());
+            var elementOutcomes = cell(host, hostData.states.get(state), element, anyEnabled);
+            hostData.accepted.get(state).put(key, elementOutcomes.fails() || !anyEnabled.isEmpty());
             if (elementOutcomes.fails() || !elementOutcomes.moves().isEmpty()) {
-                at.cells.get(state).put(key, elementOutcomes);
+                hostData.outcomeTable.get(state).put(key, elementOutcomes);
             }
         }
     }
@@ -191,7 +191,7 @@ final class KnownLocalSteps {
             var outcomes = new HashMap<Integer, LocalOutcomes>();
             var anyEnabled = new BitSet();
             for (int e = 0; e < keys.size(); e++) {
-                var elementOutcomes = hostData.cells.get(state).get(keys.get(e));
+                var elementOutcomes = hostData.outcomeTable.get(state).get(keys.get(e));
                 if (elementOutcomes != null) {
                     outcomes.put(e, elementOutcomes);
                 }
@@ -233,14 +233,18 @@ final class KnownLocalSteps {
             throw new UnknownException();
         }
         var hostId = instance.hosts().get(host);
-        var sent = new ArrayList<Packet<?>>();
+        var sentPackets = new ArrayList<Packet<?>>();
         for (var send : actionMove.move.sent()) {
-            sent.add(new Packet<>(hostId, send.to(), send.message()));
+            sentPackets.add(new Packet<>(hostId, send.to(), send.message()));
         }
-        var ids = sent.stream().mapToInt(packet -> requireKnownId(packetIds, packet)).toArray();
+        var ids =
+                sentPackets.stream()
+                        .mapToInt(packet -> requireKnownId(packetIds, packet))
+                        .toArray();
         var observed =
                 isObservedByGhost(
-                        new Step.Taken(hostId, actionMove.action.action(), actionMove.read, sent));
+                        new Step.Taken(
+                                hostId, actionMove.action.action(), actionMove.read, sentPackets));
         var consumes = actionMove.read.isPresent() && instance.setup().network().consumes();
         if (!observed
                 && !consumes

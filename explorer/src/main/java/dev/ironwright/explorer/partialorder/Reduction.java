@@ -31,7 +31,7 @@ public final class Reduction {
     private volatile Snapshot snapshot;
     private long size;
     private boolean graphHasGrown;
-    private volatile boolean used;
+    private volatile boolean wasUsed;
 
     /// Limits on the dependency analysis for partial-order reduction.
     ///
@@ -119,15 +119,15 @@ public final class Reduction {
 
     /// Records that a step was pruned or a dead packet removed.
     void markUsed() {
-        if (!used) {
-            used = true;
+        if (!wasUsed) {
+            wasUsed = true;
         }
     }
 
     /// Returns true if anything was pruned. Otherwise the search explored the full state
     /// space.
     public boolean used() {
-        return used;
+        return wasUsed;
     }
 
     Snapshot snapshot() {

@@ -90,12 +90,12 @@ public final class TransitionSelector {
     }
 
     private int bestDrop(int host, int smallestSize) {
-        int best = smallestSize;
+        int bestSize = smallestSize;
         var deliverable = position.deliverable(host);
         for (int e = deliverable.nextSetBit(0); e >= 0; e = deliverable.nextSetBit(e + 1)) {
-            best = selectIfSmaller(host, e, true, best);
+            bestSize = selectIfSmaller(host, e, true, bestSize);
         }
-        return best;
+        return bestSize;
     }
 
     /// Builds the stubborn set that starts from the given step, and selects it if it is valid

@@ -33,14 +33,18 @@ public final class Bundle extends Moves {
         int first = 0;
         for (var row : rows) {
 
-            for (int t : row.moving) {
-                moveData[2 * move] = row.delta[t];
+            for (int transition : row.moving) {
+                moveData[2 * move] = row.delta[transition];
                 moveData[2 * move + 1] =
-                        flags(row.changesMore(t), row.host, row.onlyPacket(t), row.events[t].id());
+                        flags(
+                                row.changesMore(transition),
+                                row.host,
+                                row.onlyPacket(transition),
+                                row.events[transition].id());
                 moveRows[move] = row;
-                details[STRIDE * move + TRANSITION] = t;
-                details[STRIDE * move + ORDINAL] = first + t;
-                details[STRIDE * move + ACTION] = row.events[t].action();
+                details[STRIDE * move + TRANSITION] = transition;
+                details[STRIDE * move + ORDINAL] = first + transition;
+                details[STRIDE * move + ACTION] = row.events[transition].action();
 
                 move++;
             }

@@ -212,9 +212,9 @@ public final class Channel {
 
     /// Returns the id of a *bundle*: the messages that one step sends on this channel, in
     /// order.
-    public int bundle(List<Message> sent) {
+    public int bundle(List<Message> sentMessages) {
         synchronized (lock) {
-            var bundle = ImmutableIntArray.copyOf(sent.stream().mapToInt(this::message));
+            var bundle = ImmutableIntArray.copyOf(sentMessages.stream().mapToInt(this::message));
             var cached = bundleIds.putIfAbsent(bundle, bundles.size());
             if (cached != null) {
                 return cached;
@@ -282,12 +282,16 @@ public final class Channel {
                 return cached;
             }
             var before = contents.get(content);
-            var sent = bundles.get(bundle);
-            var combinedContent = ImmutableIntArray.builder(before.length() + sent.length());
+            var sentIds = bundles.get(bundle);
+            var combinedContent = ImmutableIntArray.builder(before.length() + sentIds.length());
             int id =
                     content(
                             normalize(
-                                    combinedContent.addAll(before).addAll(sent).build().toArray()));
+                                    combinedContent
+                                            .addAll(before)
+                                            .addAll(sentIds)
+                                            .build()
+                                            .toArray()));
             after.put(content, bundle, id);
             return id;
         }
@@ -308,11 +312,11 @@ public final class Channel {
     /// Normalizes a list of sent message ids, so that equivalent channel contents are equal.
     /// Sorts the ids unless the network is ordered, and removes repeats if the network
     /// duplicates packets. Overwrites the array.
-    private ImmutableIntArray normalize(int[] sent) {
+    private ImmutableIntArray normalize(int[] sentIds) {
         if (!network.ordered()) {
-            Arrays.sort(sent);
+            Arrays.sort(sentIds);
         }
-        return ImmutableIntArray.copyOf(network.consumes() ? sent : withoutRepeats(sent));
+        return ImmutableIntArray.copyOf(network.consumes() ? sentIds : withoutRepeats(sentIds));
     }
 
     /// Removes adjacent duplicates. Overwrites the array.
@@ -359,31 +363,31 @@ public final class Channel {
     public int without(int content, int index) {
         synchronized (lock) {
             var messageIds = contents.get(content);
-            var remaining = ImmutableIntArray.builder(messageIds.length() - 1);
+            var remainingIds = ImmutableIntArray.builder(messageIds.length() - 1);
             for (int i = 0; i < messageIds.length(); i++) {
                 if (i != index) {
-                    remaining.add(messageIds.get(i));
+                    remainingIds.add(messageIds.get(i));
                 }
             }
-            return content(remaining.build());
+            return content(remainingIds.build());
         }
     }
 
     /// Returns the content with the packet at this index duplicated.
     public int twice(int content, int index) {
         synchronized (lock) {
-            var all = contents.get(content);
-            var withDuplicate = ImmutableIntArray.builder(all.length() + 1);
-            withDuplicate.addAll(all.subArray(0, index + 1));
-            withDuplicate.addAll(all.subArray(index, all.length()));
+            var messageIds = contents.get(content);
+            var withDuplicate = ImmutableIntArray.builder(messageIds.length() + 1);
+            withDuplicate.addAll(messageIds.subArray(0, index + 1));
+            withDuplicate.addAll(messageIds.subArray(index, messageIds.length()));
             return content(withDuplicate.build());
         }
     }
 
     /// Returns the id of the content that results from sending these messages in order.
-    public int contentOf(List<Message> sent) {
+    public int contentOf(List<Message> sentMessages) {
         synchronized (lock) {
-            return content(normalize(sent.stream().mapToInt(this::message).toArray()));
+            return content(normalize(sentMessages.stream().mapToInt(this::message).toArray()));
         }
     }
 

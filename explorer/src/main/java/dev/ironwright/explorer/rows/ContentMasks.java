@@ -22,9 +22,9 @@ final class ContentMasks {
     @SuppressWarnings("ArrayRecordComponent")
     private record Columns(int[] words, long[][] masks, int[][] listed, int capacity) {
 
-        int column(int word) {
+        int column(int wordIndex) {
             for (int i = 0; i < words.length; i++) {
-                if (words[i] == word) {
+                if (words[i] == wordIndex) {
                     return i;
                 }
             }
@@ -59,16 +59,16 @@ final class ContentMasks {
         assert Thread.holdsLock(lock);
         var current = columns;
         if (number >= PacketNumbers.BITS) {
-            var listed =
+            var listedByContent =
                     content < current.listed.length
                             ? current.listed
                             : Arrays.copyOf(current.listed, current.capacity);
             var existingList = current.listed(content);
-            listed[content] =
+            listedByContent[content] =
                     Ints.contains(existingList, number)
                             ? existingList
                             : Ints.concat(existingList, new int[] {number});
-            columns = new Columns(current.words, current.masks, listed, current.capacity);
+            columns = new Columns(current.words, current.masks, listedByContent, current.capacity);
             return;
         }
         if (current.column(number >>> 6) < 0) {

@@ -79,17 +79,17 @@ public final class PacketBits {
     /// Updates a packet set incrementally, by reloading only the channels that differ from the
     /// previously loaded state. Returns false if a full reload is needed.
     private boolean update(int[] state, PacketSet into) {
-        var all = channels.all();
+        var allChannels = channels.all();
         var loadedContents = into.contents();
         if (loadedContents == null
-                || loadedContents.length != all.length
+                || loadedContents.length != allChannels.length
                 || into.words() != numbers.words()) {
             return false;
         }
         for (int i = 0; i < loadedContents.length; i++) {
             int content = state[firstChannelSlot + i];
             if (content != loadedContents[i]) {
-                if (!all[i].masks().replace(loadedContents[i], content, into)) {
+                if (!allChannels[i].masks().replace(loadedContents[i], content, into)) {
                     return false;
                 }
                 loadedContents[i] = content;

@@ -54,11 +54,11 @@ public final class PacketNumbers {
         if (needsNewWord && hostWords[host] < wordsPerHost && wordCount < MAX_WORDS) {
             hostWords[host]++;
             lastWord[host] = wordCount;
-            int word = wordCount;
-            entriesByWord.set(word, new GrowingArray<>());
-            terms[word] = new long[Long.SIZE];
-            channels[word] = new Channel[Long.SIZE];
-            wordCount = word + 1;
+            int wordIndex = wordCount;
+            entriesByWord.set(wordIndex, new GrowingArray<>());
+            terms[wordIndex] = new long[Long.SIZE];
+            channels[wordIndex] = new Channel[Long.SIZE];
+            wordCount = wordIndex + 1;
             needsNewWord = false;
         }
         var into = needsNewWord ? listedEntries : entriesByWord.get(lastWord[host]);
@@ -101,8 +101,8 @@ public final class PacketNumbers {
     }
 
     /// Returns the [Channel#term] of each packet of a word.
-    long[] terms(int word) {
-        return terms[word];
+    long[] terms(int wordIndex) {
+        return terms[wordIndex];
     }
 
     /// Returns the packet that was discovered at this position.

@@ -58,8 +58,8 @@ public final class PacketSet {
         contents = ids;
     }
 
-    void flipBits(int word, long bits) {
-        words[word] ^= bits;
+    void flipBits(int wordIndex, long bits) {
+        words[wordIndex] ^= bits;
     }
 
     /// Adds the packets that are in a channel's content `newContent` but not in `oldContent`.
@@ -76,11 +76,11 @@ public final class PacketSet {
         contents = null;
     }
 
-    void addBits(int word, long bits) {
-        if (word >= words.length) {
-            words = Arrays.copyOf(words, word + 1);
+    void addBits(int wordIndex, long bits) {
+        if (wordIndex >= words.length) {
+            words = Arrays.copyOf(words, wordIndex + 1);
         }
-        words[word] |= bits;
+        words[wordIndex] |= bits;
     }
 
     void addListed(int number) {

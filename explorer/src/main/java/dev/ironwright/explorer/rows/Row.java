@@ -147,9 +147,9 @@ public final class Row {
     private int[] findChangingTransitions() {
         var transitionIndexes = new int[size];
         int changingCount = 0;
-        for (int t = 0; t < size; t++) {
-            if (writes(t) || changesMore(t)) {
-                transitionIndexes[changingCount++] = t;
+        for (int transition = 0; transition < size; transition++) {
+            if (writes(transition) || changesMore(transition)) {
+                transitionIndexes[changingCount++] = transition;
             }
         }
         return changingCount == size
@@ -292,11 +292,11 @@ public final class Row {
 
         /// @param host the slot of the acting host, or -1
         /// @param channel the slot of the channel read, or -1
-        /// @param other the slot of the partner host or the shared variables
-        public Builder(int host, int channel, int other) {
+        /// @param otherSlot the slot of the partner host or the shared variables
+        public Builder(int host, int channel, int otherSlot) {
             this.host = host;
             this.channel = channel;
-            this.other = other;
+            this.other = otherSlot;
         }
 
         /// Declares that any transition may change the ghost variables.

@@ -30,7 +30,7 @@ final class DeliveryMasks {
     private final Tables tables;
     private final RowCounts rowCounts;
     private final Map<Integer, StepInput.PacketRows> rowsByChannel = new HashMap<>();
-    private Word[] words = {};
+    private Word[] packetWords = {};
     private int knownPackets;
 
     // The enabled deliveries of the current state, sorted by channel and message.
@@ -73,39 +73,39 @@ final class DeliveryMasks {
         for (; knownPackets < numbers.size(); knownPackets++) {
             var entry = numbers.discovered(knownPackets);
             if (entry.receivable() && entry.number() < PacketNumbers.BITS) {
-                var word = word(entry.number() >>> 6, tables.channelAt(entry.channel()).to());
-                word.receivable |= 1L << entry.number();
-                word.packets[entry.number() & 63] =
+                var packetWord = word(entry.number() >>> 6, tables.channelAt(entry.channel()).to());
+                packetWord.receivable |= 1L << entry.number();
+                packetWord.packets[entry.number() & 63] =
                         (long) entry.channel() << Integer.SIZE | entry.message();
             }
         }
     }
 
     private Word word(int index, int host) {
-        for (var word : words) {
-            if (word.index == index) {
-                return word;
+        for (var packetWord : packetWords) {
+            if (packetWord.index == index) {
+                return packetWord;
             }
         }
-        words = ObjectArrays.concat(words, new Word(index, host));
-        return words[words.length - 1];
+        packetWords = ObjectArrays.concat(packetWords, new Word(index, host));
+        return packetWords[packetWords.length - 1];
     }
 
     /// Adds the deliveries of a state, and counts the visits to their rows.
     void add(int[] state, PacketSet inFlight, EnabledMoves into) {
         count = 0;
-        for (var word : words) {
-            long inFlightBits = inFlight.word(word.index) & word.receivable;
+        for (var packetWord : packetWords) {
+            long inFlightBits = inFlight.word(packetWord.index) & packetWord.receivable;
             if (inFlightBits == 0) {
                 continue;
             }
-            int hostState = state[word.host];
+            int hostState = state[packetWord.host];
             int offset = STRIDE * hostState;
-            if (offset >= word.byState.length
-                    || (inFlightBits & ~word.byState[offset + TRIED]) != 0) {
-                learn(word, hostState, inFlightBits);
+            if (offset >= packetWord.byState.length
+                    || (inFlightBits & ~packetWord.byState[offset + TRIED]) != 0) {
+                learn(packetWord, hostState, inFlightBits);
             }
-            var masks = word.byState;
+            var masks = packetWord.byState;
             long carry = inFlightBits;
             for (int i = COUNTERS; i < STRIDE; i++) {
                 long before = masks[offset + i];
@@ -113,11 +113,13 @@ final class DeliveryMasks {
                 carry &= before;
             }
             if (carry != 0) {
-                countVisits(word, hostState, carry, 1L << STRIDE - COUNTERS);
+                countVisits(packetWord, hostState, carry, 1L << STRIDE - COUNTERS);
             }
             for (long bits = inFlightBits & masks[offset + ENABLED]; bits != 0; bits &= bits - 1) {
                 int bit = Long.numberOfTrailingZeros(bits);
-                insert(word.packets[bit], word.rows.bundle(entry(word, hostState, bit)));
+                insert(
+                        packetWord.packets[bit],
+                        packetWord.rows.bundle(entry(packetWord, hostState, bit)));
             }
         }
         for (int i = 0; i < count; i++) {
@@ -139,53 +141,59 @@ final class DeliveryMasks {
         foundBundles[offset] = bundle;
     }
 
-    private void learn(Word word, int hostState, long inFlightBits) {
+    private void learn(Word packetWord, int hostState, long inFlightBits) {
         int offset = STRIDE * hostState;
-        if (offset >= word.byState.length) {
-            word.byState =
-                    Arrays.copyOf(word.byState, Math.max(2 * word.byState.length, offset + STRIDE));
+        if (offset >= packetWord.byState.length) {
+            packetWord.byState =
+                    Arrays.copyOf(
+                            packetWord.byState,
+                            Math.max(2 * packetWord.byState.length, offset + STRIDE));
         }
-        for (long bits = inFlightBits & ~word.byState[offset + TRIED];
+        for (long bits = inFlightBits & ~packetWord.byState[offset + TRIED];
                 bits != 0;
                 bits &= bits - 1) {
-            if (entry(word, hostState, Long.numberOfTrailingZeros(bits)) > 0) {
-                word.byState[offset + ENABLED] |= Long.lowestOneBit(bits);
+            if (entry(packetWord, hostState, Long.numberOfTrailingZeros(bits)) > 0) {
+                packetWord.byState[offset + ENABLED] |= Long.lowestOneBit(bits);
             }
         }
-        word.byState[offset + TRIED] |= inFlightBits;
+        packetWord.byState[offset + TRIED] |= inFlightBits;
     }
 
     /// Returns the cache entry for delivering a packet to a host in the given state, creating
-    /// the entry if necessary. The packet is identified by its bit in `word`.
-    private int entry(Word word, int hostState, int bit) {
-        int entry = word.rows.get(hostState, bit);
-        return entry == RowCache.ABSENT ? newEntry(word, hostState, bit) : entry;
+    /// the entry if necessary. The packet is identified by its bit in `packetWord`.
+    private int entry(Word packetWord, int hostState, int bit) {
+        int entry = packetWord.rows.get(hostState, bit);
+        return entry == RowCache.ABSENT ? newEntry(packetWord, hostState, bit) : entry;
     }
 
-    private int newEntry(Word word, int hostState, int bit) {
-        long packet = word.packets[bit];
+    private int newEntry(Word packetWord, int hostState, int bit) {
+        long packet = packetWord.packets[bit];
         var row =
                 Objects.requireNonNull(rowsByChannel.get((int) (packet >>> Integer.SIZE)))
                         .row(hostState, (int) packet);
         row.meet();
-        return word.rows.put(hostState, bit, row);
+        return packetWord.rows.put(hostState, bit, row);
     }
 
-    private void countVisits(Word word, int hostState, long packets, long visitCount) {
+    private void countVisits(Word packetWord, int hostState, long packets, long visitCount) {
         for (long bits = packets; bits != 0; bits &= bits - 1) {
             rowCounts.visit(
-                    word.rows.rowId(entry(word, hostState, Long.numberOfTrailingZeros(bits))),
+                    packetWord.rows.rowId(
+                            entry(packetWord, hostState, Long.numberOfTrailingZeros(bits))),
                     visitCount);
         }
     }
 
     private void flush() {
-        for (var word : words) {
-            for (int offset = 0; offset < word.byState.length; offset += STRIDE) {
+        for (var packetWord : packetWords) {
+            for (int offset = 0; offset < packetWord.byState.length; offset += STRIDE) {
                 for (int i = COUNTERS; i < STRIDE; i++) {
                     countVisits(
-                            word, offset / STRIDE, word.byState[offset + i], 1L << i - COUNTERS);
-                    word.byState[offset + i] = 0;
+                            packetWord,
+                            offset / STRIDE,
+                            packetWord.byState[offset + i],
+                            1L << i - COUNTERS);
+                    packetWord.byState[offset + i] = 0;
                 }
             }
         }

@@ -27,7 +27,7 @@ public final class ExactWorker extends Worker {
 
     /// Recomputes the key, because tree nodes are renumbered when a checkpoint is resumed.
     @Override
-    protected long currentKey(int parent, long saved) {
+    protected long currentKey(int parent, long savedKey) {
         loadParent(parent);
         return view.word();
     }

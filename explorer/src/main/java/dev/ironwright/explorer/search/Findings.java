@@ -135,18 +135,18 @@ public final class Findings {
 
     /// Encodes the findings for a checkpoint, excluding model errors.
     public synchronized ImmutableLongArray saved() {
-        var saved = ImmutableLongArray.builder();
-        saved.add(reachedGoals);
+        var savedFindings = ImmutableLongArray.builder();
+        savedFindings.add(reachedGoals);
         var allViolations = List.copyOf(violations.values());
         add(
                 allViolations.isEmpty()
                         ? new Violation((int) NONE, NONE, (int) NONE)
                         : allViolations.getFirst(),
-                saved);
-        saved.add(deadlock.orElse(NONE));
-        saved.addAll(goalStates);
-        allViolations.stream().skip(1).forEach(each -> add(each, saved));
-        return saved.build();
+                savedFindings);
+        savedFindings.add(deadlock.orElse(NONE));
+        savedFindings.addAll(goalStates);
+        allViolations.stream().skip(1).forEach(each -> add(each, savedFindings));
+        return savedFindings.build();
     }
 
     private static void add(Violation violation, ImmutableLongArray.Builder into) {
@@ -154,24 +154,28 @@ public final class Findings {
     }
 
     /// Restores the findings that [#saved] encoded.
-    public synchronized void restore(ImmutableLongArray saved) {
-        reachedGoals = saved.get(0);
-        if (saved.get(1) != NONE) {
-            restoreViolation(saved, 1);
+    public synchronized void restore(ImmutableLongArray savedFindings) {
+        reachedGoals = savedFindings.get(0);
+        if (savedFindings.get(1) != NONE) {
+            restoreViolation(savedFindings, 1);
         }
-        for (int offset = GOALS_OFFSET + goalStates.length; offset < saved.length(); offset += 3) {
-            restoreViolation(saved, offset);
+        for (int offset = GOALS_OFFSET + goalStates.length;
+                offset < savedFindings.length();
+                offset += 3) {
+            restoreViolation(savedFindings, offset);
         }
-        deadlock = Optional.of(saved.get(4)).filter(state -> state != NONE);
+        deadlock = Optional.of(savedFindings.get(4)).filter(state -> state != NONE);
         for (int goal = 0; goal < goalStates.length; goal++) {
-            goalStates[goal] = saved.get(GOALS_OFFSET + goal);
+            goalStates[goal] = savedFindings.get(GOALS_OFFSET + goal);
         }
     }
 
-    private void restoreViolation(ImmutableLongArray saved, int offset) {
-        int claim = (int) saved.get(offset);
+    private void restoreViolation(ImmutableLongArray savedFindings, int offset) {
+        int claim = (int) savedFindings.get(offset);
         violations.put(
-                claim, new Violation(claim, saved.get(offset + 1), (int) saved.get(offset + 2)));
+                claim,
+                new Violation(
+                        claim, savedFindings.get(offset + 1), (int) savedFindings.get(offset + 2)));
     }
 
     /// Records the first state that satisfies each goal in the bit set.

@@ -105,8 +105,8 @@ public final class Frontier {
         }
 
         /// See [ChunkLog#recycle].
-        void recycle(Chunk expanded) {
-            log.recycle(expanded);
+        void recycle(Chunk expandedChunk) {
+            log.recycle(expandedChunk);
         }
 
         /// See [Chunk#attach(int[], Object[])].

@@ -16,7 +16,7 @@ final class InboxMask {
     private final Tables tables;
     private final int host;
     private final StepInput.Inboxes inboxes;
-    private int[] words = {};
+    private int[] wordIndexes = {};
     private long[] masks = {};
     private int onlyWord = -1;
     private long onlyMask;
@@ -41,8 +41,8 @@ final class InboxMask {
                 add(entry.number());
             }
         }
-        onlyWord = words.length == 1 ? words[0] : -1;
-        onlyMask = words.length == 1 ? masks[0] : 0;
+        onlyWord = wordIndexes.length == 1 ? wordIndexes[0] : -1;
+        onlyMask = wordIndexes.length == 1 ? masks[0] : 0;
         return bits != before;
     }
 
@@ -51,10 +51,10 @@ final class InboxMask {
             bits = MAX_BITS + 1;
             return;
         }
-        if (words.length == 0 || words[words.length - 1] != number >>> 6) {
-            words = Arrays.copyOf(words, words.length + 1);
-            masks = Arrays.copyOf(masks, words.length);
-            words[words.length - 1] = number >>> 6;
+        if (wordIndexes.length == 0 || wordIndexes[wordIndexes.length - 1] != number >>> 6) {
+            wordIndexes = Arrays.copyOf(wordIndexes, wordIndexes.length + 1);
+            masks = Arrays.copyOf(masks, wordIndexes.length);
+            wordIndexes[wordIndexes.length - 1] = number >>> 6;
         }
         masks[masks.length - 1] |= 1L << number;
         bits++;
@@ -71,8 +71,10 @@ final class InboxMask {
             return (int) Long.compress(inFlight.word(onlyWord), onlyMask);
         }
         long key = 0;
-        for (int i = 0; i < words.length; i++) {
-            key = key << Long.bitCount(masks[i]) | Long.compress(inFlight.word(words[i]), masks[i]);
+        for (int i = 0; i < wordIndexes.length; i++) {
+            key =
+                    key << Long.bitCount(masks[i])
+                            | Long.compress(inFlight.word(wordIndexes[i]), masks[i]);
         }
         return (int) key;
     }

@@ -51,24 +51,24 @@ final class RowIndex {
         final int word;
 
         final long mask;
-        final Word[] others;
+        final Word[] otherWords;
 
         /// Indexed by key. Empty if the key is too wide, in which case there is only one
         /// source.
         final @Nullable Counted[] bundles;
 
         /// @param bits the width of the key, or -1 if it is too wide
-        Part(List<RowLookup> sources, List<Word> words, int bits) {
+        Part(List<RowLookup> sources, List<Word> keyWords, int bits) {
             this.sources = sources.toArray(RowLookup[]::new);
-            word = words.isEmpty() ? 0 : words.getFirst().wordIndex;
-            mask = words.isEmpty() ? 0 : words.getFirst().mask;
-            others = words.stream().skip(1).toArray(Word[]::new);
+            word = keyWords.isEmpty() ? 0 : keyWords.getFirst().wordIndex;
+            mask = keyWords.isEmpty() ? 0 : keyWords.getFirst().mask;
+            otherWords = keyWords.stream().skip(1).toArray(Word[]::new);
             bundles = new Counted[bits < 0 ? 0 : 1 << bits];
         }
 
         int key(Chunk chunk, int index) {
             int key = (int) Long.compress(chunk.word(index, word), mask);
-            for (var keyWord : others) {
+            for (var keyWord : otherWords) {
                 key |=
                         (int) Long.compress(chunk.word(index, keyWord.wordIndex), keyWord.mask)
                                 << keyWord.shift;
@@ -116,8 +116,9 @@ final class RowIndex {
         boolean needsIds = !forBits || deliveries == null;
         if (usesMasks) {
             Objects.requireNonNull(deliveries).refresh();
-            for (var part : parts) {
-                needsIds |= part.bundles.length == 0 && !part.sources[0].refreshInbox();
+            for (var lookupGroup : parts) {
+                needsIds |=
+                        lookupGroup.bundles.length == 0 && !lookupGroup.sources[0].refreshInbox();
             }
         }
         return !needsIds;
@@ -156,7 +157,7 @@ final class RowIndex {
     /// and clears `sources` and `keySlots` for the next group.
     private void addPart(List<RowLookup> sources, BitSet keySlots, List<Part> into) {
         if (!sources.isEmpty()) {
-            into.add(new Part(sources, words(keySlots), bits(keySlots)));
+            into.add(new Part(sources, keyWords(keySlots), bits(keySlots)));
         }
         sources.clear();
         keySlots.clear();
@@ -184,19 +185,19 @@ final class RowIndex {
         return IntStream.range(0, source.slots()).map(source::slot).distinct();
     }
 
-    private List<Word> words(BitSet keySlots) {
+    private List<Word> keyWords(BitSet keySlots) {
         var masks = new TreeMap<Integer, Long>();
         keySlots.stream()
                 .filter(slot -> layout.bits(slot) > 0)
                 .forEach(
                         slot -> masks.merge(layout.word(slot), layout.mask(slot), (a, b) -> a | b));
-        var words = new ArrayList<Word>();
+        var keyWords = new ArrayList<Word>();
         int shift = 0;
         for (var entry : masks.entrySet()) {
-            words.add(new Word(entry.getKey(), entry.getValue(), shift));
+            keyWords.add(new Word(entry.getKey(), entry.getValue(), shift));
             shift += Long.bitCount(entry.getValue());
         }
-        return words;
+        return keyWords;
     }
 
     /// Finds the rows of a packed state that are not empty, in the order of [Tables#rowsOf].
@@ -206,11 +207,11 @@ final class RowIndex {
         if (usesMasks) {
             tables.packetBits().load(state, inFlight);
         }
-        for (var part : parts) {
-            if (part.bundles.length == 0) {
-                findWide(part.sources[0], state, into);
+        for (var lookupGroup : parts) {
+            if (lookupGroup.bundles.length == 0) {
+                findWide(lookupGroup.sources[0], state, into);
             } else {
-                var bundle = bundle(part, part.key(chunk, index), state);
+                var bundle = bundle(lookupGroup, lookupGroup.key(chunk, index), state);
                 rowCounts.visit(bundle);
                 if (bundle.rows.size() > 0) {
                     into.add(bundle.rows);
@@ -229,18 +230,18 @@ final class RowIndex {
         }
     }
 
-    private Counted bundle(Part part, int key, int[] state) {
-        var cached = part.bundles[key];
-        return cached == null ? newBundle(part, key, state) : cached;
+    private Counted bundle(Part lookupGroup, int key, int[] state) {
+        var cached = lookupGroup.bundles[key];
+        return cached == null ? newBundle(lookupGroup, key, state) : cached;
     }
 
-    private Counted newBundle(Part part, int key, int[] state) {
+    private Counted newBundle(Part lookupGroup, int key, int[] state) {
         var nonEmptyRows = new ArrayList<Row>();
-        for (var source : part.sources) {
+        for (var source : lookupGroup.sources) {
             source.collect(state, nonEmptyRows);
         }
         var bundle = rowCounts.newBundle(nonEmptyRows);
-        part.bundles[key] = bundle;
+        lookupGroup.bundles[key] = bundle;
         return bundle;
     }
 

@@ -48,12 +48,13 @@ public final class Stepper {
         var ids = values.idsOf(state);
         int rowCount = tables.rowsOf(ids, rows);
         var successors = new ArrayList<Trace.Transition>();
-        for (int r = 0; r < rowCount; r++) {
-            for (int t = 0; t < rows[r].size(); t++) {
+        for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
+            for (int transition = 0; transition < rows[rowIndex].size(); transition++) {
                 var after = new Arrival(tables.width());
-                tables.apply(ids, rows[r], t, after);
+                tables.apply(ids, rows[rowIndex], transition, after);
                 successors.add(
-                        new Trace.Transition(rows[r].event(t).step(), values.of(after.state())));
+                        new Trace.Transition(
+                                rows[rowIndex].event(transition).step(), values.of(after.state())));
             }
         }
         return successors;

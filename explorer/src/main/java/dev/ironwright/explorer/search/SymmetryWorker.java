@@ -40,8 +40,8 @@ public final class SymmetryWorker extends Worker {
         }
 
         /// Exact keys must be recomputed after a resume, whereas fingerprints are stable.
-        long currentKey(int[] representative, long saved, Tables tables) {
-            return view.isEmpty() ? saved : exactKey(representative, tables);
+        long currentKey(int[] representative, long savedKey, Tables tables) {
+            return view.isEmpty() ? savedKey : exactKey(representative, tables);
         }
 
         private long exactKey(int[] representative, Tables tables) {
@@ -58,8 +58,8 @@ public final class SymmetryWorker extends Worker {
     }
 
     @Override
-    protected long currentKey(int parent, long saved) {
-        return classes.currentKey(parents[parent], saved, tables);
+    protected long currentKey(int parent, long savedKey) {
+        return classes.currentKey(parents[parent], savedKey, tables);
     }
 
     @Override

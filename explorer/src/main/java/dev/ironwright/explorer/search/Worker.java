@@ -63,7 +63,7 @@ public class Worker {
     private final RowCounts rowCounts;
     private final AtomicLong generated = new AtomicLong();
     private final AtomicLong distinct = new AtomicLong();
-    private final AtomicLong expanded = new AtomicLong();
+    private final AtomicLong expandedCount = new AtomicLong();
     private final boolean checksDeadlock;
     private final boolean watchesSteps;
     private final boolean usesSleepSets;
@@ -170,9 +170,9 @@ public class Worker {
             failed(e, parent, -1);
         }
         generated.setPlain(generated.getPlain() + enabled.transitions());
-        assert expanded.getPlain() % RowInputs.CHECKED_ONE_IN != 0 || lastRowsMatch();
+        assert expandedCount.getPlain() % RowInputs.CHECKED_ONE_IN != 0 || lastRowsMatch();
         flush();
-        expanded.addAndGet(1);
+        expandedCount.addAndGet(1);
     }
 
     /// Sets the sink for the new states that [#expand(Chunk)] finds.
@@ -192,7 +192,7 @@ public class Worker {
             }
         }
         flush();
-        expanded.addAndGet(chunk.size());
+        expandedCount.addAndGet(chunk.size());
     }
 
     private void expand(Chunk chunk, int index, int slots) {
@@ -244,8 +244,8 @@ public class Worker {
     }
 
     /// Returns the state's current key, which may differ from its checkpointed key.
-    protected long currentKey(int parent, long saved) {
-        return saved;
+    protected long currentKey(int parent, long savedKey) {
+        return savedKey;
     }
 
     /// Called before the successors of a state are generated.
@@ -313,8 +313,8 @@ public class Worker {
     private void checkAllSteps(int parent, Bundle bundle, int first) {
         int ordinal = first;
         for (var row : bundle.allRows()) {
-            for (int t = 0; t < row.size(); t++) {
-                tables.apply(parents[parent], row, t, next);
+            for (int transition = 0; transition < row.size(); transition++) {
+                tables.apply(parents[parent], row, transition, next);
                 var _ = checkStep(parent, ordinal++, false);
             }
         }
@@ -451,7 +451,7 @@ public class Worker {
     public void restore(Counts counts) {
         generated.set(counts.generated());
         distinct.set(counts.distinct());
-        expanded.set(counts.expanded());
+        expandedCount.set(counts.expanded());
         rowCounts.restore(counts);
     }
 
@@ -464,7 +464,7 @@ public class Worker {
     }
 
     public long expanded() {
-        return expanded.getAcquire();
+        return expandedCount.getAcquire();
     }
 
     public RowCounts counts() {

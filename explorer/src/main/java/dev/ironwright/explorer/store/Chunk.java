@@ -116,8 +116,8 @@ public final class Chunk {
     }
 
     /// A word of a packed state, see [PackedLayout#word].
-    public long word(int index, int word) {
-        return packedStates[index * stride + STATE_OFFSET + word];
+    public long word(int index, int wordIndex) {
+        return packedStates[index * stride + STATE_OFFSET + wordIndex];
     }
 
     public long fingerprint(int index) {

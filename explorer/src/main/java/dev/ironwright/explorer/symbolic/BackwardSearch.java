@@ -104,7 +104,7 @@ final class BackwardSearch {
     /// and stores the sum in `depths`.
     private static long shallowestEdge(
             TransitionRelation relation, int node, int level, Map<Integer, Long> depths) {
-        long best = 0;
+        long bestEdge = 0;
         long minDepth = Long.MAX_VALUE;
         for (long edge : relation.diagrams.edges(node)) {
             int child = NodeTable.child(edge);
@@ -116,11 +116,11 @@ final class BackwardSearch {
                             + Objects.requireNonNull(depths.get(child));
             if (depth < minDepth) {
                 minDepth = depth;
-                best = edge;
+                bestEdge = edge;
             }
         }
         depths.put(node, minDepth);
-        return best;
+        return bestEdge;
     }
 
     /// Queues the possible predecessors of the state `next`. These are the states in the

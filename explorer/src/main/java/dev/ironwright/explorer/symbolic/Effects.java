@@ -43,7 +43,7 @@ final class Effects {
     private final IntList operations = new IntList();
 
     /// One event for each step that the ghost variables can distinguish.
-    private final List<Event> observed = new ArrayList<>();
+    private final List<Event> observedEvents = new ArrayList<>();
 
     private final Map<List<?>, Integer> observedIds = new HashMap<>();
 
@@ -87,17 +87,17 @@ final class Effects {
         }
     }
 
-    private int prepend(int level, int rest) {
+    private int prepend(int level, int lowerEffect) {
         var code = new int[HEADER + operations.size()];
         code[0] = level;
-        code[1] = rest;
+        code[1] = lowerEffect;
         int length = HEADER;
         for (int i = 0; i < operations.size(); i++) {
             if (levels.indexOf(operations.get(i - i % 3 + 1)) == level) {
                 code[length++] = operations.get(i);
             }
         }
-        return length == HEADER ? rest : effects.id(Arrays.copyOf(code, length));
+        return length == HEADER ? lowerEffect : effects.id(Arrays.copyOf(code, length));
     }
 
     private int observedId(Event event, Step.Taken step) {
@@ -109,8 +109,8 @@ final class Effects {
         return observedIds.computeIfAbsent(
                 key,
                 _ -> {
-                    observed.add(event);
-                    return observed.size() - 1;
+                    observedEvents.add(event);
+                    return observedEvents.size() - 1;
                 });
     }
 
@@ -159,7 +159,7 @@ final class Effects {
         return switch (operation) {
             case TAKE -> tables.taking(tables.channelAt(slot), state[slot], argument);
             case SEND -> tables.sending(tables.channelAt(slot), state[slot], argument);
-            case OBSERVE -> tables.ghostAfter(state[slot], observed.get(argument));
+            case OBSERVE -> tables.ghostAfter(state[slot], observedEvents.get(argument));
             default -> argument;
         };
     }

@@ -58,16 +58,16 @@ public final class HostOrders {
             return Optional.empty();
         }
         maxWork = (long) (MAX_COST * cost(declaredOrder, depth));
-        Optional<List<Integer>> best = Optional.empty();
+        Optional<List<Integer>> bestOrder = Optional.empty();
         for (var order : alternativeOrders) {
             long cost = cost(order, depth);
 
             if (cost < maxWork) {
                 maxWork = cost;
-                best = Optional.of(order);
+                bestOrder = Optional.of(order);
             }
         }
-        return best;
+        return bestOrder;
     }
 
     /// Returns the first error of a step in the trials. That of an impure step may not recur.

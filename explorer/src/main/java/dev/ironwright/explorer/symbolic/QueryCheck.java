@@ -84,7 +84,7 @@ final class QueryCheck {
             if (newTuples != EMPTY && !adjustReadTracking(set, newTuples)) {
                 var results = new TupleEvaluation(query, projection, resources);
                 results.add(newTuples);
-                failingTuples = diagrams.union(failingTuples, results.failed());
+                failingTuples = diagrams.union(failingTuples, results.failingTuples());
                 throwingTuples = diagrams.union(throwingTuples, results.throwingTuples());
                 error = error.or(results::error);
                 evaluatedTuples = diagrams.union(evaluatedTuples, newTuples);
@@ -151,7 +151,7 @@ final class QueryCheck {
         var results = new TupleEvaluation(query, projection, resources);
         results.add(views.build());
         // An error is reported when the state is found as a successor.
-        return results.failed() == EMPTY && results.throwingTuples() == EMPTY;
+        return results.failingTuples() == EMPTY && results.throwingTuples() == EMPTY;
     }
 
     void roots(IntConsumer into) {

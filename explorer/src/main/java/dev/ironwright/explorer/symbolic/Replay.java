@@ -32,7 +32,7 @@ final class Replay implements StateSink {
     private final Worker worker;
     private final List<int[]> initial;
     private final Map<ImmutableIntArray, Integer> numbers = new HashMap<>();
-    private final BitSet expanded = new BitSet();
+    private final BitSet expandedStates = new BitSet();
 
     /// The predecessor of each state or -1, and the index of the transition or initial state.
     private final IntList predecessors = new IntList();
@@ -55,7 +55,7 @@ final class Replay implements StateSink {
     }
 
     /// Checks the initial states, and reports each distinct one.
-    void enter(Consumer<int[]> admitted, Consumer<int[]> pruned) {
+    void enter(Consumer<int[]> onAdmitted, Consumer<int[]> onPruned) {
         var filter = new InitialStateFilter(tables, context.monitor(), findings, worker.counts());
         var distinct = new HashSet<ImmutableIntArray>();
         for (int i = 0; i < initial.size(); i++) {
@@ -66,9 +66,9 @@ final class Replay implements StateSink {
                     long number = add(0, 0, state, tables.slots());
                     reachedFrom(-1, i);
                     filter.check(state, number);
-                    admitted.accept(state);
+                    onAdmitted.accept(state);
                 } else {
-                    pruned.accept(state);
+                    onPruned.accept(state);
                 }
             }
         }
@@ -87,8 +87,8 @@ final class Replay implements StateSink {
                 break;
             }
             last = number;
-            if (!expanded.get(number)) {
-                expanded.set(number);
+            if (!expandedStates.get(number)) {
+                expandedStates.set(number);
                 worker.expand(state, tables.fingerprint(state), number, this);
             }
         }

@@ -84,12 +84,12 @@ final class Saturation {
 
     private int admittedTarget(Level level, int move) {
         int target = level.after(move);
-        boolean admitted =
+        boolean isAdmitted =
                 target == move
                         || level.depth(target) <= maxDepth
                                 && level.kind(move) != Level.Kind.ERROR
                                 && constraints.admit(level.index(), target);
-        return admitted ? target : Firing.OMITTED;
+        return isAdmitted ? target : Firing.OMITTED;
     }
 
     /// Adds the states that are reachable through values of at most the given depth.

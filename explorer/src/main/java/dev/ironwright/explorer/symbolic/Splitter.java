@@ -57,14 +57,14 @@ final class Splitter {
             for (long edge : diagrams.edges(node)) {
                 int value = NodeTable.label(edge);
                 var levelInputs = group.inputs.of(level, value);
-                var below =
+                var childSplit =
                         levelInputs.length == 0
                                 ? levelInputs
                                 : split(group, NodeTable.child(edge), level + 1);
                 for (int input : levelInputs) {
-                    for (int i = 0; i < below.length; i += 2) {
-                        buffer(byInput, group.inputs.join(input, below[i]), usedInputs)
-                                .add(NodeTable.edge(value, below[i + 1]));
+                    for (int i = 0; i < childSplit.length; i += 2) {
+                        buffer(byInput, group.inputs.join(input, childSplit[i]), usedInputs)
+                                .add(NodeTable.edge(value, childSplit[i + 1]));
                     }
                 }
             }

@@ -152,9 +152,9 @@ final class StepGroup {
             var row = inputs.row(actorInput, input);
             if (row != null) {
                 learning.onRow.accept(row);
-                for (int t = 0; t < row.size(); t++) {
-                    boolean fault = row.event(t).step().isFault();
-                    pairs.add(learning.effects.of(row, t, actor));
+                for (int transition = 0; transition < row.size(); transition++) {
+                    boolean fault = row.event(transition).step().isFault();
+                    pairs.add(learning.effects.of(row, transition, actor));
                     pairs.add((fault ? Level.Kind.FAULT : Level.Kind.STEP).ordinal());
                 }
             }

@@ -82,10 +82,10 @@ public final class SymbolicEngine {
 
     /// Saturates the initial states without checking claims, to measure the [#work].
     void saturateInitialStates(int depth) {
-        var admitted =
+        var admittedStates =
                 context.tables().initial().stream()
                         .filter(state -> context.monitor().admits(Arrival.at(state)));
-        var _ = saturation.close(initialSet(admitted.toList()), depth);
+        var _ = saturation.close(initialSet(admittedStates.toList()), depth);
     }
 
     /// Returns the set of some initial states.

@@ -37,7 +37,7 @@ public final class SymbolicRun {
     private final IntList prunedBy = new IntList();
 
     private final Set<String> knownGoals;
-    private int reached;
+    private int reachedStates;
     private int frontier;
     private int pruned;
     private int clockBlocked;
@@ -106,16 +106,16 @@ public final class SymbolicRun {
     public void start(List<int[]> states) {
         engine.protect(this::roots);
         initial.addAll(states);
-        var admitted = new ArrayList<int[]>();
+        var admittedStates = new ArrayList<int[]>();
         var prunedStates = new ArrayList<int[]>();
-        replay.enter(admitted::add, prunedStates::add);
-        reached = engine.initialSet(admitted);
+        replay.enter(admittedStates::add, prunedStates::add);
+        reachedStates = engine.initialSet(admittedStates);
         pruned = engine.initialSet(prunedStates);
         if (!findings.any()) {
             var _ = violatingConstraints(pruned);
         }
-        frontier = reached;
-        layers.add(reached);
+        frontier = reachedStates;
+        layers.add(reachedStates);
         updateSize();
     }
 
@@ -136,7 +136,7 @@ public final class SymbolicRun {
         }
         int newStates =
                 diagrams.difference(
-                        engine.transitions.targets(steps), diagrams.union(reached, pruned));
+                        engine.transitions.targets(steps), diagrams.union(reachedStates, pruned));
         int prunedStates = violatingConstraints(newStates);
         pruned = diagrams.union(pruned, prunedStates);
         check(Kind.INVARIANT, prunedStates);
@@ -150,23 +150,23 @@ public final class SymbolicRun {
     }
 
     private void addFrontier() {
-        reached = diagrams.union(reached, frontier);
+        reachedStates = diagrams.union(reachedStates, frontier);
         if (usesSaturation) {
             maxDepth += Math.max(1, maxDepth / 2);
             long before = engine.work();
-            reached = engine.saturation.close(reached, maxDepth);
+            reachedStates = engine.saturation.close(reachedStates, maxDepth);
             saturationWork = engine.work() - before;
-            frontier = reached;
+            frontier = reachedStates;
         }
-        layers.add(reached);
+        layers.add(reachedStates);
     }
 
     private void updateSize() {
         var counts = IntStream.of(prunedBy.toArray()).mapToObj(this::count).toList();
         size =
                 new Size(
-                        diagrams.count(reached),
-                        diagrams.nodesOf(reached),
+                        diagrams.count(reachedStates),
+                        diagrams.nodesOf(reachedStates),
                         layers.size(),
                         counts,
                         count(clockBlocked));
@@ -305,6 +305,6 @@ public final class SymbolicRun {
     private void roots(IntConsumer into) {
         layers.forEach(into);
         prunedBy.forEach(into);
-        IntStream.of(reached, frontier, pruned, clockBlocked).forEach(into);
+        IntStream.of(reachedStates, frontier, pruned, clockBlocked).forEach(into);
     }
 }

@@ -49,8 +49,10 @@ final class TupleEvaluation {
     TupleEvaluation(ClaimQuery query, @Nullable Projection projection, Resources resources) {
         this.query = query;
         this.resources = resources;
-        for (var rest = projection; rest != null; rest = rest.rest()) {
-            views.add(rest.view());
+        for (var remainingProjection = projection;
+                remainingProjection != null;
+                remainingProjection = remainingProjection.rest()) {
+            views.add(remainingProjection.view());
         }
     }
 
@@ -68,7 +70,7 @@ final class TupleEvaluation {
     }
 
     /// Returns the tuples for which the claim is false.
-    int failed() {
+    int failingTuples() {
         return failingTuples;
     }
 

@@ -94,7 +94,7 @@ final class AnonymousHashes {
         var marks = new long[pointArray.length];
         for (int i = 0; i < pointArray.length; i++) {
             int markedPoint = pointArray[i];
-            marks[i] = hash(values, value -> marked(value, markedPoint));
+            marks[i] = hash(values, value -> hashWithMarkedPoint(value, markedPoint));
         }
         return new Signature(hash, pointArray, marks);
     }
@@ -121,7 +121,7 @@ final class AnonymousHashes {
         return StableHash.mix(BLANK + interchangeable.blocks().get(point));
     }
 
-    private long marked(Object value, int markedPoint) {
+    private long hashWithMarkedPoint(Object value, int markedPoint) {
         int point = interchangeable.number(value);
         if (point < 0) {
             return 0;

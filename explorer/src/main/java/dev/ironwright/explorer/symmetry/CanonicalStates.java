@@ -24,7 +24,7 @@ public final class CanonicalStates {
     private int[] scratch;
     private final Permutation permutation = new Permutation();
     private final Permutation bestPermutation = new Permutation();
-    private final int[] best;
+    private final int[] bestState;
     private long bestFingerprint;
     private boolean hasBest;
 
@@ -36,7 +36,7 @@ public final class CanonicalStates {
         states = new int[1][tables.width()];
         coloursOf = new long[1][interchangeable.size()];
         scratch = new int[tables.width()];
-        best = new int[tables.width()];
+        bestState = new int[tables.width()];
     }
 
     /// Canonicalizes a state, and returns the representative's fingerprint.
@@ -51,7 +51,7 @@ public final class CanonicalStates {
 
     /// Returns the representative. The next call to [#find] overwrites it.
     public int[] state() {
-        return best;
+        return bestState;
     }
 
     /// Returns the permutation that maps the state to its representative.
@@ -171,7 +171,7 @@ public final class CanonicalStates {
         if (!hasBest || Long.compareUnsigned(fingerprint, bestFingerprint) < 0) {
             hasBest = true;
             bestFingerprint = fingerprint;
-            System.arraycopy(state, 0, best, 0, tables.slots());
+            System.arraycopy(state, 0, bestState, 0, tables.slots());
             bestPermutation.copyFrom(permutation);
         }
         return depth == 0 ? fingerprint : colours.leafHash(fingerprint, coloursOf[depth]);

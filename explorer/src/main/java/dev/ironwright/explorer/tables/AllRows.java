@@ -78,8 +78,8 @@ public final class AllRows {
     int of(int[] state, Row[] into) {
         int count = environment == null ? untimedRows.of(state, into) : environment.of(state, into);
         if (fullChannels != null) {
-            for (int r = 0; r < count; r++) {
-                into[r] = fullChannels.restrict(into[r], state);
+            for (int rowIndex = 0; rowIndex < count; rowIndex++) {
+                into[rowIndex] = fullChannels.restrict(into[rowIndex], state);
             }
         }
         return count;

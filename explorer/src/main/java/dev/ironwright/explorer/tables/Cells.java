@@ -271,7 +271,7 @@ final class Cells {
                             + action.type().name(),
                     "Implement HostSharedAction, whose step receives the shared variables.");
         }
-        var sent = new TreeMap<Integer, List<Message>>();
+        var messagesByDestination = new TreeMap<Integer, List<Message>>();
         var packets = new ArrayList<Packet<?>>();
         var hostId = tables.instance().hosts().get(key.host());
         for (var send : move.sent()) {
@@ -279,11 +279,11 @@ final class Cells {
             if (to < 0) {
                 throw StepMistakes.noSuchHost(send, action, tables.instance().hosts());
             }
-            sent.computeIfAbsent(to, _ -> new ArrayList<>()).add(send.message());
+            messagesByDestination.computeIfAbsent(to, _ -> new ArrayList<>()).add(send.message());
             packets.add(new Packet<>(hostId, send.to(), send.message()));
         }
-        var sends = ImmutableIntArray.builder(2 * sent.size());
-        for (var entry : sent.entrySet()) {
+        var sends = ImmutableIntArray.builder(2 * messagesByDestination.size());
+        for (var entry : messagesByDestination.entrySet()) {
             var channel = tables.channel(key.host(), entry.getKey());
             sends.add(channel.slot());
             sends.add(channel.bundle(entry.getValue()));

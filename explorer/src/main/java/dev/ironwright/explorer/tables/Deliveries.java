@@ -57,9 +57,9 @@ final class Deliveries {
     private void deliver(Row.Builder row, Channel channel, int state, int content, int index) {
         int message = channel.content(content).get(index);
         boolean consumes = instance.setup().network().consumes();
-        int remaining = consumes ? channel.without(content, index) : -1;
-        long change = consumes ? channel.word(remaining) - channel.word(content) : 0;
-        receive(row, channel, message, new From(state, remaining, -1, change));
+        int remainingContent = consumes ? channel.without(content, index) : -1;
+        long change = consumes ? channel.word(remainingContent) - channel.word(content) : 0;
+        receive(row, channel, message, new From(state, remainingContent, -1, change));
     }
 
     /// Adds the transitions that receive one packet, whatever else the channel contains.
@@ -108,12 +108,12 @@ final class Deliveries {
         boolean ordered = instance.setup().network().ordered();
         for (int index = 0; index < packets.length(); index++) {
             if (EnvironmentRows.isDistinct(packets, index, instance.setup().network())) {
-                int remaining = channel.without(content, index);
+                int remainingContent = channel.without(content, index);
                 var packet = channel.packet(packets.get(index));
                 var dropStep = new Step.Drop(packet, ordered ? index : 0);
                 row.add(
-                        Row.Target.of(-1, remaining, -1),
-                        channel.word(remaining) - channel.word(content),
+                        Row.Target.of(-1, remainingContent, -1),
+                        channel.word(remainingContent) - channel.word(content),
                         new Event(stepCache.nextEvent(), -1, dropStep));
             }
         }

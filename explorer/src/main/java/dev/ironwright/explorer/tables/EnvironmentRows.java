@@ -221,13 +221,13 @@ final class EnvironmentRows {
         boolean dropsAreFree = losesFreely(channel, id);
         if (dropsAreFree || remainingBudget(id).drops() > 0) {
             int after = dropsAreFree ? -1 : environments.id(Environments.dropped(environment(id)));
-            int remaining = channel.without(content, index);
+            int remainingContent = channel.without(content, index);
             long change =
-                    channel.word(remaining)
+                    channel.word(remainingContent)
                             - channel.word(content)
                             + (dropsAreFree ? 0 : change(id, after));
             row.add(
-                    Row.Target.of(-1, remaining, after),
+                    Row.Target.of(-1, remainingContent, after),
                     change,
                     event(new Step.Drop(packet, position)));
         }

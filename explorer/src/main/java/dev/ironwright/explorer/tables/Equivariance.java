@@ -39,7 +39,7 @@ public final class Equivariance {
 
     private final Tables tables;
     private final List<Exchange> exchanges;
-    private final Queue<LocalCell> reached = new ArrayDeque<>();
+    private final Queue<LocalCell> uncheckedResults = new ArrayDeque<>();
     private final Queue<LocalCell> images = new ArrayDeque<>();
     private final Set<LocalCell.Key> queued = new HashSet<>();
     private final Set<LocalCell.Key> comparedKeys = new HashSet<>();
@@ -67,7 +67,7 @@ public final class Equivariance {
     private void reached(LocalCell stepResult) {
         if (!comparedKeys.contains(stepResult.key())) {
             queued.add(stepResult.key());
-            reached.add(stepResult);
+            uncheckedResults.add(stepResult);
         }
     }
 
@@ -95,8 +95,8 @@ public final class Equivariance {
 
     private void compareAll() {
         filters.check();
-        while (!reached.isEmpty()) {
-            compare(reached.remove());
+        while (!uncheckedResults.isEmpty()) {
+            compare(uncheckedResults.remove());
         }
         while (!images.isEmpty() && unreachedChecked < MAX_UNREACHED) {
             unreachedChecked++;
@@ -259,12 +259,12 @@ public final class Equivariance {
         if (move.sends().isEmpty()) {
             return ImmutableIntArray.of(move.next(), move.shared());
         }
-        var sent = new TreeMap<Integer, Integer>();
+        var sentContents = new TreeMap<Integer, Integer>();
         var sends = move.sends();
         for (int i = 0; i < sends.length(); i += 2) {
-            sent.put(sends.get(i), content(sends.get(i), sends.get(i + 1)));
+            sentContents.put(sends.get(i), content(sends.get(i), sends.get(i + 1)));
         }
-        return effect(move.next(), move.shared(), sent);
+        return effect(move.next(), move.shared(), sentContents);
     }
 
     private Multiset<ImmutableIntArray> renamedEffects(LocalCell stepResult, Images images) {
@@ -301,9 +301,10 @@ public final class Equivariance {
         return tables.channelAt(slot).contentOfBundle(bundle);
     }
 
-    private static ImmutableIntArray effect(int next, int shared, Map<Integer, Integer> sent) {
+    private static ImmutableIntArray effect(
+            int next, int shared, Map<Integer, Integer> sentContents) {
         var encoding = ImmutableIntArray.builder().add(next).add(shared);
-        sent.forEach((slot, content) -> encoding.add(slot).add(content));
+        sentContents.forEach((slot, content) -> encoding.add(slot).add(content));
         return encoding.build();
     }
 

@@ -30,9 +30,9 @@ record FullChannels(Tables tables, int capacity) {
     /// Returns the row without the transitions that are blocked in this state.
     Row restrict(Row row, int[] state) {
         var blockedTransitions = new BitSet(0);
-        for (int t = 0; t < row.size(); t++) {
-            if (overflows(row, t, state)) {
-                blockedTransitions.set(t);
+        for (int transitionIndex = 0; transitionIndex < row.size(); transitionIndex++) {
+            if (overflows(row, transitionIndex, state)) {
+                blockedTransitions.set(transitionIndex);
             }
         }
         return blockedTransitions.isEmpty() ? row : row.blocking(blockedTransitions);

@@ -290,11 +290,11 @@ public final class InboxReader implements StepInput.Inboxes {
 
     /// Returns the same as `packets(inbox(state))`, without assigning an id to the inbox.
     public List<Packet<?>> packets(int[] state) {
-        var all = new ArrayList<View>();
+        var viewList = new ArrayList<View>();
         for (var cached : allViews().sorted) {
-            all.add(views.get(view(cached, state[cached.channel.slot()])));
+            viewList.add(views.get(view(cached, state[cached.channel.slot()])));
         }
-        return concatenated(all);
+        return concatenated(viewList);
     }
 
     private static List<Packet<?>> concatenated(List<View> inboxViews) {

@@ -163,15 +163,15 @@ final class InitialStates {
         if (tables.hasEnvironment()) {
             state[tables.environmentSlot()] = tables.environments().initial();
         }
-        var sent = new LinkedHashMap<Long, List<Message>>();
+        var sentMessages = new LinkedHashMap<Long, List<Message>>();
         for (int host = 0; host < tables.hosts(); host++) {
             state[host] = internInitialState(host, moves.get(host).next());
             for (var send : moves.get(host).sent()) {
                 long pair = (long) host << 32 | indexOf(send.to(), host);
-                sent.computeIfAbsent(pair, _ -> new ArrayList<>()).add(send.message());
+                sentMessages.computeIfAbsent(pair, _ -> new ArrayList<>()).add(send.message());
             }
         }
-        for (var entry : sent.entrySet()) {
+        for (var entry : sentMessages.entrySet()) {
             var channel = tables.channel((int) (entry.getKey() >> 32), entry.getKey().intValue());
             state[channel.slot()] = channel.contentOf(entry.getValue());
         }

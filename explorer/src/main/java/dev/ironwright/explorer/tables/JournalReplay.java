@@ -39,7 +39,7 @@ final class JournalReplay {
             replay(entry);
             var replayedEntry = tables.journal().drain();
             if (!replayedEntry.equals(expected)) {
-                throw CheckpointException.modelChanged(difference(entry, replayedEntry));
+                throw CheckpointException.modelChanged(describeDifference(entry, replayedEntry));
             }
             offset += entry.length();
         }
@@ -80,7 +80,7 @@ final class JournalReplay {
         }
     }
 
-    private String difference(Entry entry, ImmutableLongArray replayedEntry) {
+    private String describeDifference(Entry entry, ImmutableLongArray replayedEntry) {
         return switch (entry.entryKind()) {
             case INITIAL -> "the initial states or their order differ";
             case SENT, TAKEN -> "the network differs";

@@ -43,10 +43,10 @@ final class RowList {
     private record Recent(Row row, List<LocalCell> cells, RowMap map, int a, int b) {}
 
     /// @param evictionInterval the number of new rows between eviction passes
-    RowList(Cells cells, int evictionInterval) {
-        this.cells = cells;
+    RowList(Cells stepCache, int evictionInterval) {
+        this.cells = stepCache;
         this.evictionInterval = evictionInterval;
-        cellsToRepeat = cells.areCached() ? null : new ConcurrentHashMap<>();
+        cellsToRepeat = stepCache.areCached() ? null : new ConcurrentHashMap<>();
     }
 
     /// Returns the row for these ids, or null if it is absent or evicted.

@@ -39,15 +39,16 @@ class Transitions {
         var channels = tables.channels();
         int firstChannel = tables.firstChannelSlot();
         boolean asBits = bits.isBits(state);
-        int remaining = contentAfterDelivery(state, row, transition);
+        int remainingContent = contentAfterDelivery(state, row, transition);
         long change =
                 row.consumed < 0
                         ? 0
                         : channels[row.channel - firstChannel].change(
-                                state[row.channel], remaining);
+                                state[row.channel], remainingContent);
         for (int offset = first; offset < end; offset += 2) {
             int slot = code[offset];
-            int before = slot == row.channel && remaining >= 0 ? remaining : state[slot];
+            int before =
+                    slot == row.channel && remainingContent >= 0 ? remainingContent : state[slot];
             var channel = channels[slot - firstChannel];
             change +=
                     asBits
@@ -76,9 +77,9 @@ class Transitions {
         if (code[offset + Row.HOST] >= 0) {
             after.write(row.host, code[offset + Row.HOST]);
         }
-        int remaining = contentAfterDelivery(state, row, transition);
-        if (remaining >= 0) {
-            after.write(row.channel, remaining);
+        int remainingContent = contentAfterDelivery(state, row, transition);
+        if (remainingContent >= 0) {
+            after.write(row.channel, remainingContent);
         }
         if (code[offset + Row.SHARED] >= 0) {
             after.write(row.other, code[offset + Row.SHARED]);

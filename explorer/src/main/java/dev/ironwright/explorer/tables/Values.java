@@ -85,15 +85,18 @@ public final class Values {
             state.environment()
                     .ifPresent(value ->
                             ids[tables.environmentSlot()] = tables.environments().id(value));
-            var sent = new LinkedHashMap<Channel, List<Message>>();
+            var messagesByChannel = new LinkedHashMap<Channel, List<Message>>();
             for (var packet : state.network()) {
                 var channel =
                         tables.channel(
                                 tables.instance().indexOf(packet.source()),
                                 tables.instance().indexOf(packet.destination()));
-                sent.computeIfAbsent(channel, _ -> new ArrayList<>()).add(packet.message());
+                messagesByChannel
+                        .computeIfAbsent(channel, _ -> new ArrayList<>())
+                        .add(packet.message());
             }
-            sent.forEach((channel, all) -> ids[channel.slot()] = channel.contentOf(all));
+            messagesByChannel.forEach(
+                    (channel, all) -> ids[channel.slot()] = channel.contentOf(all));
             return ids;
         }
     }

@@ -237,7 +237,7 @@ final class BreadthFirst implements SearchAlgorithm {
     }
 
     private boolean checkpointDue() {
-        return saver.isPresent() && saver.get().due();
+        return saver.isPresent() && saver.get().isDue();
     }
 
     private void save() {
@@ -294,30 +294,31 @@ final class BreadthFirst implements SearchAlgorithm {
 
     /// Adds the initial states, or restores the states of a checkpoint.
     private void initialize(WorkerPool pool) {
-        var saved = saver.flatMap(CheckpointSaver::saved);
-        if (saved.isPresent()) {
-            restoreCheckpoint(saver.orElseThrow(), saved.get(), pool);
+        var savedManifest = saver.flatMap(CheckpointSaver::saved);
+        if (savedManifest.isPresent()) {
+            restoreCheckpoint(saver.orElseThrow(), savedManifest.get(), pool);
         } else {
             layout = pool.call(this::addInitialStates, this::tick);
             advanceLevel();
         }
     }
 
-    private void restoreCheckpoint(CheckpointSaver from, Manifest saved, WorkerPool pool) {
-        Consumer<Chunk> reader = from.needsRecheck() ? _ -> {} : this::markVisited;
-        initial.addAll(pool.call(() -> from.restore(log, reader), this::tick));
-        if (from.needsRecheck()) {
+    private void restoreCheckpoint(
+            CheckpointSaver checkpointSaver, Manifest savedManifest, WorkerPool pool) {
+        Consumer<Chunk> reader = checkpointSaver.needsRecheck() ? _ -> {} : this::markVisited;
+        initial.addAll(pool.call(() -> checkpointSaver.restore(log, reader), this::tick));
+        if (checkpointSaver.needsRecheck()) {
             new CheckpointRecheck(context, reduction, visited, log)
-                    .run(saved, initial, pool, this::withinLimits, this::tick);
+                    .run(savedManifest, initial, pool, this::withinLimits, this::tick);
         }
-        var counts = saved.counts();
+        var counts = savedManifest.counts();
         initialDistinct = counts.initialDistinct();
         nanosBefore = counts.nanos();
         findings.restore(counts.found());
         workers.getFirst().restore(counts);
         workers.forEach(Worker::assumeUncheckedParents);
-        level = new Frontier(log, saved.position().level());
-        depth = saved.position().depth();
+        level = new Frontier(log, savedManifest.position().level());
+        depth = savedManifest.position().depth();
     }
 
     private void markVisited(Chunk chunk) {

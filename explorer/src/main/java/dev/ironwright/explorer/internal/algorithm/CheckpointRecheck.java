@@ -53,14 +53,14 @@ final class CheckpointRecheck implements StateSink {
     /// @throws dev.ironwright.explorer.CheckpointException if the results differ
     /// @throws LimitReachedException if `shouldContinue` returns false
     void run(
-            Manifest saved,
+            Manifest savedManifest,
             List<int[]> initial,
             WorkerPool pool,
             BooleanSupplier shouldContinue,
             Runnable tick) {
         pool.run(() -> addInitialStates(initial), tick);
         var chunks = new Frontier(log, 0, log.chunks());
-        int expanded = saved.position().level().next();
+        int expanded = savedManifest.position().level().next();
         var tasks =
                 IntStream.range(0, context.plan().workers())
                         .mapToObj(_ -> pool.start(() -> expand(chunks, expanded, shouldContinue)))
@@ -73,7 +73,7 @@ final class CheckpointRecheck implements StateSink {
         if (!chunks.exhausted()) {
             throw new LimitReachedException();
         }
-        pool.run(() -> compare(saved.counts(), workers), tick);
+        pool.run(() -> compare(savedManifest.counts(), workers), tick);
     }
 
     private void addInitialStates(List<int[]> initial) {
@@ -116,12 +116,14 @@ final class CheckpointRecheck implements StateSink {
 
     private void compare(Manifest.Counts counts, List<Worker> workers) {
         reduction.verify();
-        var saved = context.newFindings();
-        require(counts.found().length() >= saved.saved().length(), "the goals differ");
-        require((counts.found().length() - saved.saved().length()) % 3 == 0, "the goals differ");
-        saved.restore(counts.found());
+        var savedFindings = context.newFindings();
+        require(counts.found().length() >= savedFindings.saved().length(), "the goals differ");
+        require(
+                (counts.found().length() - savedFindings.saved().length()) % 3 == 0,
+                "the goals differ");
+        savedFindings.restore(counts.found());
         boolean sameStates = balance.sum() == 0;
-        compare(saved);
+        compare(savedFindings);
         require(
                 sameStates
                         && workers.stream().mapToLong(Worker::generated).sum() == counts.generated()
@@ -133,36 +135,37 @@ final class CheckpointRecheck implements StateSink {
     /// Verifies that rechecking the checkpoint's states found the same violations, deadlock
     /// and reached goals as the checkpoint records. Each saved finding must still occur in its
     /// recorded state, because the resumed search will report it.
-    private void compare(Findings saved) {
+    private void compare(Findings savedFindings) {
         var claims = tables.instance().model().claims();
         for (var violation : findings.broken()) {
             require(
-                    saved.broken().stream().anyMatch(it -> it.claim() == violation.claim()),
+                    savedFindings.broken().stream().anyMatch(it -> it.claim() == violation.claim()),
                     "claim %s is violated within the saved states"
                             .formatted(claims.get(violation.claim()).name()));
         }
-        for (var violation : saved.broken()) {
+        for (var violation : savedFindings.broken()) {
             require(
                     isReproduced(violation),
                     "the saved violation of %s was not reproduced"
                             .formatted(claims.get(violation.claim()).name()));
         }
         require(
-                saved.deadlock()
+                savedFindings
+                        .deadlock()
                         .map(it -> findingsFrom(it).deadlock().isPresent())
                         .orElse(findings.deadlock().isEmpty()),
                 "the deadlocks among the saved states differ");
         for (int goal = 0; goal < context.monitor().goalNames().size(); goal++) {
             require(
-                    saved.isGoalReached(goal)
-                            ? meets(saved.goalState(goal), goal)
+                    savedFindings.isGoalReached(goal)
+                            ? satisfiesGoal(savedFindings.goalState(goal), goal)
                             : !findings.isGoalReached(goal),
                     "goal %s is reached in different states"
                             .formatted(context.monitor().goalNames().get(goal)));
         }
     }
 
-    private boolean meets(long number, int goal) {
+    private boolean satisfiesGoal(long number, int goal) {
         return context.monitor().meets(goal, Arrival.at(state(number)));
     }
 

@@ -33,7 +33,7 @@ final class CheckpointSaver implements AutoCloseable {
     private final CheckpointFolder folder;
     private final Tables tables;
     private final Map<String, String> subject;
-    private final Optional<Manifest> saved;
+    private final Optional<Manifest> savedManifest;
     private final boolean needsRecheck;
     private final long diskBudget;
     private final Identity identity;
@@ -46,20 +46,22 @@ final class CheckpointSaver implements AutoCloseable {
         diskBudget = plan.storage().room();
         identity = plan.storage().identity();
         subject = Subject.of(tables.instance(), plan);
-        saved =
+        savedManifest =
                 switch (options.origin()) {
                     case ANEW -> Optional.empty();
                     case SAVED -> Optional.of(CheckpointFolder.read(options.folder()));
                 };
-        needsRecheck = saved.isPresent() && Subject.needsRecheck(saved.get().subject(), subject);
-        if (saved.isPresent() && LevelStore.isOfCluster(saved.get())) {
+        needsRecheck =
+                savedManifest.isPresent()
+                        && Subject.needsRecheck(savedManifest.get().subject(), subject);
+        if (savedManifest.isPresent() && LevelStore.isOfCluster(savedManifest.get())) {
             throw new CheckpointException(
                     ("the checkpoint in %s was written by a cluster search. Resume it"
                                     + " on a cluster.")
                             .formatted(options.folder()));
         }
         folder =
-                saved.isPresent()
+                savedManifest.isPresent()
                         ? CheckpointFolder.reopen(options.folder())
                         : CheckpointFolder.create(options.folder());
         tables.journal().begin();
@@ -67,7 +69,7 @@ final class CheckpointSaver implements AutoCloseable {
 
     /// Returns the manifest of the checkpoint being resumed, if any.
     Optional<Manifest> saved() {
-        return saved;
+        return savedManifest;
     }
 
     /// True if the saved results cannot be used without a [CheckpointRecheck].
@@ -77,8 +79,8 @@ final class CheckpointSaver implements AutoCloseable {
 
     /// Opens the state log, which writes every state to disk.
     ChunkLog log() {
-        long end = saved.map(it -> it.position().logEnd()).orElse(0L);
-        int chunks = saved.map(it -> it.position().chunks()).orElse(0);
+        long end = savedManifest.map(it -> it.position().logEnd()).orElse(0L);
+        int chunks = savedManifest.map(it -> it.position().chunks()).orElse(0);
         try {
             return ChunkLog.persistent(folder.log(), end, chunks, diskBudget);
         } catch (DamageException e) {
@@ -94,7 +96,7 @@ final class CheckpointSaver implements AutoCloseable {
     ///
     /// @return the initial states
     List<int[]> restore(ChunkLog log, Consumer<Chunk> reader) {
-        tables.replayJournal(folder.journal(saved.orElseThrow().position()));
+        tables.replayJournal(folder.journal(savedManifest.orElseThrow().position()));
         var initial = tables.initial();
         // The saved journal already contains the initial states.
         var _ = tables.journal().drain();
@@ -124,7 +126,7 @@ final class CheckpointSaver implements AutoCloseable {
     }
 
     /// Returns true if the workers should pause for a checkpoint.
-    boolean due() {
+    boolean isDue() {
         return System.nanoTime() - lastSaveNanos > options.every().toNanos();
     }
 

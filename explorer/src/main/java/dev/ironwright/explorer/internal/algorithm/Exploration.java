@@ -127,10 +127,10 @@ public final class Exploration {
     /// then a limit.
     public Verdict verdict() {
         boolean canBuildTraces = findings.keepsGoing() && !hangs();
-        if (findings.failure().isPresent() && !(canBuildTraces && !found().isEmpty())) {
+        if (findings.failure().isPresent() && !(canBuildTraces && !violationVerdicts().isEmpty())) {
             return failed(findings.failure().get());
         }
-        return found().isEmpty() ? remainingVerdict() : found().getFirst();
+        return violationVerdicts().isEmpty() ? remainingVerdict() : violationVerdicts().getFirst();
     }
 
     /// Returns the verdict for the claims that were not violated.
@@ -142,7 +142,7 @@ public final class Exploration {
 
     /// Returns the violations and the deadlock, ordered by trace length. On a tie, the deadlock
     /// is last.
-    private List<Verdict> found() {
+    private List<Verdict> violationVerdicts() {
         if (found.isEmpty()) {
             var verdicts = new ArrayList<Verdict>();
             findings.deadlock()
@@ -269,10 +269,10 @@ public final class Exploration {
     /// These are the other violations, followed by the verdict for the remaining claims unless
     /// they simply hold.
     private List<Verdict> additionalVerdicts() {
-        if (!findings.keepsGoing() || hangs() || found().isEmpty()) {
+        if (!findings.keepsGoing() || hangs() || violationVerdicts().isEmpty()) {
             return List.of();
         }
-        var verdicts = new ArrayList<>(found().subList(1, found().size()));
+        var verdicts = new ArrayList<>(violationVerdicts().subList(1, violationVerdicts().size()));
         if (!(remainingVerdict() instanceof Verdict.Holds)) {
             verdicts.add(remainingVerdict());
         }
@@ -343,21 +343,21 @@ public final class Exploration {
     /// Returns the reached goals with their traces. If a step hangs, only those of earlier
     /// searches are included.
     public Map<String, Trace> goals() {
-        var reached = new LinkedHashMap<>(goalsBefore);
+        var goalTraces = new LinkedHashMap<>(goalsBefore);
         if (hangs()) {
-            return reached;
+            return goalTraces;
         }
         for (int goal = 0; goal < monitor.goalNames().size(); goal++) {
             if (findings.isGoalReached(goal)) {
                 var name = monitor.goalNames().get(goal);
                 long state = findings.goalState(goal);
                 int goalIndex = goal;
-                reached.computeIfAbsent(
+                goalTraces.computeIfAbsent(
                         name,
                         _ -> replay(() -> paths.trace(pathToGoal(goalIndex, state))).orElse(null));
             }
         }
-        return reached;
+        return goalTraces;
     }
 
     private Paths.Path pathToGoal(int goal, long state) {

@@ -20,11 +20,14 @@ record IterativeDeepening(SearchContext context) implements SearchAlgorithm {
         long startNanos = System.nanoTime();
         Map<String, Trace> goals = new LinkedHashMap<>();
         for (int depth = 1; ; depth++) {
-            var remaining = context.plan().maxTime().minusNanos(System.nanoTime() - startNanos);
+            var remainingTime = context.plan().maxTime().minusNanos(System.nanoTime() - startNanos);
             var iterationPlan =
                     context.plan()
                             .withMaxDepth(depth)
-                            .withMaxTime(remaining.compareTo(MIN_TIME) < 0 ? MIN_TIME : remaining);
+                            .withMaxTime(
+                                    remainingTime.compareTo(MIN_TIME) < 0
+                                            ? MIN_TIME
+                                            : remainingTime);
             var search = new DepthFirst(context.withPlan(iterationPlan)).run();
             var cumulativeResult = search.after(goals, depth - 1);
             if (!search.stoppedOnlyByDepth() || depth == context.plan().maxDepth()) {

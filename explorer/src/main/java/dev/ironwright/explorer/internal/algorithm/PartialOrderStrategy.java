@@ -85,10 +85,10 @@ final class PartialOrderStrategy {
                 reason = Optional.of(String.valueOf(e.getMessage()));
             }
         }
-        return unreduced(context.plan(), new PartialOrderUse(false, sentence(reason.get())));
+        return unreduced(context.plan(), new PartialOrderUse(false, asSentence(reason.get())));
     }
 
-    private static String sentence(String reason) {
+    private static String asSentence(String reason) {
         return "All interleavings are explored, because " + reason + ".";
     }
 
@@ -218,7 +218,7 @@ final class PartialOrderStrategy {
                             breadthFirst(context.plan().withMaxStates(MAX_TRIAL_STATES), trial),
                             PartialOrderUse.NONE);
         } catch (LearningException e) {
-            trialResult = new PartialOrderUse(false, sentence(String.valueOf(e.getMessage())));
+            trialResult = new PartialOrderUse(false, asSentence(String.valueOf(e.getMessage())));
             return false;
         }
         int level = Math.min(counts.size(), trial.counts().size()) - 1;
@@ -226,7 +226,7 @@ final class PartialOrderStrategy {
         var reason =
                 "partial-order reduction shrinks the state space only by a factor of %.1f"
                         .formatted(factor);
-        trialResult = new PartialOrderUse(false, sentence(reason));
+        trialResult = new PartialOrderUse(false, asSentence(reason));
         return factor >= MIN_GAIN;
     }
 

@@ -16,7 +16,7 @@ final class SearchLimits {
     private final LongSupplier offHeapBytes;
     private final MemoryLimit memory;
     private final long startNanos = System.nanoTime();
-    private volatile Optional<Limit> reached = Optional.empty();
+    private volatile Optional<Limit> reachedLimit = Optional.empty();
 
     /// @param distinct supplies the number of states found
     /// @param offHeapBytes supplies the off-heap memory in use, in bytes
@@ -29,16 +29,16 @@ final class SearchLimits {
 
     /// Returns the limit that stopped the search, if any.
     Optional<Limit> reached() {
-        return reached;
+        return reachedLimit;
     }
 
     void reach(Limit limit) {
-        reached = Optional.of(limit);
+        reachedLimit = Optional.of(limit);
     }
 
     /// Clears a limit that did not prevent the current level from being completed.
     void clear() {
-        reached = Optional.empty();
+        reachedLimit = Optional.empty();
     }
 
     /// Returns true if a limit prevents the level at this depth from being expanded.
@@ -48,12 +48,12 @@ final class SearchLimits {
         } else {
             check();
         }
-        return reached.isPresent();
+        return reachedLimit.isPresent();
     }
 
     /// Records the first limit that is exceeded.
     void check() {
-        if (reached.isEmpty()) {
+        if (reachedLimit.isEmpty()) {
             exceeded().ifPresent(this::reach);
         }
     }

@@ -78,16 +78,17 @@ public final class ClusterPaths implements PredecessorLookup {
         int count = tables.rowsOf(state, rows);
         long fingerprint = tables.fingerprint(state);
         int ordinal = 0;
-        for (int r = 0; r < count; r++) {
-            for (int t = 0; t < rows[r].size(); t++) {
-                if (fingerprint + tables.change(state, rows[r], t) == targetFingerprint) {
+        for (int rowIndex = 0; rowIndex < count; rowIndex++) {
+            for (int transition = 0; transition < rows[rowIndex].size(); transition++) {
+                if (fingerprint + tables.change(state, rows[rowIndex], transition)
+                        == targetFingerprint) {
                     var after = new Arrival(tables.width());
-                    tables.apply(state, rows[r], t, after);
-                    ordinals.add(ordinal + t);
+                    tables.apply(state, rows[rowIndex], transition, after);
+                    ordinals.add(ordinal + transition);
                     return after.state();
                 }
             }
-            ordinal += rows[r].size();
+            ordinal += rows[rowIndex].size();
         }
         throw new Mistake(
                         Mistake.Kind.UNSTABLE,

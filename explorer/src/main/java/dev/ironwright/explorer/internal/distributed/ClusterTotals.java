@@ -62,14 +62,14 @@ public final class ClusterTotals implements SearchTotals {
         mergedPartition.expanded().forEach(this::add);
     }
 
-    private void add(Expanded expanded) {
-        generated += expanded.generated();
-        stopped += expanded.stopped();
+    private void add(Expanded expansionResult) {
+        generated += expansionResult.generated();
+        stopped += expansionResult.stopped();
         processes.merge(
-                expanded.process(),
-                expanded,
+                expansionResult.process(),
+                expansionResult,
                 (previous, next) -> next.cells() >= previous.cells() ? next : previous);
-        var actions = expanded.coverage().actions();
+        var actions = expansionResult.coverage().actions();
         for (int action = 0; action < actions.size(); action++) {
             enabled[action] += actions.get(action).enabled();
             var reasons = skipCounts.get(action);

@@ -75,13 +75,13 @@ final class SendingWorker extends Worker {
     /// again.
     @Override
     protected long goals() {
-        long reached = 0;
+        long reachedGoals = 0;
         for (long remainingGoals = openGoals;
                 remainingGoals != 0;
                 remainingGoals &= remainingGoals - 1) {
             int goal = Long.numberOfTrailingZeros(remainingGoals);
-            reached |= monitor.meets(goal, next) ? 1L << goal : 0;
+            reachedGoals |= monitor.meets(goal, next) ? 1L << goal : 0;
         }
-        return reached;
+        return reachedGoals;
     }
 }

@@ -197,9 +197,11 @@ public final class RandomWalks {
         private List<Enabled> enabledSteps() {
             var enabled = new ArrayList<Enabled>();
             int rowCount = tables.rowsOf(path.last(), rows);
-            for (int r = 0; r < rowCount; r++) {
-                for (int t = 0; t < rows[r].size(); t++) {
-                    enabled.add(new Enabled(rows[r], t));
+            for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
+                for (int transitionIndex = 0;
+                        transitionIndex < rows[rowIndex].size();
+                        transitionIndex++) {
+                    enabled.add(new Enabled(rows[rowIndex], transitionIndex));
                 }
             }
             return enabled;
@@ -230,7 +232,7 @@ public final class RandomWalks {
         }
 
         private double weight(Enabled step) {
-            return 1.0 / (1 + coverage.times(step.row, step.transition));
+            return 1.0 / (1 + coverage.timesTaken(step.row, step.transition));
         }
 
         private Verdict verdict(ExecutionEnd executionEnd) {

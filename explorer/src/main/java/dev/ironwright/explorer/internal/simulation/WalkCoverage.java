@@ -30,7 +30,7 @@ final class WalkCoverage {
     }
 
     /// Returns how often a transition of a row has been taken.
-    int times(Row row, int transition) {
+    int timesTaken(Row row, int transition) {
         return steps.getOrDefault(key(row, transition), 0);
     }
 

@@ -37,8 +37,8 @@ public sealed interface ExecutionEnd {
     static boolean isDeadlock(Tables tables, Monitor monitor, int[] state) {
         var rows = new Row[tables.rowsAtMost()];
         int rowCount = tables.rowsOf(state, rows);
-        for (int r = 0; r < rowCount; r++) {
-            if (rows[r].progresses()) {
+        for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
+            if (rows[rowIndex].progresses()) {
                 return false;
             }
         }

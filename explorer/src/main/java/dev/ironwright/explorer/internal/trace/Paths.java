@@ -86,14 +86,14 @@ public class Paths {
     /// Applies the transition with this index to a state.
     Replayed replay(int[] state, int ordinal) {
         int rowCount = tables.rowsOf(state, rows);
-        int remaining = ordinal;
-        for (int r = 0; r < rowCount; r++) {
-            if (remaining < rows[r].size()) {
+        int remainingOrdinal = ordinal;
+        for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
+            if (remainingOrdinal < rows[rowIndex].size()) {
                 var after = new Arrival(tables.width());
-                tables.apply(state, rows[r], remaining, after);
-                return new Replayed(rows[r].event(remaining), after.state());
+                tables.apply(state, rows[rowIndex], remainingOrdinal, after);
+                return new Replayed(rows[rowIndex].event(remainingOrdinal), after.state());
             }
-            remaining -= rows[r].size();
+            remainingOrdinal -= rows[rowIndex].size();
         }
         throw new IllegalStateException("the state has no transition with index " + ordinal);
     }

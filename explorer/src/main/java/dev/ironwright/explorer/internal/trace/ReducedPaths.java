@@ -40,12 +40,12 @@ public final class ReducedPaths extends Paths {
 
     private Event eventBetween(int[] before, int[] after) {
         int rowCount = tables.rowsOf(before, rows);
-        var reached = new Arrival(tables.width());
-        for (int r = 0; r < rowCount; r++) {
-            for (int t = 0; t < rows[r].size(); t++) {
-                tables.apply(before, rows[r], t, reached);
-                if (Arrays.equals(reached.state(), after)) {
-                    return rows[r].event(t);
+        var successor = new Arrival(tables.width());
+        for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
+            for (int transition = 0; transition < rows[rowIndex].size(); transition++) {
+                tables.apply(before, rows[rowIndex], transition, successor);
+                if (Arrays.equals(successor.state(), after)) {
+                    return rows[rowIndex].event(transition);
                 }
             }
         }

@@ -137,12 +137,14 @@ public final class SimplestTrace {
         boolean last = depth == length - 1 && requiredOutcome instanceof ExecutionEnd.Violates;
         for (var node : level.values()) {
             int rowCount = tables.rowsOf(node.state, rows);
-            for (int r = 0; r < rowCount; r++) {
-                for (int t = 0; t < rows[r].size(); t++) {
+            for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
+                for (int transitionIndex = 0;
+                        transitionIndex < rows[rowIndex].size();
+                        transitionIndex++) {
                     if (last) {
-                        tryToEnd(node, rows[r], t);
+                        tryToEnd(node, rows[rowIndex], transitionIndex);
                     } else {
-                        extend(node, rows[r], t, after);
+                        extend(node, rows[rowIndex], transitionIndex, after);
                     }
                 }
             }
@@ -158,10 +160,10 @@ public final class SimplestTrace {
         tables.apply(node.state, row, transition, next);
         if (requiredOutcome instanceof ExecutionEnd.Violates(var claim)
                 && monitor.breaks(claim, next)) {
-            boolean admitted = monitor.admits(next);
+            boolean satisfiesConstraints = monitor.admits(next);
             var end = newNode(tables.fingerprint(next.state()), next.state());
             link(node, end, row.event(transition));
-            (admitted ? finalLinks : prunedEnds).addAll(end.best.values());
+            (satisfiesConstraints ? finalLinks : prunedEnds).addAll(end.best.values());
         }
     }
 

@@ -63,25 +63,25 @@ public final class TraceShrinker {
 
     /// Returns the shortest path found, which may equal the original.
     public Path shrink(Path path) {
-        var best = shortcut(path);
+        var shortestPath = shortcut(path);
         int before;
         do {
-            before = best.events().size();
-            best = shortcut(deltaDebug(best));
-        } while (best.events().size() < before && replayedSteps < MAX_STEPS);
-        return best;
+            before = shortestPath.events().size();
+            shortestPath = shortcut(deltaDebug(shortestPath));
+        } while (shortestPath.events().size() < before && replayedSteps < MAX_STEPS);
+        return shortestPath;
     }
 
     private Path deltaDebug(Path path) {
-        var best = path;
+        var shortestPath = path;
         for (int rangeLength = Math.max(1, path.events().size() / 2);
                 ;
                 rangeLength = Math.max(1, rangeLength / 2)) {
-            int size = best.events().size();
-            best = removeRanges(best, rangeLength);
-            boolean converged = rangeLength == 1 && best.events().size() == size;
+            int size = shortestPath.events().size();
+            shortestPath = removeRanges(shortestPath, rangeLength);
+            boolean converged = rangeLength == 1 && shortestPath.events().size() == size;
             if (converged || replayedSteps >= MAX_STEPS) {
-                return best;
+                return shortestPath;
             }
         }
     }
@@ -123,7 +123,7 @@ public final class TraceShrinker {
         for (var step : patterns) {
             replayedSteps++;
             if (tryStep(path, step)) {
-                var last = Arrival.of(before(path), path.last());
+                var last = Arrival.of(secondToLastState(path), path.last());
                 if (endsHere(last)) {
                     return Optional.of(path);
                 }
@@ -138,7 +138,7 @@ public final class TraceShrinker {
         return Optional.empty();
     }
 
-    private static int[] before(Path path) {
+    private static int[] secondToLastState(Path path) {
         return path.states().get(path.states().size() - 2);
     }
 
@@ -155,23 +155,23 @@ public final class TraceShrinker {
     private boolean tryStep(Path path, StepPattern step) {
         var state = path.last();
         int rowCount = tables.rowsOf(state, rows);
-        Row best = null;
+        Row bestRow = null;
         int stateIndex = -1;
-        for (int r = 0; r < rowCount; r++) {
-            for (int t = 0; t < rows[r].size(); t++) {
-                var event = rows[r].event(t);
-                if (event.id() == step.event || best == null && step.matches(event)) {
-                    best = rows[r];
-                    stateIndex = t;
+        for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
+            for (int transition = 0; transition < rows[rowIndex].size(); transition++) {
+                var event = rows[rowIndex].event(transition);
+                if (event.id() == step.event || bestRow == null && step.matches(event)) {
+                    bestRow = rows[rowIndex];
+                    stateIndex = transition;
                 }
             }
         }
-        if (best == null) {
+        if (bestRow == null) {
             return false;
         }
-        tables.apply(state, best, stateIndex, next);
+        tables.apply(state, bestRow, stateIndex, next);
         path.states().add(next.state().clone());
-        path.events().add(best.event(stateIndex));
+        path.events().add(bestRow.event(stateIndex));
         return true;
     }
 
@@ -190,11 +190,11 @@ public final class TraceShrinker {
             indexes.putIfAbsent(tables.fingerprint(path.states().get(i)), i);
         }
         int goal = Objects.requireNonNull(indexes.get(tables.fingerprint(path.states().get(last))));
-        var reached = reached(path, indexes, goal);
+        var reachedByIndex = reached(path, indexes, goal);
         var shorterPath = new Path(new ArrayList<>(), new ArrayList<>());
         int stateIndex = goal;
         while (stateIndex != 0) {
-            var step = Objects.requireNonNull(reached.get(stateIndex));
+            var step = Objects.requireNonNull(reachedByIndex.get(stateIndex));
             shorterPath.states().addFirst(path.states().get(stateIndex));
             shorterPath.events().addFirst(step.event);
             stateIndex = step.from;
@@ -206,7 +206,7 @@ public final class TraceShrinker {
     }
 
     private Map<Integer, Reached> reached(Path path, Map<Long, Integer> indexes, int goal) {
-        var reached = new HashMap<Integer, Reached>();
+        var reachedByIndex = new HashMap<Integer, Reached>();
         var visited = new HashSet<Integer>(List.of(0));
         var queue = new ArrayDeque<Integer>(List.of(0));
         while (!queue.isEmpty() && !visited.contains(goal)) {
@@ -214,16 +214,18 @@ public final class TraceShrinker {
             var state = path.states().get(from);
             long fingerprint = tables.fingerprint(state);
             int rowCount = tables.rowsOf(state, rows);
-            for (int r = 0; r < rowCount; r++) {
-                for (int t = 0; t < rows[r].size(); t++) {
-                    var to = indexes.get(fingerprint + tables.change(state, rows[r], t));
+            for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
+                for (int transition = 0; transition < rows[rowIndex].size(); transition++) {
+                    var to =
+                            indexes.get(
+                                    fingerprint + tables.change(state, rows[rowIndex], transition));
                     if (to != null && visited.add(to)) {
-                        reached.put(to, new Reached(from, rows[r].event(t)));
+                        reachedByIndex.put(to, new Reached(from, rows[rowIndex].event(transition)));
                         queue.add(to);
                     }
                 }
             }
         }
-        return reached;
+        return reachedByIndex;
     }
 }
