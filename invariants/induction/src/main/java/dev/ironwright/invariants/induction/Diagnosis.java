@@ -48,11 +48,11 @@ final class Diagnosis {
 
     private final InductionProblem problem;
     private final Reachability reachability;
-    private final Supplier<LemmaFinder> finder;
+    private final Supplier<LemmaFinder> lemmaFinder;
     private final JavaText javaText;
     private final Set<String> usedNames;
-    private final Map<String, Reach> searches = new HashMap<>();
-    private final Map<Lemma, String> suggested = new LinkedHashMap<>();
+    private final Map<String, Reach> reachabilityByClaim = new HashMap<>();
+    private final Map<Lemma, String> sourceBySuggestedLemma = new LinkedHashMap<>();
 
     /// A broken proof obligation, with the solver's query and its confirmed solution.
     record Failure(
@@ -64,7 +64,7 @@ final class Diagnosis {
         var instance = problem.space().instance();
         javaText = new JavaText(instance.model().type(), _ -> true);
         usedNames = LemmaFinder.takenNames(instance.model());
-        finder =
+        lemmaFinder =
                 Suppliers.memoize(() -> {
                     var samples = new ArrayList<>(List.of(sample.get()));
                     new NearbyBounds(instance.claiming(List.of()))
@@ -85,22 +85,22 @@ final class Diagnosis {
                         .distinct()
                         .toList();
         if (!claims.isEmpty()) {
-            var combinedReach = reachability.ofViolation(claims);
-            if (claims.size() == 1 || !(combinedReach instanceof Reach.Reachable)) {
-                claims.forEach(claim -> searches.put(claim, combinedReach));
+            var combinedReachability = reachability.ofViolation(claims);
+            if (claims.size() == 1 || !(combinedReachability instanceof Reach.Reachable)) {
+                claims.forEach(claim -> reachabilityByClaim.put(claim, combinedReachability));
             }
         }
-        var explained = new LinkedHashMap<Failure, Counterexample>();
+        var examplesByFailure = new LinkedHashMap<Failure, Counterexample>();
         for (var failure : failures) {
             var example = classify(failure);
-            explained.put(failure, example);
+            examplesByFailure.put(failure, example);
             resultConsumer.accept(failure.obligation, new InductionAnswer.Broken(example));
         }
-        explained.values().removeIf(example -> example.reach() instanceof Reach.Reachable);
+        examplesByFailure.values().removeIf(example -> example.reach() instanceof Reach.Reachable);
         HangGuard.within(
                 reachability.budget().part(TIME_FOR_SUGGESTIONS),
                 () ->
-                        explained.forEach((failure, example) ->
+                        examplesByFailure.forEach((failure, example) ->
                                 resultConsumer.accept(
                                         failure.obligation,
                                         new InductionAnswer.Broken(
@@ -109,26 +109,26 @@ final class Diagnosis {
 
     private Counterexample classify(Failure failure) {
         var claim = failure.obligation.claim();
-        var reach = searches.computeIfAbsent(claim, this::search);
-        if (reach instanceof Reach.Reachable(var trace)) {
+        var reachResult = reachabilityByClaim.computeIfAbsent(claim, this::searchForViolation);
+        if (reachResult instanceof Reach.Reachable(var trace)) {
             var last =
                     trace.transitions().isEmpty()
                             ? Optional.<Step>empty()
                             : Optional.of(trace.transitions().getLast().step());
             if (failure.obligation.action().isEmpty()
                     || failure.obligation.action().equals(last.map(TransitionSet::actionOf))) {
-                return fromReachableTrace(failure, trace).withReach(reach);
+                return fromReachableTrace(failure, trace).withReach(reachResult);
             }
-            reach =
+            reachResult =
                     new Reach.Unknown(
                             "another step or an initial state violates " + claim + " first");
         }
         return failure.example
                 .withPattern(Relevance.of(problem, failure.query, failure.step))
-                .withReach(reach);
+                .withReach(reachResult);
     }
 
-    private Reach search(String claim) {
+    private Reach searchForViolation(String claim) {
         if (!claim.equals(InductionReport.TYPES)) {
             return reachability.ofViolation(List.of(claim));
         }
@@ -140,7 +140,8 @@ final class Diagnosis {
                 });
     }
 
-    /// Replaces the solver's counterexample with the last step of a real execution.
+    /// Builds a counterexample from the last step of a trace that starts in an initial state.
+    /// It is reported instead of the solver's counterexample, which may be unreachable.
     private Counterexample fromReachableTrace(Failure failure, Trace trace) {
         boolean endsInStep = failure.query.actions().isPresent() && trace.length() > 1;
         var lastStep =
@@ -149,63 +150,64 @@ final class Diagnosis {
                                 trace.states().get(trace.length() - 2),
                                 List.of(trace.transitions().getLast()))
                         : new Trace(trace.last(), List.of());
-        var replay = new CounterexampleReplayer(problem.space());
+        var replayer = new CounterexampleReplayer(problem.space());
         var step =
                 new GlobalStates(problem.space())
                         .facts(lastStep.initial())
                         .flatMap(facts -> problem.solver().evaluate(failure.query, facts));
-        var pattern =
+        var relevantParts =
                 step.map(it -> problem.solver().simplify(failure.query, it))
                         .map(it -> Relevance.of(problem, failure.query, it))
                         .orElse(List.of());
-        return replay.violating(lastStep, failure.obligation.claim())
-                .or(() -> step.flatMap(it -> replay.of(it, failure.obligation.claim())))
+        return replayer.violating(lastStep, failure.obligation.claim())
+                .or(() -> step.flatMap(it -> replayer.of(it, failure.obligation.claim())))
                 .orElseGet(() -> Counterexample.of(lastStep, Optional.empty(), Optional.empty()))
-                .withPattern(pattern);
+                .withPattern(relevantParts);
     }
 
     private String suggestion(Failure failure) {
         var step = failure.step;
         var space = problem.space();
-        for (var entry : suggested.entrySet()) {
+        for (var entry : sourceBySuggestedLemma.entrySet()) {
             if (entry.getKey().violation(space).holds(step.before())) {
                 return entry.getValue();
             }
         }
         return lemma(step)
-                .map(first -> lemmaExcludingAll(failure, first).orElse(first))
-                .map(lemma -> suggested.computeIfAbsent(lemma, this::text))
+                .map(firstLemma -> lemmaExcludingAll(failure, firstLemma).orElse(firstLemma))
+                .map(lemma -> sourceBySuggestedLemma.computeIfAbsent(lemma, this::lemmaSource))
                 .orElse("");
     }
 
     private Optional<Lemma> lemma(FactStep step) {
-        return finder.get()
+        return lemmaFinder
+                .get()
                 .excluding(problem.space(), step.before(), problem.solver().essentialFacts(step))
                 .filter(lemma -> lemma.singleCopyOf().isEmpty());
     }
 
     /// Looks for a lemma that excludes all counterexamples to an obligation. The shortest lemma for
     /// one of them may be about a field that does not matter.
-    private Optional<Lemma> lemmaExcludingAll(Failure failure, Lemma first) {
+    private Optional<Lemma> lemmaExcludingAll(Failure failure, Lemma firstLemma) {
         var solver = problem.solver();
-        var candidate = Optional.of(first);
-        var remaining = failure.query;
+        var candidate = Optional.of(firstLemma);
+        var remainingQuery = failure.query;
         for (int i = 0; i < MAX_CANDIDATES && candidate.isPresent(); i++) {
             var violation = candidate.get().violation(problem.space());
             if (solver.solve(failure.query.alsoExcluding(violation))
                     instanceof SolverResult.Impossible) {
                 return candidate;
             }
-            remaining = remaining.alsoExcluding(violation);
+            remainingQuery = remainingQuery.alsoExcluding(violation);
             candidate =
-                    solver.solve(remaining) instanceof SolverResult.Found(var other)
-                            ? lemma(solver.simplify(remaining, other))
+                    solver.solve(remainingQuery) instanceof SolverResult.Found(var other)
+                            ? lemma(solver.simplify(remainingQuery, other))
                             : Optional.empty();
         }
         return Optional.empty();
     }
 
-    private String text(Lemma lemma) {
+    private String lemmaSource(Lemma lemma) {
         var text = new LemmaText(lemma);
         return text.record(text.name(usedNames), javaText);
     }

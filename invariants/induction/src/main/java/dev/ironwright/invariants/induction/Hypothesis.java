@@ -32,8 +32,8 @@ final class Hypothesis {
     private final InductionProblem problem;
     private final Function<Class<?>, Reach> searchForCopies;
     private final Map<String, Formula> invariants = new LinkedHashMap<>();
-    private final Map<Class<?>, PacketCopyBound.Most> copies = new LinkedHashMap<>();
-    private final Set<Class<?>> searched = new HashSet<>();
+    private final Map<Class<?>, PacketCopyBound.Most> copyBounds = new LinkedHashMap<>();
+    private final Set<Class<?>> searchedMessageClasses = new HashSet<>();
 
     /// @param searchForCopies searches for a state with two copies of a packet of a message class
     Hypothesis(
@@ -44,44 +44,47 @@ final class Hypothesis {
         this.searchForCopies = searchForCopies;
         names.forEach(name -> problem.violation(name).ifPresent(it -> invariants.put(name, it)));
         if (problem.space().instance().setup().network().consumes()) {
-            boundCopies();
+            inferCopyBounds();
         }
     }
 
-    /// Finds the message classes that are never in flight twice: assumes this of all classes,
-    /// then drops each assumption that a step fails to preserve.
-    private void boundCopies() {
+    /// Finds the message classes of which no packet is ever in flight twice. It starts by
+    /// assuming this for every class that has no duplicates initially, then drops each
+    /// assumption that some step violates.
+    private void inferCopyBounds() {
         var states = new GlobalStates(problem.space());
-        for (var kind : problem.space().kinds()) {
-            boolean initially =
+        for (var messageClass : problem.space().kinds()) {
+            boolean hasInitialDuplicates =
                     problem.space().initial().stream()
                             .anyMatch(it ->
-                                    problem.secondCopy(kind).holds(states.facts(it).orElseThrow()));
-            copies.put(
-                    kind,
-                    initially
+                                    problem.secondCopy(messageClass)
+                                            .holds(states.facts(it).orElseThrow()));
+            copyBounds.put(
+                    messageClass,
+                    hasInitialDuplicates
                             ? new PacketCopyBound.Most.Any("an initial state has two copies")
                             : new PacketCopyBound.Most.One());
         }
         boolean changed;
         do {
             changed = false;
-            for (var kind : singleKinds()) {
-                var query = problem.step(excluded(), Formula.next(problem.secondCopy(kind)));
+            for (var messageClass : singleCopyMessageClasses()) {
+                var query =
+                        problem.step(excluded(), Formula.next(problem.secondCopy(messageClass)));
                 if (problem.solver().solve(query) instanceof SolverResult.Found(var step)) {
-                    var why =
+                    var reason =
                             step.action().orElseThrow()
                                     + " may resend the packet while it is in flight";
-                    copies.put(kind, new PacketCopyBound.Most.Any(why));
+                    copyBounds.put(messageClass, new PacketCopyBound.Most.Any(reason));
                     changed = true;
                 }
             }
         } while (changed);
     }
 
-    private List<Class<?>> singleKinds() {
+    private List<Class<?>> singleCopyMessageClasses() {
         return List.copyOf(
-                Maps.filterValues(copies, it -> !(it instanceof PacketCopyBound.Most.Any))
+                Maps.filterValues(copyBounds, it -> !(it instanceof PacketCopyBound.Most.Any))
                         .keySet());
     }
 
@@ -97,7 +100,8 @@ final class Hypothesis {
     /// Returns the conditions that are assumed to be false before a step.
     List<Formula> excluded() {
         var conditions = new ArrayList<>(problem.constraints());
-        singleKinds().forEach(kind -> conditions.add(problem.secondCopy(kind)));
+        singleCopyMessageClasses()
+                .forEach(messageClass -> conditions.add(problem.secondCopy(messageClass)));
         conditions.addAll(invariants.values());
         return conditions;
     }
@@ -106,10 +110,10 @@ final class Hypothesis {
     Optional<FactStep> solve(Formula goal, Optional<Set<String>> actions) {
         while (true) {
             var query = new Query(excluded(), goal, actions);
-            if (!(problem.solver().solve(query) instanceof SolverResult.Found(var found))) {
+            if (!(problem.solver().solve(query) instanceof SolverResult.Found(var solution))) {
                 return Optional.empty();
             }
-            var simplified = problem.solver().simplify(query, found);
+            var simplified = problem.solver().simplify(query, solution);
             if (!ruleOutCopiesIn(simplified.before())) {
                 return Optional.of(simplified);
             }
@@ -118,45 +122,47 @@ final class Hypothesis {
 
     /// Returns a solution with the same action in which each host state and packet also occurs in
     /// explored states, if there is one. It shows what is wrong with their combination.
-    FactStep plausible(Formula goal, FactStep found, Facts explored) {
-        var seen =
-                IntStream.range(0, explored.size())
-                        .mapToObj(explored::fact)
+    FactStep preferExploredValues(Formula goal, FactStep solution, Facts exploredFacts) {
+        var seenFacts =
+                IntStream.range(0, exploredFacts.size())
+                        .mapToObj(exploredFacts::fact)
                         .collect(Collectors.toSet());
-        var unseen = new BitSet();
+        var unseenFacts = new BitSet();
         IntStream.range(0, problem.space().size())
-                .filter(id -> !seen.contains(problem.space().fact(id)))
-                .forEach(unseen::set);
-        if (!unseen.intersects(found.before())) {
-            return found;
+                .filter(id -> !seenFacts.contains(problem.space().fact(id)))
+                .forEach(unseenFacts::set);
+        if (!unseenFacts.intersects(solution.before())) {
+            return solution;
         }
         var query =
-                new Query(excluded(), goal, found.action().map(Set::of))
-                        .alsoExcluding(Formula.any(unseen));
-        return problem.solver().solve(query) instanceof SolverResult.Found(var other)
-                ? problem.solver().simplify(query, other)
-                : found;
+                new Query(excluded(), goal, solution.action().map(Set::of))
+                        .alsoExcluding(Formula.any(unseenFacts));
+        return problem.solver().solve(query) instanceof SolverResult.Found(var alternative)
+                ? problem.solver().simplify(query, alternative)
+                : solution;
     }
 
-    /// Searches the reachable states for the duplicate packets that a counterexample
-    /// contains. Returns true if one is unreachable, which strengthens the hypothesis.
+    /// Checks whether the duplicate packets in a counterexample's state can occur in reachable
+    /// states. Returns true if a message class turns out to have no reachable duplicates; the
+    /// induction hypothesis then assumes this.
     private boolean ruleOutCopiesIn(BitSet state) {
-        for (var kind : List.copyOf(copies.keySet())) {
-            if (problem.secondCopy(kind).holds(state) && searched.add(kind)) {
-                var reach = searchForCopies.apply(kind);
-                copies.put(
-                        kind,
-                        switch (reach) {
+        for (var messageClass : List.copyOf(copyBounds.keySet())) {
+            if (problem.secondCopy(messageClass).holds(state)
+                    && searchedMessageClasses.add(messageClass)) {
+                var reachability = searchForCopies.apply(messageClass);
+                copyBounds.put(
+                        messageClass,
+                        switch (reachability) {
                             case Reach.Reachable _ ->
                                     new PacketCopyBound.Most.Any(
                                             "a reachable state has two copies");
                             case Reach.Unreachable(long states) ->
                                     new PacketCopyBound.Most.OneWhereExplored(states);
-                            case Reach.Unknown(var why) ->
+                            case Reach.Unknown(var reason) ->
                                     new PacketCopyBound.Most.Any(
-                                            "not all reachable states were explored: " + why);
+                                            "not all reachable states were explored: " + reason);
                         });
-                if (reach instanceof Reach.Unreachable) {
+                if (reachability instanceof Reach.Unreachable) {
                     return true;
                 }
             }
@@ -165,7 +171,7 @@ final class Hypothesis {
     }
 
     List<PacketCopyBound> copies() {
-        return copies.entrySet().stream()
+        return copyBounds.entrySet().stream()
                 .map(each -> new PacketCopyBound(each.getKey().getSimpleName(), each.getValue()))
                 .toList();
     }

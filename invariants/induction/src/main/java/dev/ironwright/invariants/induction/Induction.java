@@ -47,14 +47,14 @@ public final class Induction {
     public static InductionReport decide(
             Instance instance, InductionRequest request, Control control, Listener listener) {
         var budget = new TimeBudget(request.limits(), control);
-        var sliced =
+        var slicedInstance =
                 new RelevantModel(instance).to(request.invariants(), request.properties(), true);
-        var results = new InductionResults(sliced, request, budget);
+        var results = new InductionResults(slicedInstance, request, budget);
         results.expectRefinements(instance.model());
         HangGuard.runWithWatchdog(
                 Plan.DEFAULT.stepTime(),
                 budget,
-                () -> new Obligations(sliced, request, budget, results, listener).decide());
+                () -> new Obligations(slicedInstance, request, budget, results, listener).decide());
         return results.report();
     }
 
@@ -71,10 +71,10 @@ public final class Induction {
             Control control,
             Consumer<String> progress) {
         var budget = new TimeBudget(request.limits(), control);
-        var sliced = new RelevantModel(instance).to(request.properties(), List.of(), false);
+        var slicedInstance = new RelevantModel(instance).to(request.properties(), List.of(), false);
         var inferrer =
                 new Inferrer(
-                        sliced,
+                        slicedInstance,
                         request,
                         budget,
                         LemmaFinder.takenNames(instance.model()),

@@ -126,36 +126,39 @@ public record InductionReport(
         var byReason = new LinkedHashMap<String, List<String>>();
         for (var each : initiation) {
             each.undecided()
-                    .ifPresent(why -> addUndecided(byReason, why, each.invariant() + " initially"));
+                    .ifPresent(reason ->
+                            addUndecided(byReason, reason, each.invariant() + " initially"));
         }
-        var rows = new LinkedHashMap<String, List<String>>();
+        var actionsByReasonAndClaim = new LinkedHashMap<String, List<String>>();
         for (var each : matrix) {
-            if (each.answer() instanceof InductionAnswer.Unknown(var why)) {
-                rows.computeIfAbsent(why + "\n" + each.invariant(), _ -> new ArrayList<>())
+            if (each.answer() instanceof InductionAnswer.Unknown(var reason)) {
+                actionsByReasonAndClaim
+                        .computeIfAbsent(reason + "\n" + each.invariant(), _ -> new ArrayList<>())
                         .add(each.action());
             }
         }
-        rows.forEach((row, actions) -> {
-            int end = row.lastIndexOf('\n');
-            var claim = row.substring(end + 1);
+        actionsByReasonAndClaim.forEach((reasonAndClaim, actions) -> {
+            int end = reasonAndClaim.lastIndexOf('\n');
+            var claim = reasonAndClaim.substring(end + 1);
             boolean forAllActions =
                     matrix.stream().filter(each -> each.invariant().equals(claim)).count()
                             == actions.size();
             addUndecided(
                     byReason,
-                    row.substring(0, end),
+                    reasonAndClaim.substring(0, end),
                     forAllActions ? claim : claim + " after " + String.join(", ", actions));
         });
         for (var each : implications) {
-            if (each.answer() instanceof InductionAnswer.Unknown(var why)) {
-                addUndecided(byReason, why, "whether the invariants imply " + each.property());
+            if (each.answer() instanceof InductionAnswer.Unknown(var reason)) {
+                addUndecided(byReason, reason, "whether the invariants imply " + each.property());
             }
         }
         return byReason;
     }
 
-    private static void addUndecided(Map<String, List<String>> all, String why, String subject) {
-        all.computeIfAbsent(why, _ -> new ArrayList<>()).add(subject);
+    private static void addUndecided(
+            Map<String, List<String>> subjectsByReason, String reason, String subject) {
+        subjectsByReason.computeIfAbsent(reason, _ -> new ArrayList<>()).add(subject);
     }
 
     /// Returns the names of the claims that have a counterexample.

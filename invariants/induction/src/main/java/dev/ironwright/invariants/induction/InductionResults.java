@@ -28,13 +28,13 @@ final class InductionResults {
     private final Instance instance;
     private final InductionRequest request;
     private final TimeBudget budget;
-    private final Map<ClaimObligation, ObligationResult> progress = new HashMap<>();
+    private final Map<ClaimObligation, ObligationResult> resultsByObligation = new HashMap<>();
     private final Map<String, Initiation> initiation = new HashMap<>();
     private List<PacketCopyBound> copies = List.of();
     private List<Size> sizes = List.of();
     private BigInteger states = BigInteger.ZERO;
     private List<FieldDomain> domains = List.of();
-    private final Map<String, List<String>> needs = new LinkedHashMap<>();
+    private final Map<String, List<String>> dependencies = new LinkedHashMap<>();
     private final Map<String, InductionAnswer> refinements = new LinkedHashMap<>();
     private long solverCallCount;
 
@@ -55,12 +55,12 @@ final class InductionResults {
     /// Returns all proof obligations, in report order.
     List<ClaimObligation> obligations() {
         var actions = TransitionSet.actions(instance);
-        var rows = new LinkedHashSet<>(request.invariants());
-        rows.add(InductionReport.TYPES);
+        var claimNames = new LinkedHashSet<>(request.invariants());
+        claimNames.add(InductionReport.TYPES);
         var obligations = new ArrayList<ClaimObligation>();
-        rows.forEach(row ->
-                actions.forEach(
-                        action -> obligations.add(new ClaimObligation(row, Optional.of(action)))));
+        claimNames.forEach(claimName ->
+                actions.forEach(action ->
+                        obligations.add(new ClaimObligation(claimName, Optional.of(action)))));
         request.properties()
                 .forEach(name -> obligations.add(new ClaimObligation(name, Optional.empty())));
         return obligations;
@@ -76,8 +76,8 @@ final class InductionResults {
         domains = space.derived();
     }
 
-    synchronized void record(List<PacketCopyBound> all, long solverCalls) {
-        copies = all;
+    synchronized void record(List<PacketCopyBound> copyBounds, long solverCalls) {
+        copies = copyBounds;
         solverCallCount = solverCalls;
     }
 
@@ -85,68 +85,72 @@ final class InductionResults {
     synchronized void expectRefinements(Model model) {
         for (var claim : model.claims()) {
             if (claim.is(Refinement.class) && !request.properties().contains(claim.name())) {
-                var why =
+                var reason =
                         instance.model().claim(claim.name()).isPresent()
                                 ? "it is checked only after the invariants are shown to be"
                                         + " inductive"
                                 : "it reads ghost variables that the invariants do not mention";
-                refinements.put(claim.name(), new InductionAnswer.Unknown(why));
+                refinements.put(claim.name(), new InductionAnswer.Unknown(reason));
             }
         }
     }
 
-    synchronized void refines(String refinement, InductionAnswer answer) {
+    synchronized void recordRefinement(String refinement, InductionAnswer answer) {
         refinements.put(refinement, answer);
     }
 
-    synchronized void needs(String invariant, List<String> others) {
-        needs.put(invariant, others);
+    synchronized void recordDependencies(String invariant, List<String> requiredInvariants) {
+        dependencies.put(invariant, requiredInvariants);
     }
 
     synchronized boolean isDecided(ClaimObligation obligation) {
-        return !progress.getOrDefault(obligation, ObligationResult.NOT_STARTED)
+        return !resultsByObligation
+                .getOrDefault(obligation, ObligationResult.NOT_STARTED)
                 .answer
                 .equals(ObligationResult.NOT_STARTED.answer);
     }
 
-    synchronized int decided() {
-        return progress.size();
+    synchronized int decidedCount() {
+        return resultsByObligation.size();
     }
 
     /// Returns whether every action is known to preserve an invariant.
     synchronized boolean isPreserved(String invariant) {
         return TransitionSet.actions(instance).stream()
                 .map(action ->
-                        progress.getOrDefault(
+                        resultsByObligation.getOrDefault(
                                 new ClaimObligation(invariant, Optional.of(action)),
                                 ObligationResult.NOT_STARTED))
                 .allMatch(each -> each.answer instanceof InductionAnswer.Holds);
     }
 
     /// Records the size of an obligation and the time spent on it.
-    synchronized void spent(ClaimObligation obligation, long cases, Duration time) {
-        progress.put(
+    synchronized void recordEffort(ClaimObligation obligation, long cases, Duration time) {
+        resultsByObligation.put(
                 obligation,
                 new ObligationResult(
-                        progress.getOrDefault(obligation, ObligationResult.NOT_STARTED).answer,
+                        resultsByObligation.getOrDefault(obligation, ObligationResult.NOT_STARTED)
+                                .answer,
                         cases,
                         time));
     }
 
     synchronized void record(ClaimObligation obligation, InductionAnswer answer) {
-        var previous = progress.getOrDefault(obligation, ObligationResult.NOT_STARTED);
-        progress.put(obligation, new ObligationResult(answer, previous.cases, previous.time));
+        var previous = resultsByObligation.getOrDefault(obligation, ObligationResult.NOT_STARTED);
+        resultsByObligation.put(
+                obligation, new ObligationResult(answer, previous.cases, previous.time));
     }
 
     synchronized InductionReport report() {
         var matrix = new ArrayList<Consecution>();
         var implications = new ArrayList<Implication>();
         for (var obligation : obligations()) {
-            var recorded = progress.getOrDefault(obligation, ObligationResult.NOT_STARTED);
+            var recordedResult =
+                    resultsByObligation.getOrDefault(obligation, ObligationResult.NOT_STARTED);
             var answer =
-                    recorded.answer.equals(ObligationResult.NOT_STARTED.answer)
+                    recordedResult.answer.equals(ObligationResult.NOT_STARTED.answer)
                             ? undecided()
-                            : recorded.answer;
+                            : recordedResult.answer;
             obligation
                     .action()
                     .ifPresentOrElse(
@@ -156,23 +160,25 @@ final class InductionResults {
                                                     obligation.claim(),
                                                     action,
                                                     answer,
-                                                    recorded.cases,
-                                                    recorded.time)),
+                                                    recordedResult.cases,
+                                                    recordedResult.time)),
                             () ->
                                     implications.add(
                                             new Implication(
-                                                    obligation.claim(), answer, recorded.time)));
+                                                    obligation.claim(),
+                                                    answer,
+                                                    recordedResult.time)));
         }
         return new InductionReport(
                 instance,
                 sizes,
                 states,
-                request.invariants().stream().map(this::initially).toList(),
+                request.invariants().stream().map(this::initiationResult).toList(),
                 matrix,
                 implications,
                 copies,
                 domains,
-                needs,
+                dependencies,
                 refinements,
                 solverCallCount,
                 budget.elapsed(),
@@ -183,7 +189,7 @@ final class InductionResults {
         return new InductionAnswer.Unknown(budget.why());
     }
 
-    private Initiation initially(String invariant) {
+    private Initiation initiationResult(String invariant) {
         return Optional.ofNullable(initiation.get(invariant))
                 .orElseGet(() ->
                         new Initiation(invariant, Optional.empty(), Optional.of(budget.why())));

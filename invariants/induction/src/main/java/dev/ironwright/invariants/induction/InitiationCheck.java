@@ -15,17 +15,20 @@ import java.util.Optional;
 record InitiationCheck(Instance instance) {
 
     List<Initiation> of(List<String> invariants) {
-        var failing = new LinkedHashMap<String, Failure>();
+        var failuresByInvariant = new LinkedHashMap<String, Failure>();
         var claims = new StateClaims(instance);
         for (var state : new Stepper(instance).initial()) {
             for (var violation : claims.violations(new Trace(state, List.of()))) {
-                failing.putIfAbsent(violation.property(), new Failure(state, violation.tuple()));
+                failuresByInvariant.putIfAbsent(
+                        violation.property(), new Failure(state, violation.tuple()));
             }
         }
         return invariants.stream()
                 .map(name ->
                         new Initiation(
-                                name, Optional.ofNullable(failing.get(name)), Optional.empty()))
+                                name,
+                                Optional.ofNullable(failuresByInvariant.get(name)),
+                                Optional.empty()))
                 .toList();
     }
 }

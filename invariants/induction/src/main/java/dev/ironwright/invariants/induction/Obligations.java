@@ -37,8 +37,8 @@ import java.util.stream.Stream;
 
 /// Decides the proof obligations of an induction check, and records each result as it is found.
 final class Obligations {
-    private static final int MAX_WIDENINGS = 12;
-    private static final int WIDENING_SHARE = 4;
+    private static final int MAX_DOMAIN_WIDENINGS = 12;
+    private static final int WIDENING_TIME_DIVISOR = 4;
 
     private final Instance instance;
     private final InductionRequest request;
@@ -47,7 +47,7 @@ final class Obligations {
     private final Induction.Listener listener;
     private final Reachability reachability;
     private final Supplier<Sample> sample;
-    private final Map<Class<?>, Reach> copySearches = new HashMap<>();
+    private final Map<Class<?>, Reach> duplicateReachability = new HashMap<>();
     private final List<Diagnosis.Failure> failures = new ArrayList<>();
 
     Obligations(
@@ -69,26 +69,28 @@ final class Obligations {
         HangGuard.checkDeadline();
         listener.on(0, 0, "initial states");
         new InitiationCheck(instance).of(request.invariants()).forEach(results::record);
-        var hypothesis = closedHypothesis();
+        var hypothesis = hypothesisWithClosedDomains();
         var problem = hypothesis.problem();
-        var replay = new CounterexampleReplayer(problem.space());
+        var replayer = new CounterexampleReplayer(problem.space());
         var names = new LinkedHashSet<>(request.invariants());
         names.add(InductionReport.TYPES);
-        var pending = new ArrayList<Runnable>();
-        names.forEach(name -> pending.add(() -> consecution(hypothesis, replay, name)));
+        var pendingTasks = new ArrayList<Runnable>();
+        names.forEach(name -> pendingTasks.add(() -> checkConsecution(hypothesis, replayer, name)));
         request.properties()
-                .forEach(name -> pending.add(() -> implication(hypothesis, replay, name)));
+                .forEach(name ->
+                        pendingTasks.add(() -> checkImplication(hypothesis, replayer, name)));
         // A hard obligation must not use up the time of the easy ones.
-        pending.removeIf(task -> HangGuard.within(budget.part(request.limits().problem()), task));
-        pending.forEach(Runnable::run);
+        pendingTasks.removeIf(
+                task -> HangGuard.within(budget.part(request.limits().problem()), task));
+        pendingTasks.forEach(Runnable::run);
 
         if (request.dependencies()) {
             listener.on(0, 0, "dependencies between invariants");
             HangGuard.within(
-                    budget.part(request.limits().problem()), () -> dependencies(hypothesis));
+                    budget.part(request.limits().problem()), () -> computeDependencies(hypothesis));
         }
         if (results.report().isInductive()) {
-            refinements(hypothesis, replay);
+            checkOtherRefinements(hypothesis, replayer);
         }
         results.record(hypothesis.copies(), problem.solver().calls());
         if (!failures.isEmpty()) {
@@ -97,13 +99,14 @@ final class Obligations {
         }
     }
 
-    /// Prepares the problem, and enlarges derived domains until no step leaves them. Stops
-    /// enlarging once an invariant is known to be broken.
-    private Hypothesis closedHypothesis() {
-        var observed = new ObservedValues(sample);
-        var hypothesis = prepare(observed);
-        var widening = budget.part(budget.left().dividedBy(WIDENING_SHARE));
-        for (int round = 0; round < MAX_WIDENINGS && !widening.isOver(); round++) {
+    /// Builds the induction hypothesis, enlarging the inferred value domains until no step
+    /// produces a value outside them. Stops early if a step violates an invariant, or if a
+    /// size or time limit is reached.
+    private Hypothesis hypothesisWithClosedDomains() {
+        var observedValues = new ObservedValues(sample);
+        var hypothesis = buildHypothesis(observedValues);
+        var wideningBudget = budget.part(budget.left().dividedBy(WIDENING_TIME_DIVISOR));
+        for (int round = 0; round < MAX_DOMAIN_WIDENINGS && !wideningBudget.isOver(); round++) {
             var current = hypothesis;
             var actions = Optional.of(Set.copyOf(TransitionSet.actions(instance)));
             if (current.solve(Formula.ESCAPES, actions).isEmpty()
@@ -113,7 +116,7 @@ final class Obligations {
                 break;
             }
             try {
-                hypothesis = prepare(observed);
+                hypothesis = buildHypothesis(observedValues);
             } catch (InductionException _) {
                 break; // The larger domains are too large, so the types remain undecided.
             }
@@ -121,9 +124,9 @@ final class Obligations {
         return hypothesis;
     }
 
-    private Hypothesis prepare(ObservedValues observed) {
+    private Hypothesis buildHypothesis(ObservedValues observedValues) {
         listener.on(0, 0, "type-correct states and steps");
-        var problem = InductionProblem.fitting(instance, observed, request.limits());
+        var problem = InductionProblem.fitting(instance, observedValues, request.limits());
         for (var name : request.invariants()) {
             listener.on(0, 0, "encoding claim " + name);
             problem.violation(name);
@@ -138,13 +141,13 @@ final class Obligations {
         return new Hypothesis(problem, request.invariants(), this::searchForCopies);
     }
 
-    private Reach searchForCopies(Class<?> kind) {
-        return copySearches.computeIfAbsent(
-                kind,
+    private Reach searchForCopies(Class<?> messageClass) {
+        return duplicateReachability.computeIfAbsent(
+                messageClass,
                 _ ->
                         reachability.ofFact(fact ->
                                 fact instanceof SecondCopy(var packet)
-                                        && packet.message().getClass() == kind));
+                                        && packet.message().getClass() == messageClass));
     }
 
     private boolean isRefinement(String name) {
@@ -153,60 +156,66 @@ final class Obligations {
 
     /// Decides whether each action preserves a claim, by repeatedly querying the solver for a
     /// violating step of any undecided action.
-    private void consecution(Hypothesis hypothesis, CounterexampleReplayer replay, String claim) {
+    private void checkConsecution(
+            Hypothesis hypothesis, CounterexampleReplayer replayer, String claim) {
         var problem = hypothesis.problem();
-        var pending = new LinkedHashSet<>(TransitionSet.actions(instance));
-        pending.removeIf(
+        var pendingActions = new LinkedHashSet<>(TransitionSet.actions(instance));
+        pendingActions.removeIf(
                 action -> results.isDecided(new ClaimObligation(claim, Optional.of(action))));
         var goal =
                 claim.equals(InductionReport.TYPES)
                         ? Optional.of(Formula.ESCAPES)
                         : problem.violation(claim).map(Formula::next);
-        listener.on(results.decided(), results.obligations().size(), claim);
-        while (!pending.isEmpty()) {
+        listener.on(results.decidedCount(), results.obligations().size(), claim);
+        while (!pendingActions.isEmpty()) {
             var start = budget.elapsed();
-            var found = goal.flatMap(it -> hypothesis.solve(it, Optional.of(Set.copyOf(pending))));
-            var decided =
-                    found.flatMap(FactStep::action).map(List::of).orElse(List.copyOf(pending));
-            var time = budget.elapsed().minus(start).dividedBy(decided.size());
-            for (var action : decided) {
+            var solution =
+                    goal.flatMap(
+                            it -> hypothesis.solve(it, Optional.of(Set.copyOf(pendingActions))));
+            var decidedActions =
+                    solution.flatMap(FactStep::action)
+                            .map(List::of)
+                            .orElse(List.copyOf(pendingActions));
+            var time = budget.elapsed().minus(start).dividedBy(decidedActions.size());
+            for (var action : decidedActions) {
                 var obligation = new ClaimObligation(claim, Optional.of(action));
-                results.spent(obligation, problem.moves().count(action), time);
+                results.recordEffort(obligation, problem.moves().count(action), time);
                 results.record(hypothesis.copies(), problem.solver().calls());
                 results.record(
                         obligation,
                         goal.isEmpty()
                                 ? new InductionAnswer.Unknown(problem.refusal(claim))
-                                : confirm(hypothesis, replay, obligation, goal.get(), found));
-                pending.remove(action);
+                                : confirmByReplay(
+                                        hypothesis, replayer, obligation, goal.get(), solution));
+                pendingActions.remove(action);
             }
         }
     }
 
-    private void implication(
-            Hypothesis hypothesis, CounterexampleReplayer replay, String property) {
+    private void checkImplication(
+            Hypothesis hypothesis, CounterexampleReplayer replayer, String property) {
         var obligation = new ClaimObligation(property, Optional.empty());
-        listener.on(results.decided(), results.obligations().size(), property);
+        listener.on(results.decidedCount(), results.obligations().size(), property);
         var start = budget.elapsed();
         var answer =
                 request.invariants().contains(property)
                         ? new InductionAnswer.Holds()
-                        : decideImplication(hypothesis, replay, obligation);
-        results.spent(obligation, 0, budget.elapsed().minus(start));
+                        : decideImplication(hypothesis, replayer, obligation);
+        results.recordEffort(obligation, 0, budget.elapsed().minus(start));
         results.record(hypothesis.copies(), hypothesis.problem().solver().calls());
         results.record(obligation, answer);
     }
 
     private InductionAnswer decideImplication(
-            Hypothesis hypothesis, CounterexampleReplayer replay, ClaimObligation obligation) {
+            Hypothesis hypothesis, CounterexampleReplayer replayer, ClaimObligation obligation) {
         var problem = hypothesis.problem();
         var name = obligation.claim();
         if (!isRefinement(name)) {
             return problem.violation(name)
                     .map(it ->
-                            confirm(
+                            confirmByReplay(
                                     hypothesis,
-                                    replay,
+                                    replayer,
                                     obligation,
                                     it,
                                     hypothesis.solve(it, Optional.empty())))
@@ -214,20 +223,20 @@ final class Obligations {
         }
         for (var state : problem.space().initial()) {
             var trace = new Trace(state, List.of());
-            var initial = replay.violating(trace, name);
-            if (initial.isPresent()) {
+            var initialViolation = replayer.violating(trace, name);
+            if (initialViolation.isPresent()) {
                 return new InductionAnswer.Broken(
-                        initial.get().withReach(new Reach.Reachable(trace)));
+                        initialViolation.get().withReach(new Reach.Reachable(trace)));
             }
         }
         try {
             var goal =
                     RefinementEncoder.violation(
                             problem.space(), instance.model().claim(name).orElseThrow());
-            var found =
+            var solution =
                     hypothesis.solve(
                             goal, Optional.of(Set.copyOf(TransitionSet.actions(instance))));
-            return confirm(hypothesis, replay, obligation, goal, found);
+            return confirmByReplay(hypothesis, replayer, obligation, goal, solution);
         } catch (InductionException e) {
             return new InductionAnswer.Unknown(String.valueOf(e.getMessage()));
         }
@@ -235,7 +244,7 @@ final class Obligations {
 
     /// Checks the refinements that were not requested. Their results do not affect the
     /// verdict.
-    private void refinements(Hypothesis hypothesis, CounterexampleReplayer replay) {
+    private void checkOtherRefinements(Hypothesis hypothesis, CounterexampleReplayer replayer) {
         for (var claim : instance.model().claims()) {
             if (claim.is(Refinement.class) && !request.properties().contains(claim.name())) {
                 listener.on(0, 0, "refinement " + claim.name());
@@ -243,28 +252,28 @@ final class Obligations {
                 HangGuard.within(
                         budget.part(request.limits().problem()),
                         () ->
-                                results.refines(
+                                results.recordRefinement(
                                         claim.name(),
-                                        decideImplication(hypothesis, replay, obligation)));
+                                        decideImplication(hypothesis, replayer, obligation)));
             }
         }
         failures.clear();
     }
 
-    private InductionAnswer confirm(
+    private InductionAnswer confirmByReplay(
             Hypothesis hypothesis,
-            CounterexampleReplayer replay,
+            CounterexampleReplayer replayer,
             ClaimObligation obligation,
             Formula goal,
-            Optional<FactStep> found) {
-        if (found.isEmpty()) {
+            Optional<FactStep> solution) {
+        if (solution.isEmpty()) {
             return new InductionAnswer.Holds();
         }
         var problem = hypothesis.problem();
         var step =
-                found.get().escape().isPresent()
-                        ? found.get()
-                        : hypothesis.plausible(goal, found.get(), sample.get());
+                solution.get().escape().isPresent()
+                        ? solution.get()
+                        : hypothesis.preferExploredValues(goal, solution.get(), sample.get());
         if (step.escape().filter(problem::isWidenable).isPresent()) {
             return new InductionAnswer.Unknown(
                     ("the derived domains are not closed: after %s, %s. Add an invariant or a"
@@ -277,52 +286,52 @@ final class Obligations {
                 instance.model().claims().stream()
                         .filter(it -> it.is(Constraint.class))
                         .map(ClaimType::name);
-        var unsupported =
+        var unsupportedClaims =
                 Stream.concat(request.invariants().stream(), constraints)
                         .filter(name -> problem.violation(name).isEmpty())
                         .toList();
-        var violatedClaims = replay.violated(replay.before(step), unsupported);
+        var violatedClaims = replayer.violated(replayer.before(step), unsupportedClaims);
         if (!violatedClaims.isEmpty()) {
             return new InductionAnswer.Unknown(
                     "the counterexample found is excluded by %s, which induction does not support"
                             .formatted(String.join(", ", violatedClaims)));
         }
-        var confirmed = replay.of(step, obligation.claim());
-        if (confirmed.isEmpty()) {
+        var confirmedExample = replayer.of(step, obligation.claim());
+        if (confirmedExample.isEmpty()) {
             return new InductionAnswer.Unknown(
                     "the model cannot take the step that was found, since induction ignores the"
                             + " order of packets and the capacity of channels");
         }
         var query = new Query(hypothesis.excluded(), goal, step.action().map(Set::of));
-        failures.add(new Diagnosis.Failure(obligation, query, step, confirmed.get()));
-        return new InductionAnswer.Broken(confirmed.get());
+        failures.add(new Diagnosis.Failure(obligation, query, step, confirmedExample.get()));
+        return new InductionAnswer.Broken(confirmedExample.get());
     }
 
-    private void dependencies(Hypothesis hypothesis) {
+    private void computeDependencies(Hypothesis hypothesis) {
         var problem = hypothesis.problem();
         var invariants = hypothesis.invariants();
-        var broken = results.report().broken();
+        var brokenClaims = results.report().broken();
         for (var name : invariants.keySet()) {
-            if (broken.contains(name) || !results.isPreserved(name)) {
+            if (brokenClaims.contains(name) || !results.isPreserved(name)) {
                 continue;
             }
             var violation = Objects.requireNonNull(invariants.get(name));
-            var others =
+            var otherInvariants =
                     invariants.values().stream()
                             .filter(it -> !it.equals(violation))
                             .distinct()
                             .toList();
-            var core =
+            var unsatCore =
                     new HashSet<>(
                             problem.solver()
                                     .smallCore(
                                             problem.step(
                                                     hypothesis.excluded(), Formula.next(violation)),
-                                            others));
-            results.needs(
+                                            otherInvariants));
+            results.recordDependencies(
                     name,
                     invariants.keySet().stream()
-                            .filter(it -> core.remove(invariants.get(it)))
+                            .filter(it -> unsatCore.remove(invariants.get(it)))
                             .toList());
         }
     }

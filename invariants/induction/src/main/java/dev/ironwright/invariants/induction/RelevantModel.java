@@ -29,13 +29,13 @@ record RelevantModel(Instance whole) {
             throw new InductionException(
                     "the model has no state invariants. Add a claim that implements Invariant.");
         }
-        var requested = withOnlyClaims(names);
-        invariants.forEach(name -> requireStateInvariant(requested.claim(name).orElseThrow()));
+        var requestedModel = withOnlyClaims(names);
+        invariants.forEach(name -> requireStateInvariant(requestedModel.claim(name).orElseThrow()));
         properties.stream()
-                .map(name -> requested.claim(name).orElseThrow())
+                .map(name -> requestedModel.claim(name).orElseThrow())
                 .filter(claim -> !claim.is(Refinement.class))
                 .forEach(RelevantModel::requireStateInvariant);
-        boolean needsGhost = requested.claims().stream().anyMatch(RelevantModel::readsGhost);
+        boolean needsGhost = requestedModel.claims().stream().anyMatch(RelevantModel::readsGhost);
         whole.model().claims().stream()
                 .filter(claim -> withRefinements && claim.is(Refinement.class))
                 .filter(claim -> needsGhost || !readsGhost(claim))
@@ -50,8 +50,8 @@ record RelevantModel(Instance whole) {
                 whole.domains());
     }
 
-    /// Returns the model with only the named claims. Final-state declarations are removed
-    /// too, because they may read ghost variables.
+    /// Returns the model with only the named claims. Declarations of valid final states are
+    /// also removed unless named, because they may read ghost variables.
     private Model withOnlyClaims(List<String> names) {
         var model = whole.model().claiming(names);
         return new Model(

@@ -21,8 +21,8 @@ public final class AdviceText {
             return "it grows without bound";
         }
         return gain.measured()
-                ? factor(gain.factor()) + " times fewer states, measured"
-                : "about " + factor(gain.factor()) + " times fewer states, estimated";
+                ? formatFactor(gain.factor()) + " times fewer states, measured"
+                : "about " + formatFactor(gain.factor()) + " times fewer states, estimated";
     }
 
     /// Recommends symbolic search, with the measurements of its trial.
@@ -45,7 +45,7 @@ public final class AdviceText {
 
     /// Formats a factor with one decimal below 10, as an integer below 1,000, and with two
     /// significant digits above.
-    private static String factor(double factor) {
+    private static String formatFactor(double factor) {
         return factor < 10
                 ? String.format(Locale.ROOT, "%.1f", factor)
                 : Words.count(
@@ -57,20 +57,20 @@ public final class AdviceText {
     /// Describes how to apply advice, such as `write .symmetric(Acceptor.class) in the setup,
     /// and check with --symmetry on`.
     public static String how(Advice advice) {
-        var parts = new ArrayList<String>();
+        var instructions = new ArrayList<String>();
         advice.write()
                 .map(it -> it.startsWith(".") ? it + " in the setup" : it)
-                .ifPresent(it -> parts.add("write " + it));
+                .ifPresent(it -> instructions.add("write " + it));
         advice.change()
                 .map(it ->
                         commandLineOptions(it.settings(), it.options())
                                 + (reducesCoverage(it) ? " (covers fewer behaviours)" : ""))
-                .ifPresent(it -> parts.add("check with " + it));
-        return String.join(", and ", parts);
+                .ifPresent(it -> instructions.add("check with " + it));
+        return String.join(", and ", instructions);
     }
 
-    /// Returns whether an override covers fewer behaviours. Smaller bounds do, whereas
-    /// reductions do not.
+    /// Returns whether a suggested change makes the search cover fewer behaviours. Lowering a
+    /// bound does; symmetry and partial-order reduction do not.
     private static boolean reducesCoverage(SearchOverride override) {
         return override instanceof SearchOverride.Bound;
     }
@@ -83,14 +83,14 @@ public final class AdviceText {
 
     /// Describes a state count, such as `988,874 states in 10.0 s, of an estimated 11.00 M`.
     public static String found(StateCount count) {
-        var found = Words.count(count.census().distinct(), "state");
+        var stateCountText = Words.count(count.census().distinct(), "state");
         var time = Words.duration(count.census().elapsed());
         if (count.complete()) {
-            return "%s (complete) in %s".formatted(found, time);
+            return "%s (complete) in %s".formatted(stateCountText, time);
         }
         return Double.isInfinite(count.states())
-                ? "%s in %s, total unknown".formatted(found, time)
+                ? "%s in %s, total unknown".formatted(stateCountText, time)
                 : "%s in %s, of an estimated %s"
-                        .formatted(found, time, Words.brief(count.states()));
+                        .formatted(stateCountText, time, Words.brief(count.states()));
     }
 }

@@ -47,23 +47,23 @@ final class Advisor {
     private final long deadline;
     private boolean timedOut;
     private final List<Advice> advice = new ArrayList<>();
-    private final List<String> obstacles = new ArrayList<>();
+    private final List<String> rejectionReasons = new ArrayList<>();
 
     /// @param plan the search options; its time limit applies to all trials together
-    /// @param found the estimate of the unchanged model, without advice
+    /// @param baselineReport the estimate of the unchanged model, without advice
     Advisor(
             Instance instance,
             Plan plan,
             Control control,
             Progress.Listener listener,
-            SizeReport found) {
+            SizeReport baselineReport) {
         this.instance = instance;
         this.plan = plan;
         this.control = control;
         this.listener = listener;
-        estimate = found.whole();
-        growths = found.growths();
-        baseline = found.explored();
+        estimate = baselineReport.whole();
+        growths = baselineReport.growths();
+        baseline = baselineReport.explored();
         deadline = System.nanoTime() + plan.maxTime().toNanos();
     }
 
@@ -82,27 +82,27 @@ final class Advisor {
     /// Returns the reasons why reductions could not be applied.
     List<String> obstacles() {
         return timedOut
-                ? Stream.concat(obstacles.stream(), Stream.of(TIMEOUT_NOTE)).toList()
-                : List.copyOf(obstacles);
+                ? Stream.concat(rejectionReasons.stream(), Stream.of(TIMEOUT_NOTE)).toList()
+                : List.copyOf(rejectionReasons);
     }
 
     private void add(
             Kind kind,
             String description,
             Gain gain,
-            Optional<String> write,
+            Optional<String> codeToAdd,
             Optional<SearchOverride> change) {
         if (gain.factor() >= MIN_GAIN) {
-            advice.add(new Advice(kind, description, gain, write, change));
+            advice.add(new Advice(kind, description, gain, codeToAdd, change));
         }
     }
 
     private void adviseOnUnboundedFields() {
-        var growing = estimate.forecast().map(Forecast::growing).orElse(List.of());
-        for (var part : estimate.complete() ? List.<String>of() : growing) {
+        var growingFields = estimate.forecast().map(Forecast::growing).orElse(List.of());
+        for (var variable : estimate.complete() ? List.<String>of() : growingFields) {
             add(
                     Kind.LIMIT_FIELD,
-                    "Limit " + part,
+                    "Limit " + variable,
                     new Gain(Double.POSITIVE_INFINITY, false),
                     Optional.of("a guard in the action that increases it, or a Constraint"),
                     Optional.empty());
@@ -128,11 +128,11 @@ final class Advisor {
         for (var candidate : SymmetryCandidates.of(instance)) {
             var change = new SearchOverride.Symmetry(Optional.of(candidate.symmetry()));
             var description = "%s interchangeable".formatted(candidate.what());
-            var obstaclePrefix =
+            var rejectionPrefix =
                     candidate.symmetry() instanceof Setup.Symmetry.OfHosts
                             ? "Declaring " + description + " is not recommended."
                             : "";
-            var gain = measureReduction(obstaclePrefix, change);
+            var gain = measureReduction(rejectionPrefix, change);
             if (gain.isPresent() && gain.get().factor() >= MIN_GAIN * declaredGain) {
                 add(
                         Kind.DECLARE_SYMMETRY,
@@ -156,44 +156,47 @@ final class Advisor {
                                 Optional.of(change)));
     }
 
-    /// Measures the gain of a reduction. Returns empty if the search rejects it or time runs
-    /// out.
+    /// Measures the factor by which a reduction shrinks the state space. Returns empty if the
+    /// reduction is not applicable or time runs out.
     ///
-    /// @param obstaclePrefix the sentence that introduces a rejection in the report; empty to omit
-    ///   the rejection
-    private Optional<Gain> measureReduction(String obstaclePrefix, SearchOverride change) {
-        var refusal =
+    /// @param rejectionPrefix the text to report before the reason why the reduction is not
+    /// applicable; empty to report nothing
+    private Optional<Gain> measureReduction(String rejectionPrefix, SearchOverride change) {
+        var rejection =
                 baseline.complete()
                         ? Optional.<String>empty()
-                        : count(
+                        : countStates(
                                         change,
                                         instance,
                                         plan.withMaxStates(
                                                 Math.min(PROBE_STATES, plan.maxStates())))
                                 .flatMap(StateCount::refusal);
         var count =
-                refusal.isPresent() ? Optional.<StateCount>empty() : count(change, instance, plan);
-        refusal = refusal.or(() -> count.flatMap(StateCount::refusal));
-        if (refusal.isEmpty() && count.isPresent() && !count.get().complete()) {
-            refusal =
+                rejection.isPresent()
+                        ? Optional.<StateCount>empty()
+                        : countStates(change, instance, plan);
+        rejection = rejection.or(() -> count.flatMap(StateCount::refusal));
+        if (rejection.isEmpty() && count.isPresent() && !count.get().complete()) {
+            rejection =
                     change instanceof SearchOverride.Symmetry
                             ? checkSymmetryAtSmallerBounds(change)
-                            : refusal;
+                            : rejection;
         }
-        refusal.filter(_ -> !obstaclePrefix.isEmpty())
-                .ifPresent(why -> obstacles.add(obstaclePrefix + " " + why));
-        return refusal.isPresent() ? Optional.empty() : count.map(it -> it.over(baseline));
+        rejection
+                .filter(_ -> !rejectionPrefix.isEmpty())
+                .ifPresent(why -> rejectionReasons.add(rejectionPrefix + " " + why));
+        return rejection.isPresent() ? Optional.empty() : count.map(it -> it.gainOver(baseline));
     }
 
-    /// Checks a symmetry by complete searches at smaller bounds, and returns the reason if it
-    /// is rejected. Asymmetry often appears only in deep states, so an undeclared symmetry is
-    /// also rejected if no such search completes.
+    /// Validates a symmetry by exhaustive searches at smaller bounds. Returns the reason for
+    /// rejecting it, or empty if it is accepted. Asymmetry often shows only in deep states, so
+    /// a symmetry that the model does not declare needs at least one completed search.
     private Optional<String> checkSymmetryAtSmallerBounds(SearchOverride change) {
         boolean verified = false;
         for (var growth : growths) {
             if (growth.factor().isPresent() && growth.to() < growth.value()) {
-                var smaller = instance.with(growth.bound(), String.valueOf(growth.to()));
-                var count = count(change, smaller, plan);
+                var smallerInstance = instance.with(growth.bound(), String.valueOf(growth.to()));
+                var count = countStates(change, smallerInstance, plan);
                 if (count.flatMap(StateCount::refusal).isPresent()) {
                     return count.get().refusal();
                 }
@@ -207,12 +210,12 @@ final class Advisor {
                 : Optional.of("The symmetry could not be verified within the time limit.");
     }
 
-    private Optional<StateCount> count(SearchOverride change, Instance target, Plan limits) {
+    private Optional<StateCount> countStates(SearchOverride change, Instance target, Plan limits) {
         if (isOutOfTime()) {
             return Optional.empty();
         }
         try {
-            var shortPlan = limits.withMaxTime(timeShare(5));
+            var shortPlan = limits.withMaxTime(timeLimitDividedBy(5));
             return Optional.of(StateCount.with(change, target, shortPlan, control, listener));
         } catch (MistakeException _) {
             return Optional.empty();
@@ -224,30 +227,31 @@ final class Advisor {
         return timedOut;
     }
 
-    private Duration timeShare(int parts) {
-        return plan.maxTime().dividedBy(parts).plusMillis(1);
+    private Duration timeLimitDividedBy(int divisor) {
+        return plan.maxTime().dividedBy(divisor).plusMillis(1);
     }
 
     private void adviseOnUnreadParts() {
-        var unmentioned = estimate.unmentioned().orElse(List.of());
-        var parts =
+        var unmentionedVariables = estimate.unmentioned().orElse(List.of());
+        var contributions =
                 estimate.contributions().stream()
-                        .filter(it -> it.factor() >= MIN_GAIN && unmentioned.contains(it.part()))
+                        .filter(it ->
+                                it.factor() >= MIN_GAIN && unmentionedVariables.contains(it.part()))
                         .toList();
         if (isOutOfTime()) {
             return;
         }
-        var names = parts.stream().map(Estimate.Contribution::part).toList();
-        var unread = UnreadParts.among(names, instance, timeShare(4));
-        for (var part : parts) {
-            if (unread.contains(part.part())) {
-                boolean packets = part.part().endsWith(" packets");
+        var names = contributions.stream().map(Estimate.Contribution::part).toList();
+        var unreadVariables = UnreadParts.among(names, instance, timeLimitDividedBy(4));
+        for (var variable : contributions) {
+            if (unreadVariables.contains(variable.part())) {
+                boolean isMessageType = variable.part().endsWith(" packets");
                 add(
-                        packets ? Kind.REMOVE_MESSAGE : Kind.REMOVE_FIELD,
-                        "Remove %s, which no step and no claim reads".formatted(part.part()),
-                        new Gain(part.factor(), estimate.complete()),
+                        isMessageType ? Kind.REMOVE_MESSAGE : Kind.REMOVE_FIELD,
+                        "Remove %s, which no step and no claim reads".formatted(variable.part()),
+                        new Gain(variable.factor(), estimate.complete()),
                         Optional.of(
-                                packets
+                                isMessageType
                                         ? "the actions without sending this message"
                                         : "the record without this field"),
                         Optional.empty());
@@ -275,12 +279,14 @@ final class Advisor {
                 });
     }
 
-    /// Returns the value to try for a bound. A number is lowered to the largest value that
-    /// was fully explored, and by at least one. A list loses its last element.
+    /// Returns a smaller value to try for a model parameter. A number is lowered by at least
+    /// one, to at most the largest value whose state space was fully explored. A list loses
+    /// its last element.
     private static Optional<String> smallerValue(Object value, Optional<Growth> growth) {
         if (growth.isPresent()) {
-            var measured = growth.get();
-            return Optional.of(String.valueOf(Math.min(measured.to(), measured.value() - 1)));
+            var measuredGrowth = growth.get();
+            return Optional.of(
+                    String.valueOf(Math.min(measuredGrowth.to(), measuredGrowth.value() - 1)));
         }
         return value instanceof List<?> list && list.size() > 1
                 ? Optional.of(BoundsType.setting(list.subList(0, list.size() - 1)))
@@ -296,15 +302,16 @@ final class Advisor {
         var change = new SearchOverride.Bound(name, lowerValue);
         var levels = new LevelTotals(listener);
         try {
-            var shortPlan = plan.withMaxTime(timeShare(10));
-            var other = Estimate.of(change.of(instance), shortPlan, control, levels);
-            if (other.complete() && !messageTypes(other).containsAll(messageTypes(estimate))) {
+            var shortPlan = plan.withMaxTime(timeLimitDividedBy(10));
+            var loweredEstimate = Estimate.of(change.of(instance), shortPlan, control, levels);
+            if (loweredEstimate.complete()
+                    && !messageTypes(loweredEstimate).containsAll(messageTypes(estimate))) {
                 return;
             }
             add(
                     Kind.LOWER_BOUND,
                     "Lower %s from %s to %s".formatted(name, BoundsType.setting(value), lowerValue),
-                    StateCount.of(other, levels.all()).over(baseline),
+                    StateCount.of(loweredEstimate, levels.all()).gainOver(baseline),
                     Optional.empty(),
                     Optional.of(change));
         } catch (IllegalArgumentException | MistakeException _) {

@@ -9,11 +9,11 @@ import java.util.TreeMap;
 /// breadth-first search.
 final class LevelTotals implements Progress.Listener {
 
-    private final Progress.Listener next;
+    private final Progress.Listener delegate;
     private final TreeMap<Integer, Long> totals = new TreeMap<>();
 
-    LevelTotals(Progress.Listener next) {
-        this.next = next;
+    LevelTotals(Progress.Listener delegate) {
+        this.delegate = delegate;
     }
 
     @Override
@@ -28,7 +28,7 @@ final class LevelTotals implements Progress.Listener {
                     totals.putIfAbsent(census.depth(), census.distinct());
             default -> {}
         }
-        next.on(progress);
+        delegate.on(progress);
     }
 
     synchronized List<Long> all() {

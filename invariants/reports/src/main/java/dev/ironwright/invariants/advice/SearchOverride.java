@@ -43,7 +43,7 @@ public sealed interface SearchOverride {
         return switch (this) {
             case Bound(var name, var value) -> instance.with(name, value);
             case Symmetry(var declared) ->
-                    declared.map(it -> declaring(instance, it)).orElse(instance);
+                    declared.map(it -> withSymmetry(instance, it)).orElse(instance);
             case PartialOrder _ -> instance;
         };
     }
@@ -57,7 +57,7 @@ public sealed interface SearchOverride {
                                 : Plan.PartialOrder.OFF);
     }
 
-    private static Instance declaring(Instance instance, Setup.Symmetry symmetry) {
+    private static Instance withSymmetry(Instance instance, Setup.Symmetry symmetry) {
         var setup =
                 switch (symmetry) {
                     case Setup.Symmetry.OfHosts(var state) -> instance.setup().symmetric(state);

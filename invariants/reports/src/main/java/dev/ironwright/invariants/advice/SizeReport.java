@@ -54,9 +54,9 @@ public record SizeReport(
         var levels = new LevelTotals(listener);
         var estimate = Estimate.of(instance, plan, control, levels);
         var growths = Growth.all(instance, estimate, plan, control, listener);
-        var explored = StateCount.of(estimate, levels.all()).expecting(growths);
-        var found = new SizeReport(estimate, growths, List.of(), List.of(), explored);
-        var advisor = new Advisor(instance, plan, control, listener, found);
+        var explored = StateCount.of(estimate, levels.all()).withExtrapolatedTotal(growths);
+        var baselineReport = new SizeReport(estimate, growths, List.of(), List.of(), explored);
+        var advisor = new Advisor(instance, plan, control, listener, baselineReport);
         var advice = advisor.advise();
         return new SizeReport(estimate, growths, advice, advisor.obstacles(), explored);
     }

@@ -45,7 +45,7 @@ public record StateCount(
 
     /// Returns a copy whose total is extrapolated from the growth of the bounds, which is
     /// more reliable than the level sizes.
-    StateCount expecting(List<Growth> growths) {
+    StateCount withExtrapolatedTotal(List<Growth> growths) {
         return growths.stream().flatMapToDouble(growth -> growth.states().stream()).max().stream()
                 .mapToObj(extrapolated ->
                         new StateCount(census, complete, extrapolated, levels, refusal))
@@ -64,17 +64,17 @@ public record StateCount(
             Control control,
             Progress.Listener listener) {
         var levels = new LevelTotals(listener);
-        var changed = change.of(instance);
+        var changedInstance = change.of(instance);
         if (change instanceof SearchOverride.Bound) {
-            return of(Estimate.of(changed, plan, control, levels), levels.all());
+            return of(Estimate.of(changedInstance, plan, control, levels), levels.all());
         }
         var report =
                 checkWithoutViolatedClaims(
-                        changed, change.of(plan.withDeadlock(false)), control, levels);
-        double found = report.census().distinct();
+                        changedInstance, change.of(plan.withDeadlock(false)), control, levels);
+        double distinctStates = report.census().distinct();
         double states =
                 report.exploredAll()
-                        ? found
+                        ? distinctStates
                         : report.remarks()
                                 .forecast()
                                 .map(Forecast::states)
@@ -83,39 +83,39 @@ public record StateCount(
                 report.census(), report.exploredAll(), states, levels.all(), refusal(report));
     }
 
-    /// Runs a check with the claims, because they determine whether a reduction is valid. A
-    /// violated claim is removed and the check is repeated.
+    /// Runs a check, dropping each violated claim and restarting until none is violated. The
+    /// other claims are kept, because they determine whether a reduction is sound.
     private static Report checkWithoutViolatedClaims(
             Instance instance, Plan plan, Control control, Progress.Listener listener) {
         long deadline = System.nanoTime() + plan.maxTime().toNanos();
-        var remaining = instance;
+        var remainingInstance = instance;
         while (true) {
             long millisLeft =
                     Math.max(1, Duration.ofNanos(deadline - System.nanoTime()).toMillis());
             var timedPlan = plan.withMaxTime(Duration.ofMillis(millisLeft));
-            var report = Checker.check(remaining, timedPlan, control, listener);
+            var report = Checker.check(remainingInstance, timedPlan, control, listener);
             if (!(report.verdict() instanceof Verdict.Violated violated)) {
                 return report;
             }
-            remaining = without(violated.property(), remaining);
+            remainingInstance = withoutClaim(violated.property(), remainingInstance);
         }
     }
 
-    private static Instance without(String claim, Instance instance) {
-        var others =
+    private static Instance withoutClaim(String claim, Instance instance) {
+        var otherClaims =
                 instance.model().claims().stream()
                         .map(ClaimType::name)
                         .filter(name -> !name.equals(claim))
                         .toList();
-        return instance.claiming(others);
+        return instance.claiming(otherClaims);
     }
 
     private static Optional<String> refusal(Report report) {
-        if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
-            var type = mistake.site().type();
-            var rule = mistake.what().lines().findFirst().orElse("");
+        if (report.verdict() instanceof Verdict.Failed(var error, var _)) {
+            var type = error.site().type();
+            var firstErrorLine = error.what().lines().findFirst().orElse("");
             var name = type.substring(Math.max(type.lastIndexOf('.'), type.lastIndexOf('$')) + 1);
-            return Optional.of("%s: %s.".formatted(name, rule));
+            return Optional.of("%s: %s.".formatted(name, firstErrorLine));
         }
         if (report.plan().symmetry() == Plan.Symmetry.ON && !report.symmetry().reduced()) {
             return Optional.of(report.symmetry().why());
@@ -128,10 +128,10 @@ public record StateCount(
 
     /// Returns the factor by which this count is smaller than another count of the same
     /// protocol.
-    Advice.Gain over(StateCount before) {
-        double found = census.distinct();
+    Advice.Gain gainOver(StateCount before) {
+        double distinctStates = census.distinct();
         if (complete && before.complete) {
-            return new Advice.Gain(before.census.distinct() / found, true);
+            return new Advice.Gain(before.census.distinct() / distinctStates, true);
         }
         double ratioAtCommonDepth =
                 before.statesUpTo(commonDepth(before)) / statesUpTo(commonDepth(before));
@@ -140,7 +140,7 @@ public record StateCount(
         }
         double totalBefore =
                 Double.isInfinite(before.states) ? before.census.distinct() : before.states;
-        return new Advice.Gain(Math.max(ratioAtCommonDepth, totalBefore / found), false);
+        return new Advice.Gain(Math.max(ratioAtCommonDepth, totalBefore / distinctStates), false);
     }
 
     /// Returns the deepest level that both searches completed.

@@ -28,7 +28,7 @@ sealed interface StatePart {
         int dot = name.indexOf('.');
         var field = new Field(name.substring(0, dot), name.substring(dot + 1), List.of());
         var values = new LinkedHashSet<>();
-        sample.forEach(state -> values.addAll(field.in(state)));
+        sample.forEach(state -> values.addAll(field.valuesIn(state)));
         return new Field(field.owner, field.name, List.copyOf(values));
     }
 
@@ -41,7 +41,7 @@ sealed interface StatePart {
     /// Returns states that differ from the given one only in this part.
     ///
     /// @throws IllegalArgumentException when a record rejects that
-    Stream<GlobalState> others(GlobalState state);
+    Stream<GlobalState> variations(GlobalState state);
 
     /// All packets of one message type in a state.
     ///
@@ -61,7 +61,7 @@ sealed interface StatePart {
         }
 
         @Override
-        public Stream<GlobalState> others(GlobalState state) {
+        public Stream<GlobalState> variations(GlobalState state) {
             var remaining = erased(state);
             return remaining.equals(state) ? Stream.empty() : Stream.of(remaining);
         }
@@ -80,7 +80,7 @@ sealed interface StatePart {
         }
 
         @Override
-        public Stream<GlobalState> others(GlobalState state) {
+        public Stream<GlobalState> variations(GlobalState state) {
             return ownerIndices(state).stream()
                     .flatMap(index ->
                             Stream.of(values.getFirst(), values.getLast())
@@ -92,9 +92,9 @@ sealed interface StatePart {
                     .filter(other -> !other.equals(state));
         }
 
-        private List<Object> in(GlobalState state) {
+        private List<Object> valuesIn(GlobalState state) {
             return records(state)
-                    .filter(this::owns)
+                    .filter(this::hasThisField)
                     .map(record -> Records.get(component(record).orElseThrow(), record))
                     .toList();
         }
@@ -113,10 +113,10 @@ sealed interface StatePart {
             int hosts = state.hosts().size();
             var indices = new LinkedHashSet<Integer>();
             IntStream.range(0, hosts)
-                    .filter(i -> owns(state.hosts().get(i).state()))
+                    .filter(i -> hasThisField(state.hosts().get(i).state()))
                     .forEach(indices::add);
-            state.shared().filter(this::owns).ifPresent(_ -> indices.add(hosts));
-            state.ghost().filter(this::owns).ifPresent(_ -> indices.add(hosts + 1));
+            state.shared().filter(this::hasThisField).ifPresent(_ -> indices.add(hosts));
+            state.ghost().filter(this::hasThisField).ifPresent(_ -> indices.add(hosts + 1));
             return indices;
         }
 
@@ -140,7 +140,7 @@ sealed interface StatePart {
                     state.environment());
         }
 
-        private boolean owns(Object record) {
+        private boolean hasThisField(Object record) {
             return record.getClass().getSimpleName().equals(owner) && component(record).isPresent();
         }
 

@@ -38,17 +38,24 @@ final class SymmetryCandidates {
         for (var action : instance.model().actions()) {
             action.parameters().forEach(parameter -> addValues(candidates, parameter, instance));
         }
-        var declared = Set.copyOf(instance.setup().symmetries());
-        return candidates.values().stream().filter(it -> !declared.contains(it.symmetry)).toList();
+        var declaredSymmetries = Set.copyOf(instance.setup().symmetries());
+        return candidates.values().stream()
+                .filter(it -> !declaredSymmetries.contains(it.symmetry))
+                .toList();
     }
 
     private static void add(
-            Map<Setup.Symmetry, Candidate> all, Setup.Symmetry symmetry, String what, String line) {
-        all.putIfAbsent(symmetry, new Candidate(symmetry, what, line));
+            Map<Setup.Symmetry, Candidate> candidatesBySymmetry,
+            Setup.Symmetry symmetry,
+            String what,
+            String setupCode) {
+        candidatesBySymmetry.putIfAbsent(symmetry, new Candidate(symmetry, what, setupCode));
     }
 
     private static void addValues(
-            Map<Setup.Symmetry, Candidate> all, Parameter parameter, Instance instance) {
+            Map<Setup.Symmetry, Candidate> candidatesBySymmetry,
+            Parameter parameter,
+            Instance instance) {
         if (!(parameter.type() instanceof Class<?> type)
                 || !(type.isEnum() || type.isRecord())
                 || type.getPackage() == Setup.class.getPackage()
@@ -62,7 +69,7 @@ final class SymmetryCandidates {
         sourceExpression(parameter, type, instance)
                 .ifPresent(list ->
                         add(
-                                all,
+                                candidatesBySymmetry,
                                 new Setup.Symmetry.OfValues(values),
                                 values.stream()
                                         .map(Object::toString)

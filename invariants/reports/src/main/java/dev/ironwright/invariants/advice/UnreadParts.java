@@ -49,24 +49,24 @@ final class UnreadParts {
         deadline = System.nanoTime() + time.toNanos();
         stepper = new Stepper(instance);
         claims = new StateClaims(instance);
-        sample = walk(System.nanoTime() + time.toNanos() / WALK_TIME_DIVISOR);
+        sample = sampleStates(System.nanoTime() + time.toNanos() / WALK_TIME_DIVISOR);
     }
 
     /// Returns those of the named fields and message types that nothing reads, or none after
     /// a timeout.
-    static List<String> among(List<String> parts, Instance instance, Duration time) {
-        if (parts.isEmpty()) {
+    static List<String> among(List<String> partNames, Instance instance, Duration time) {
+        if (partNames.isEmpty()) {
             return List.of();
         }
-        var found = new ArrayList<String>();
+        var result = new ArrayList<String>();
         var thread =
                 Thread.ofPlatform()
                         .daemon()
                         .name("unread parts")
                         .start(() -> {
-                            var unread = unread(parts, instance, time);
-                            synchronized (found) {
-                                found.addAll(unread);
+                            var unreadNames = findUnread(partNames, instance, time);
+                            synchronized (result) {
+                                result.addAll(unreadNames);
                             }
                         });
         try {
@@ -74,15 +74,16 @@ final class UnreadParts {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        synchronized (found) {
-            return List.copyOf(found);
+        synchronized (result) {
+            return List.copyOf(result);
         }
     }
 
-    private static List<String> unread(List<String> parts, Instance instance, Duration time) {
+    private static List<String> findUnread(
+            List<String> partNames, Instance instance, Duration time) {
         try {
             var analysis = new UnreadParts(instance, time);
-            return parts.stream().filter(analysis::isUnread).toList();
+            return partNames.stream().filter(analysis::isUnread).toList();
         } catch (MistakeException _) {
             return List.of(); // a check reports it
         }
@@ -90,19 +91,19 @@ final class UnreadParts {
 
     /// Samples states by random walks, keeping each state that contains a new host state,
     /// packet, or shared or ghost value.
-    private List<GlobalState> walk(long walkDeadline) {
+    private List<GlobalState> sampleStates(long walkDeadline) {
         var random = new SplittableRandom(1);
         var initial = stepper.initial();
         var seenValues = new HashSet<>();
-        var found = new ArrayList<GlobalState>();
+        var sampledStates = new ArrayList<GlobalState>();
         for (int walk = 0; walk < WALKS; walk++) {
             var state = initial.get(random.nextInt(initial.size()));
             for (int i = 0; i < WALK_LENGTH && claims.admits(state); i++) {
-                if (found.size() == MAX_STATES || System.nanoTime() - walkDeadline > 0) {
-                    return found;
+                if (sampledStates.size() == MAX_STATES || System.nanoTime() - walkDeadline > 0) {
+                    return sampledStates;
                 }
                 if (seenValues.addAll(readableValues(state))) {
-                    found.add(state);
+                    sampledStates.add(state);
                 }
                 var next = stepper.successors(state);
                 if (next.isEmpty()) {
@@ -111,7 +112,7 @@ final class UnreadParts {
                 state = next.get(random.nextInt(next.size())).after();
             }
         }
-        return found;
+        return sampledStates;
     }
 
     private static List<Object> readableValues(GlobalState state) {
@@ -132,33 +133,33 @@ final class UnreadParts {
     /// cannot be varied, or whose test times out or fails, counts as read.
     private boolean isUnread(String name) {
         var part = StatePart.named(name, sample);
-        int compared = 0;
+        int comparisonCount = 0;
         try {
             for (var state : sample) {
-                var others = part.others(state).toList();
-                var expected = others.isEmpty() ? null : observe(state, part);
-                for (var other : others) {
-                    if (isOutOfTime() || !observe(other, part).equals(expected)) {
+                var variations = part.variations(state).toList();
+                var expected = variations.isEmpty() ? null : observe(state, part);
+                for (var variation : variations) {
+                    if (isOutOfTime() || !observe(variation, part).equals(expected)) {
                         return false;
                     }
-                    compared++;
+                    comparisonCount++;
                 }
             }
         } catch (MistakeException | IllegalArgumentException _) {
             return false; // a step, claim or record rejects the changed value
         }
-        return compared > 0;
+        return comparisonCount > 0;
     }
 
     private Observation observe(GlobalState state, StatePart part) {
         var successors = HashMultiset.<Successor>create();
         for (var next : stepper.successors(state)) {
-            var broken = claims.stepViolation(state, next.after());
+            var stepViolation = claims.stepViolation(state, next.after());
             successors.add(
                     new Successor(
                             next.step(),
                             part.erased(next.after()),
-                            broken.map(StateClaims.Violation::property)));
+                            stepViolation.map(StateClaims.Violation::property)));
         }
         return new Observation(
                 claims.violation(state).map(StateClaims.Violation::property),

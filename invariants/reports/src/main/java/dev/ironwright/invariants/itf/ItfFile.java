@@ -54,22 +54,25 @@ public record ItfFile(
     public static ItfFile read(String text) {
         var json = parse(text);
         var meta = json.get("#meta") instanceof JsonObject object ? object : new JsonObject();
-        var property = string(meta, "property").map(name -> " " + name).orElse("");
-        var story = traceTree(ItfValues.array(required(json, "states")));
+        var property = optionalString(meta, "property").map(name -> " " + name).orElse("");
+        var trace = traceTree(ItfValues.array(requiredMember(json, "states")));
         return new ItfFile(
-                story,
-                present(json.get("loop")).map(index -> loop(index, story.length())),
-                string(meta, "model")
-                        .map(name -> string(meta, "variant").map(v -> name + ":" + v).orElse(name)),
+                trace,
+                nonNull(json.get("loop")).map(index -> loop(index, trace.length())),
+                optionalString(meta, "model")
+                        .map(name ->
+                                optionalString(meta, "variant")
+                                        .map(v -> name + ":" + v)
+                                        .orElse(name)),
                 settings(meta.get("bounds")),
-                string(meta, "network"),
-                string(meta, "verdict").map(verdict -> verdict + property),
-                paths(meta),
+                optionalString(meta, "network"),
+                optionalString(meta, "verdict").map(verdict -> verdict + property),
+                existingClassPath(meta),
                 TraceNote.read(meta));
     }
 
-    private static List<Path> paths(JsonObject meta) {
-        return present(meta.get("classPath")).stream()
+    private static List<Path> existingClassPath(JsonObject meta) {
+        return nonNull(meta.get("classPath")).stream()
                 .flatMap(entries -> ItfValues.array(entries).asList().stream())
                 .filter(JsonElement::isJsonPrimitive)
                 .map(entry -> new File(entry.getAsString()))
@@ -145,12 +148,12 @@ public record ItfFile(
     }
 
     /// Returns a state after a round trip through JSON, for comparison with a stored one.
-    static Snapshot reread(Snapshot snapshot) {
+    static Snapshot jsonRoundTrip(Snapshot snapshot) {
         return snapshot(ItfTrace.state(new JsonObject(), snapshot));
     }
 
     /// Returns an event after a round trip through JSON.
-    static TraceEvent reread(TraceEvent event) {
+    static TraceEvent jsonRoundTrip(TraceEvent event) {
         var state = new JsonObject();
         state.add("#meta", ItfTrace.meta(0, event));
         return event(state);
@@ -158,8 +161,8 @@ public record ItfFile(
 
     private static Snapshot snapshot(JsonObject state) {
         return new Snapshot(
-                hosts(required(state, "hosts")),
-                ItfValues.tree(required(state, "network")),
+                hosts(requiredMember(state, "hosts")),
+                ItfValues.tree(requiredMember(state, "network")),
                 Optional.ofNullable(state.get("shared")).map(ItfValues::tree),
                 Optional.ofNullable(state.get("ghost")).map(ItfValues::tree),
                 Optional.ofNullable(state.get("environment")).map(ItfValues::tree));
@@ -167,7 +170,7 @@ public record ItfFile(
 
     private static Map<String, Tree> hosts(JsonElement json) {
         var hosts = ImmutableMap.<String, Tree>builder();
-        for (var each : ItfValues.array(required(object(json), "#map"))) {
+        for (var each : ItfValues.array(requiredMember(object(json), "#map"))) {
             var entry = ItfValues.array(each);
             if (entry.size() != 2) {
                 throw ItfValues.unexpected("a [name, state] pair for a host", entry);
@@ -179,7 +182,7 @@ public record ItfFile(
 
     private static TraceEvent event(JsonObject state) {
         var meta = state.get("#meta") instanceof JsonObject object ? object : new JsonObject();
-        var kind = string(meta, "environment").orElse("drop");
+        var kind = optionalString(meta, "environment").orElse("drop");
         if (!kind.equals("drop")) {
             var details = new LinkedHashMap<>(parameters(meta));
             details.keySet().removeAll(List.of("index", "environment"));
@@ -190,14 +193,14 @@ public record ItfFile(
             return new TraceEvent.Dropped(
                     ItfValues.tree(packet), position == null ? 0 : position(position));
         }
-        return string(meta, "action")
+        return optionalString(meta, "action")
                 .<TraceEvent>map(action ->
                         new TraceEvent.Taken(
-                                string(meta, "host"),
+                                optionalString(meta, "host"),
                                 action,
                                 parameters(meta.get("params")),
-                                present(meta.get("received")).map(ItfValues::tree),
-                                sent(meta.get("sent"))))
+                                nonNull(meta.get("received")).map(ItfValues::tree),
+                                sentPackets(meta.get("sent"))))
                 .orElseGet(TraceEvent.Untold::new);
     }
 
@@ -219,7 +222,7 @@ public record ItfFile(
         return parameters.buildKeepingLast();
     }
 
-    private static List<Tree> sent(@Nullable JsonElement json) {
+    private static List<Tree> sentPackets(@Nullable JsonElement json) {
         return json instanceof JsonArray array
                 ? array.asList().stream().map(ItfValues::tree).toList()
                 : List.of();
@@ -240,22 +243,22 @@ public record ItfFile(
                 : ItfValues.text(json);
     }
 
-    private static Optional<String> string(JsonObject json, String name) {
-        return present(json.get(name)).map(ItfValues::text);
+    private static Optional<String> optionalString(JsonObject json, String name) {
+        return nonNull(json.get(name)).map(ItfValues::text);
     }
 
-    private static Optional<JsonElement> present(@Nullable JsonElement json) {
+    private static Optional<JsonElement> nonNull(@Nullable JsonElement json) {
         return Optional.ofNullable(json).filter(value -> !value.isJsonNull());
     }
 
-    private static JsonElement required(JsonObject json, String name) {
-        var found = json.get(name);
-        if (found == null) {
+    private static JsonElement requiredMember(JsonObject json, String name) {
+        var member = json.get(name);
+        if (member == null) {
             throw new ItfException(
                     "not an Ironwright trace: expected the key \"%s\", but found only %s"
                             .formatted(name, InputText.excerpt(json.keySet())));
         }
-        return found;
+        return member;
     }
 
     private static JsonObject object(JsonElement json) {

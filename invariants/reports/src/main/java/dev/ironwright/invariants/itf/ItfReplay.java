@@ -66,32 +66,34 @@ public final class ItfReplay {
     }
 
     /// Replays a stored trace until the model rejects a step.
-    public Answer follow(TraceTree stored) {
-        var start = start(stored.initial());
+    public Answer follow(TraceTree storedTrace) {
+        var start = matchingInitialState(storedTrace.initial());
         if (start.isEmpty()) {
-            return new Answer.NoSuchStart(nearestStart(stored.initial()));
+            return new Answer.NoSuchStart(differencesFromNearestStart(storedTrace.initial()));
         }
         var trace = start.get();
-        for (var recordedStep : stored.later()) {
+        for (var recordedStep : storedTrace.later()) {
             var successors = stepper.successors(trace.last());
             var match = successors.stream().filter(each -> matches(each, recordedStep)).findFirst();
             if (match.isEmpty()) {
                 return new Answer.Refused(
-                        trace, recordedStep.event(), reason(trace, successors, recordedStep));
+                        trace,
+                        recordedStep.event(),
+                        rejectionReason(trace, successors, recordedStep));
             }
             trace = trace.then(match.get());
         }
         return new Answer.Accepted(trace);
     }
 
-    private Optional<Trace> start(Snapshot recorded) {
+    private Optional<Trace> matchingInitialState(Snapshot recorded) {
         return stepper.initial().stream()
                 .map(state -> new Trace(state, List.of()))
                 .filter(trace -> serialized(trace).equals(recorded))
                 .findFirst();
     }
 
-    private List<StateDifference> nearestStart(Snapshot recorded) {
+    private List<StateDifference> differencesFromNearestStart(Snapshot recorded) {
         return stepper.initial().stream()
                 .map(state ->
                         StateDifference.between(serialized(new Trace(state, List.of())), recorded))
@@ -107,7 +109,8 @@ public final class ItfReplay {
         return recorded instanceof TraceEvent.Untold || serialized(step.step()).equals(recorded);
     }
 
-    private Reason reason(Trace prefix, List<Trace.Transition> steps, TraceTree.Moment recorded) {
+    private Reason rejectionReason(
+            Trace prefix, List<Trace.Transition> steps, TraceTree.Moment recorded) {
         var alternatives =
                 steps.stream()
                         .filter(each -> serialized(each).equals(recorded.after()))
@@ -118,33 +121,33 @@ public final class ItfReplay {
         }
         return steps.stream()
                 .filter(each -> sameAction(serialized(each.step()), recorded.event()))
-                .<Reason>map(each -> anotherState(each, recorded))
-                .min(comparingInt(ItfReplay::size))
+                .<Reason>map(each -> stateMismatch(each, recorded))
+                .min(comparingInt(ItfReplay::differenceCount))
                 .orElseGet(() -> notEnabled(prefix, recorded.event()));
     }
 
-    private Reason.AnotherState anotherState(Trace.Transition step, TraceTree.Moment recorded) {
+    private Reason.AnotherState stateMismatch(Trace.Transition step, TraceTree.Moment recorded) {
         return new Reason.AnotherState(
                 serialized(step.step()),
                 StateDifference.between(serialized(step), recorded.after()));
     }
 
-    private static int size(Reason reason) {
+    private static int differenceCount(Reason reason) {
         return reason instanceof Reason.AnotherState(var _, var changes) ? changes.size() : 0;
     }
 
     /// Returns whether two events have the same host, action and parameters.
     private static boolean sameAction(TraceEvent one, TraceEvent other) {
         return switch (one) {
-            case TraceEvent.Taken taken ->
+            case TraceEvent.Taken actionEvent ->
                     other instanceof TraceEvent.Taken recorded
-                            && taken.host().equals(recorded.host())
-                            && taken.action().equals(recorded.action())
-                            && taken.parameters().equals(recorded.parameters());
+                            && actionEvent.host().equals(recorded.host())
+                            && actionEvent.action().equals(recorded.action())
+                            && actionEvent.parameters().equals(recorded.parameters());
             case TraceEvent.Dropped(var packet, var _) ->
                     other instanceof TraceEvent.Dropped(var recorded, var _)
                             && packet.equals(recorded);
-            case TraceEvent.Happened happened -> happened.equals(other);
+            case TraceEvent.Happened environmentEvent -> environmentEvent.equals(other);
             case TraceEvent.Untold() -> true;
         };
     }
@@ -157,13 +160,13 @@ public final class ItfReplay {
                 stepper.disabled(prefix.last()).stream()
                         .filter(each -> each.action().getClass().getSimpleName().equals(action))
                         .toList();
-        var matchingHost =
+        var disabledOnHostStream =
                 disabled.stream().filter(each -> host.equals(each.host().map(Object::toString)));
-        var ofHost = matchingHost.toList();
+        var disabledOnHost = disabledOnHostStream.toList();
         if (disabled.isEmpty()) {
             return new Reason.Unknown();
         }
-        return new Reason.NotEnabled(ofHost.isEmpty() ? disabled : ofHost);
+        return new Reason.NotEnabled(disabledOnHost.isEmpty() ? disabled : disabledOnHost);
     }
 
     private Snapshot serialized(Trace trace) {
@@ -175,10 +178,10 @@ public final class ItfReplay {
     }
 
     private Snapshot serialized(GlobalState state) {
-        return ItfFile.reread(Snapshot.of(state, instance.setup().network()));
+        return ItfFile.jsonRoundTrip(Snapshot.of(state, instance.setup().network()));
     }
 
     private TraceEvent serialized(Step step) {
-        return ItfFile.reread(TraceEvent.of(step, instance));
+        return ItfFile.jsonRoundTrip(TraceEvent.of(step, instance));
     }
 }

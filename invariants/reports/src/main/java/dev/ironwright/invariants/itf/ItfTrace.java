@@ -34,10 +34,10 @@ public final class ItfTrace {
 
     /// The counterexample of a verdict, when it has one.
     ///
-    /// @param spec the model as named on the command line, with its variant
+    /// @param modelName the model as named on the command line, with its variant
     public static Optional<JsonObject> counterexample(
-            String spec, Loaded loaded, Instance instance, Verdict verdict) {
-        var origin = Origin.of(spec, loaded, instance, verdict.label(), property(verdict));
+            String modelName, Loaded loaded, Instance instance, Verdict verdict) {
+        var origin = Origin.of(modelName, loaded, instance, verdict.label(), property(verdict));
         var json =
                 verdict.counterexample().map(trace -> json(origin, TraceTree.of(trace, instance)));
         if (verdict instanceof Verdict.NotLive(var _, var _, var lasso)) {
@@ -69,8 +69,8 @@ public final class ItfTrace {
         json.add("vars", vars);
         var states = new JsonArray();
         states.add(state(meta(0), trace.initial()));
-        for (var moment : trace.later()) {
-            states.add(state(meta(states.size(), moment.event()), moment.after()));
+        for (var step : trace.later()) {
+            states.add(state(meta(states.size(), step.event()), step.after()));
         }
         json.add("states", states);
         return json;
@@ -173,9 +173,9 @@ public final class ItfTrace {
                 meta.add("packet", ItfValues.json(packet));
                 meta.addProperty("position", position);
             }
-            case TraceEvent.Happened(var kind, var about) -> {
+            case TraceEvent.Happened(var kind, var details) -> {
                 meta.addProperty("environment", kind);
-                about.forEach((name, value) -> meta.add(name, ItfValues.json(value)));
+                details.forEach((name, value) -> meta.add(name, ItfValues.json(value)));
             }
             case TraceEvent.Untold() -> {}
         }

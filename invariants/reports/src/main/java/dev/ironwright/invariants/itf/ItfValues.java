@@ -86,12 +86,12 @@ public final class ItfValues {
     }
 
     private static Tree object(JsonObject object) {
-        var tagged =
+        var taggedValue =
                 object.entrySet().stream()
                         .flatMap(field -> decodeTagged(field.getKey(), field.getValue()).stream())
                         .findFirst();
-        if (tagged.isPresent()) {
-            return tagged.get();
+        if (taggedValue.isPresent()) {
+            return taggedValue.get();
         }
         if (object.size() == 2 && object.has("value") && isText(object.get("tag"))) {
             return new Tree.Variant(text(object.get("tag")), tree(object.get("value")));

@@ -41,16 +41,16 @@ public record Origin(
 
     /// The origin of an execution of this model.
     ///
-    /// @param spec the model as named on the command line, with its variant
+    /// @param modelName the model as named on the command line, with its variant
     public static Origin of(
-            String spec,
+            String modelName,
             Loaded loaded,
             Instance instance,
             String verdict,
             Optional<String> property) {
         var variant = loaded.variant().map(Variant::name);
         return new Origin(
-                variant.map(name -> withoutVariant(spec, name)).orElse(spec),
+                variant.map(name -> withoutVariant(modelName, name)).orElse(modelName),
                 variant,
                 ModelWords.bounds(instance),
                 instance.setup().network(),
@@ -59,9 +59,11 @@ public record Origin(
                 Loader.classPath(loaded.model()));
     }
 
-    private static String withoutVariant(String spec, String variant) {
+    private static String withoutVariant(String modelName, String variant) {
         var suffix = ":" + variant;
-        return spec.endsWith(suffix) ? spec.substring(0, spec.length() - suffix.length()) : spec;
+        return modelName.endsWith(suffix)
+                ? modelName.substring(0, modelName.length() - suffix.length())
+                : modelName;
     }
 
     /// Returns the model's command-line name, including its variant.

@@ -18,23 +18,24 @@ public record TraceNote(int state, String text) {
     private static final String KEY = "notes";
 
     /// Returns a scenario's introduction, and its notes on the states that the replay reveals.
-    public static List<TraceNote> of(ReplayResult replayed) {
+    public static List<TraceNote> of(ReplayResult replayResult) {
         var notes =
                 new ArrayList<>(
-                        introduction(replayed.scenario().title(), replayed.scenario().story()));
-        int states = replayed.trace().map(trace -> trace.length()).orElse(0);
-        replayed.notes().stream()
-                .filter(note -> note.position() < states)
+                        introduction(
+                                replayResult.scenario().title(), replayResult.scenario().story()));
+        int stateCount = replayResult.trace().map(trace -> trace.length()).orElse(0);
+        replayResult.notes().stream()
+                .filter(note -> note.position() < stateCount)
                 .forEach(note -> notes.add(new TraceNote(note.position(), note.line().text())));
         return notes;
     }
 
     /// Returns a scenario's title and description as a note on the initial state, if it has a
     /// description.
-    public static List<TraceNote> introduction(String title, String story) {
-        return story.isBlank()
+    public static List<TraceNote> introduction(String title, String description) {
+        return description.isBlank()
                 ? List.of()
-                : List.of(new TraceNote(0, (title + "\n\n" + story).strip()));
+                : List.of(new TraceNote(0, (title + "\n\n" + description).strip()));
     }
 
     /// Adds notes to a trace that [ItfTrace] created, and returns the trace.

@@ -25,14 +25,14 @@ public final class MutantRunner {
 
     private final StateSpaceSignature originalSignature;
     private final Plan plan;
-    private final Instance model;
+    private final Instance originalInstance;
 
     /// @param original the result of checking the original model
     /// @param plan the limits for each mutant
     public MutantRunner(Report original, Plan plan) {
         this.originalSignature = StateSpaceSignature.of(original);
         this.plan = plan;
-        model = original.instance();
+        originalInstance = original.instance();
     }
 
     /// Returns whether a model with this verdict is a valid baseline for mutation testing.
@@ -52,20 +52,21 @@ public final class MutantRunner {
 
     /// Instantiates a mutant with the bounds, network and claims of the original model.
     private Instance instantiate(Loaded mutant) {
-        var claims = model.model().claims().stream().map(ClaimType::name).toList();
-        var bounds = Maps.transformValues(ModelWords.bounds(model), ModelWords::setting);
-        var network = Optional.of(model.setup().network());
+        var claims = originalInstance.model().claims().stream().map(ClaimType::name).toList();
+        var bounds = Maps.transformValues(ModelWords.bounds(originalInstance), ModelWords::setting);
+        var network = Optional.of(originalInstance.setup().network());
         return mutant.model().claiming(claims).within(bounds, network);
     }
 
     /// Compiles and checks one mutant.
     public MutantOutcome check(Mutant mutant, Control control) {
         try {
-            return explore(Loader.recompile(model.model(), mutant.sources()), control);
+            return explore(Loader.recompile(originalInstance.model(), mutant.sources()), control);
         } catch (LoadException e) {
-            var first = e.diagnostics().stream().findFirst();
+            var firstDiagnostic = e.diagnostics().stream().findFirst();
             return new MutantOutcome.Uncompilable(
-                    first.map(diagnostic -> diagnostic.message())
+                    firstDiagnostic
+                            .map(diagnostic -> diagnostic.message())
                             .orElse(String.valueOf(e.getMessage())));
         } catch (MistakeException e) {
             return new MutantOutcome.Uncompilable(e.mistake().what());
@@ -94,7 +95,7 @@ public final class MutantRunner {
     }
 
     private MutantOutcome classify(Report report) {
-        long distinct = report.census().distinct();
+        long distinctStates = report.census().distinct();
         return switch (report.verdict()) {
             case Verdict.Violated violated ->
                     new MutantOutcome.ByClaim(violated.property(), violated.trace().length() - 1);
@@ -104,13 +105,13 @@ public final class MutantRunner {
                     new MutantOutcome.ByClaim(property, trace.length() - 1);
             case Verdict.Deadlock(var trace) -> new MutantOutcome.ByDeadlock(trace.length() - 1);
             case Verdict.Unreached(var goals) -> new MutantOutcome.ByGoal(goals);
-            case Verdict.Failed(var mistake, var _) -> new MutantOutcome.ByMistake(mistake);
+            case Verdict.Failed(var error, var _) -> new MutantOutcome.ByMistake(error);
             case Verdict.HoldsWithin(var limit, var _, var _) ->
-                    new MutantOutcome.Stopped(limit, distinct);
+                    new MutantOutcome.Stopped(limit, distinctStates);
             case Verdict.Holds() ->
                     StateSpaceSignature.of(report).equals(originalSignature)
                             ? new MutantOutcome.Same()
-                            : new MutantOutcome.Survived(distinct);
+                            : new MutantOutcome.Survived(distinctStates);
         };
     }
 }

@@ -32,25 +32,25 @@ public record MutationReport(Report original, Plan plan, int mutants, List<Trial
     }
 
     public List<Trial> survived() {
-        return with(MutantOutcome.Survived.class);
+        return trialsWithOutcome(MutantOutcome.Survived.class);
     }
 
     /// Returns the mutants whose check reached a limit.
     public List<Trial> stopped() {
-        return with(MutantOutcome.Stopped.class);
+        return trialsWithOutcome(MutantOutcome.Stopped.class);
     }
 
     /// Returns the mutants that are equivalent to the original model.
     public List<Trial> same() {
-        return with(MutantOutcome.Same.class);
+        return trialsWithOutcome(MutantOutcome.Same.class);
     }
 
     public List<Trial> uncompilable() {
-        return with(MutantOutcome.Uncompilable.class);
+        return trialsWithOutcome(MutantOutcome.Uncompilable.class);
     }
 
-    private List<Trial> with(Class<? extends MutantOutcome> fate) {
-        return trials.stream().filter(each -> fate.isInstance(each.fate())).toList();
+    private List<Trial> trialsWithOutcome(Class<? extends MutantOutcome> outcomeType) {
+        return trials.stream().filter(each -> outcomeType.isInstance(each.fate())).toList();
     }
 
     /// Returns the denominator of the score, which excludes equivalent and invalid mutants.
@@ -70,14 +70,14 @@ public record MutationReport(Report original, Plan plan, int mutants, List<Trial
     /// Returns the mutants by killer, most kills first. A check stops at its first violation,
     /// so other claims might kill the same mutant.
     public Map<String, List<Mutant>> kills() {
-        var kills = new LinkedHashMap<String, List<Mutant>>();
+        var mutantsByKiller = new LinkedHashMap<String, List<Mutant>>();
         for (var trial : killed()) {
             for (var killer : trial.fate().killers()) {
-                kills.computeIfAbsent(killer, _ -> new ArrayList<>()).add(trial.mutant());
+                mutantsByKiller.computeIfAbsent(killer, _ -> new ArrayList<>()).add(trial.mutant());
             }
         }
         var sorted = new LinkedHashMap<String, List<Mutant>>();
-        kills.entrySet().stream()
+        mutantsByKiller.entrySet().stream()
                 .sorted((one, other) -> other.getValue().size() - one.getValue().size())
                 .forEach(entry -> sorted.put(entry.getKey(), entry.getValue()));
         return sorted;

@@ -24,10 +24,12 @@ record StateSpaceSignature(long distinct, long generated, Set<Long> cells) {
 
     static StateSpaceSignature of(Report report) {
         var network = report.instance().setup().network();
-        var cells = new HashSet<Long>();
-        report.cells().forEach(cell -> cells.add(StableHash.of(Evaluation.of(cell, network))));
+        var evaluationHashes = new HashSet<Long>();
+        report.cells()
+                .forEach(evaluatedStep ->
+                        evaluationHashes.add(StableHash.of(Evaluation.of(evaluatedStep, network))));
         return new StateSpaceSignature(
-                report.census().distinct(), report.census().generated(), cells);
+                report.census().distinct(), report.census().generated(), evaluationHashes);
     }
 
     /// The inputs and outcomes of one action evaluation, ignoring why a disabled action is
@@ -39,17 +41,26 @@ record StateSpaceSignature(long distinct, long generated, Set<Long> cells) {
             Optional<Object> read,
             List<Effect> effects) {
 
-        static Evaluation of(Cell cell, Network network) {
+        static Evaluation of(Cell evaluatedStep, Network network) {
             var effects =
-                    switch (cell.outcome()) {
+                    switch (evaluatedStep.outcome()) {
                         case Outcome.Skip<?> _ -> List.<Effect>of();
                         case Outcome.Stay<?> _ ->
-                                List.of(new Effect(cell.state(), List.of(), Optional.empty()));
+                                List.of(
+                                        new Effect(
+                                                evaluatedStep.state(),
+                                                List.of(),
+                                                Optional.empty()));
                         case Outcome.Move<?> move -> List.of(Effect.of(move, network));
                         case Outcome.OneOf<?>(var moves) ->
                                 moves.stream().map(move -> Effect.of(move, network)).toList();
                     };
-            return new Evaluation(cell.host(), cell.action(), cell.state(), cell.read(), effects);
+            return new Evaluation(
+                    evaluatedStep.host(),
+                    evaluatedStep.action(),
+                    evaluatedStep.state(),
+                    evaluatedStep.read(),
+                    effects);
         }
     }
 

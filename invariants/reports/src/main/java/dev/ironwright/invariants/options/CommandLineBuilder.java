@@ -18,7 +18,7 @@ public final class CommandLineBuilder {
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\p{Cf}]");
 
     private final String command;
-    private final List<String> words = new ArrayList<>();
+    private final List<String> arguments = new ArrayList<>();
 
     /// @param command such as `check`
     public CommandLineBuilder(String command) {
@@ -26,13 +26,13 @@ public final class CommandLineBuilder {
     }
 
     public CommandLineBuilder parameter(String value) {
-        words.add(value);
+        arguments.add(value);
         return this;
     }
 
     /// Adds an option if it has a value.
     public CommandLineBuilder option(String name, Optional<?> value) {
-        value.ifPresent(given -> parameter(name).parameter(given.toString()));
+        value.ifPresent(presentValue -> parameter(name).parameter(presentValue.toString()));
         return this;
     }
 
@@ -48,7 +48,7 @@ public final class CommandLineBuilder {
     /// Adds options. An empty value stands for an option that takes none.
     public CommandLineBuilder options(Map<String, String> options) {
         options.forEach((name, value) ->
-                parameter(name).words.addAll(value.isEmpty() ? List.of() : List.of(value)));
+                parameter(name).arguments.addAll(value.isEmpty() ? List.of() : List.of(value)));
         return this;
     }
 
@@ -66,7 +66,7 @@ public final class CommandLineBuilder {
 
     /// Returns the arguments after the command, without quoting.
     public List<String> words() {
-        return List.copyOf(words);
+        return List.copyOf(arguments);
     }
 
     @Override
@@ -76,23 +76,23 @@ public final class CommandLineBuilder {
 
     /// Returns the command line with the given name for the program.
     public String startingWith(String program) {
-        return words.stream()
+        return arguments.stream()
                 .map(CommandLineBuilder::quoted)
                 .collect(Collectors.joining(" ", program + " " + command + " ", ""));
     }
 
-    private static String quoted(String word) {
-        if (NEEDS_NO_QUOTES.matcher(word).matches()) {
-            return word;
+    private static String quoted(String argument) {
+        if (NEEDS_NO_QUOTES.matcher(argument).matches()) {
+            return argument;
         }
-        return INVISIBLE.matcher(word).find()
-                ? "$'" + escaped(word) + "'"
-                : "'" + word.replace("'", "'\\''") + "'";
+        return INVISIBLE.matcher(argument).find()
+                ? "$'" + escaped(argument) + "'"
+                : "'" + argument.replace("'", "'\\''") + "'";
     }
 
     /// Escapes a word for the shell's `$'…'` quoting, so that the command stays on one line.
-    private static String escaped(String word) {
-        var backslashed = word.replace("\\", "\\\\").replace("'", "\\'");
+    private static String escaped(String argument) {
+        var backslashed = argument.replace("\\", "\\\\").replace("'", "\\'");
         return INVISIBLE
                 .matcher(backslashed)
                 .replaceAll(match -> "\\\\u%04x".formatted((int) match.group().charAt(0)));

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 /// [OptionException] for invalid input.
 public final class OptionValues {
 
-    private static final Pattern MEMORY = Pattern.compile("(\\d{1,9})([mMgG])");
-    private static final Pattern TIME = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
+    private static final Pattern MEMORY_PATTERN = Pattern.compile("(\\d{1,9})([mMgG])");
+    private static final Pattern DURATION_PATTERN = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
 
     private static final Duration MAX_TIME = Duration.ofDays(365);
     private static final long MAX_MEMORY = 65_536L << 30;
@@ -42,7 +42,7 @@ public final class OptionValues {
 
     /// Parses a duration such as `500ms`, `60s`, `5m` or `1h`.
     public static Duration time(String option, String text) {
-        var match = TIME.matcher(text);
+        var match = DURATION_PATTERN.matcher(text);
         if (!match.matches() || Long.parseLong(match.group(1)) == 0) {
             throw OptionException.noSuchValue(
                     option,
@@ -67,7 +67,7 @@ public final class OptionValues {
 
     /// Parses a memory size such as `512m` or `4g`, and returns it in bytes.
     public static long memory(String option, String text) {
-        var match = MEMORY.matcher(text);
+        var match = MEMORY_PATTERN.matcher(text);
         if (!match.matches()) {
             throw OptionException.noSuchValue(
                     option,

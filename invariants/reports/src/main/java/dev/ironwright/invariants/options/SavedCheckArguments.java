@@ -30,12 +30,12 @@ public record SavedCheckArguments(List<String> words) {
     private Map<String, List<String>> options() {
         var options = new HashMap<String, List<String>>();
         var values = new ArrayList<String>();
-        for (var word : words.subList(1, words.size())) {
-            if (word.startsWith("--")) {
-                values = new ArrayList<>(options.getOrDefault(word, List.of()));
-                options.put(word, values);
+        for (var argument : words.subList(1, words.size())) {
+            if (argument.startsWith("--")) {
+                values = new ArrayList<>(options.getOrDefault(argument, List.of()));
+                options.put(argument, values);
             } else {
-                values.add(word);
+                values.add(argument);
             }
         }
         return options;

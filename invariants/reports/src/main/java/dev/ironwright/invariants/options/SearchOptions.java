@@ -81,11 +81,11 @@ public final class SearchOptions {
 
     /// Selects the search options from all given options.
     ///
-    /// @param given options with their values, which are empty for those that take none
-    public static SearchOptions of(Map<String, String> given) {
+    /// @param givenOptions options with their values, which are empty for those that take none
+    public static SearchOptions of(Map<String, String> givenOptions) {
         var values = ImmutableMap.<String, String>builder();
         for (var name : NAMES) {
-            Optional.ofNullable(given.get(name)).ifPresent(value -> values.put(name, value));
+            Optional.ofNullable(givenOptions.get(name)).ifPresent(value -> values.put(name, value));
         }
         return new SearchOptions(values.build());
     }
@@ -117,7 +117,7 @@ public final class SearchOptions {
         return OptionValues.choice(option, text, choices);
     }
 
-    private <T extends Enum<T>> T setting(String option, Class<T> type) {
+    private <T extends Enum<T>> T enumOption(String option, Class<T> type) {
         return Enum.valueOf(type, choice(option, AUTO_ON_OFF).toUpperCase(Locale.ROOT));
     }
 
@@ -138,8 +138,8 @@ public final class SearchOptions {
                 Plan.DEFAULT
                         .withDeadlock(deadlock())
                         .withOrder(Order.of(choice("--search", Order.labels())))
-                        .withSymmetry(setting("--symmetry", Plan.Symmetry.class))
-                        .withPartialOrder(setting("--por", Plan.PartialOrder.class))
+                        .withSymmetry(enumOption("--symmetry", Plan.Symmetry.class))
+                        .withPartialOrder(enumOption("--por", Plan.PartialOrder.class))
                         .withStorage(storage());
         plan = withLimits(plan);
         if (has(NO_OPTIMIZATIONS)) {
@@ -157,10 +157,10 @@ public final class SearchOptions {
         }
         if (has("--exact") && plan.order() != Order.SYMBOLIC) {
             requireBreadthFirst("--exact", plan);
-            plan = withoutAutomaticReductions(plan.withStorage(exact(plan.storage())));
+            plan = withoutAutomaticReductions(plan.withStorage(withExactIdentity(plan.storage())));
         }
         if (cluster().isPresent()) {
-            plan = onCluster(plan);
+            plan = clusterPlan(plan);
         }
         plan = has("--keep-going") ? withKeepGoing(plan) : plan;
         return isBreadthFirstFromStart(plan) ? plan : withoutSymmetry(plan);
@@ -215,27 +215,32 @@ public final class SearchOptions {
                         "Remove one of the two options.");
             }
         }
-        var off = plan.withOptimizations(Optimizations.OFF);
-        return isBreadthFirstFromStart(off) ? off.withStorage(exact(off.storage())) : off;
+        var unoptimizedPlan = plan.withOptimizations(Optimizations.OFF);
+        return isBreadthFirstFromStart(unoptimizedPlan)
+                ? unoptimizedPlan.withStorage(withExactIdentity(unoptimizedPlan.storage()))
+                : unoptimizedPlan;
     }
 
     private Plan withLimits(Plan plan) {
-        var limited = plan;
-        limited =
+        var limitedPlan = plan;
+        limitedPlan =
                 count("--workers", MAX_WORKERS)
                         .map(Math::toIntExact)
-                        .map(limited::withWorkers)
-                        .orElse(limited);
-        limited =
+                        .map(limitedPlan::withWorkers)
+                        .orElse(limitedPlan);
+        limitedPlan =
                 count("--max-depth", Integer.MAX_VALUE)
                         .map(Math::toIntExact)
-                        .map(limited::withMaxDepth)
-                        .orElse(limited);
-        limited = count("--max-states", Long.MAX_VALUE).map(limited::withMaxStates).orElse(limited);
+                        .map(limitedPlan::withMaxDepth)
+                        .orElse(limitedPlan);
+        limitedPlan =
+                count("--max-states", Long.MAX_VALUE)
+                        .map(limitedPlan::withMaxStates)
+                        .orElse(limitedPlan);
         return text("--max-time")
                 .map(text -> OptionValues.time("--max-time", text))
-                .map(limited::withMaxTime)
-                .orElse(limited);
+                .map(limitedPlan::withMaxTime)
+                .orElse(limitedPlan);
     }
 
     private Storage storage() {
@@ -245,7 +250,7 @@ public final class SearchOptions {
                 .orElse(Storage.DEFAULT);
     }
 
-    private static Storage exact(Storage storage) {
+    private static Storage withExactIdentity(Storage storage) {
         return storage.withIdentity(Storage.Identity.EXACT);
     }
 
@@ -254,8 +259,10 @@ public final class SearchOptions {
         return plan.order() == Order.BREADTH_FIRST && !has("--from");
     }
 
-    /// Rejects an option unless the search is breadth-first from the initial states, without
-    /// forced partial-order reduction. Only that search can be saved or made exact.
+    /// Throws unless the search is breadth-first, starts from the initial states, and does not
+    /// use `--por on`. Checkpoints, `--exact` and cluster search all require this.
+    ///
+    /// @param option the option to name in the error message
     private void requireBreadthFirst(String option, Plan plan) {
         if (!isBreadthFirstFromStart(plan)) {
             throw OptionException.conflict(
@@ -273,27 +280,28 @@ public final class SearchOptions {
         }
     }
 
-    /// Returns the plan for a cluster search, which supports no reductions, after rejecting
-    /// conflicting options.
-    private Plan onCluster(Plan plan) {
+    /// Returns the plan for a cluster search, with reductions disabled. Throws if an option is
+    /// not supported on a cluster.
+    private Plan clusterPlan(Plan plan) {
         requireBreadthFirst(CLUSTER, plan);
-        var others =
+        var conflictingOptions =
                 List.of("--exact", NO_OPTIMIZATIONS, "--workers", "--goal").stream()
                         .filter(this::has)
                         .toList();
-        if (!others.isEmpty() || plan.symmetry() == Plan.Symmetry.ON) {
-            var other = others.isEmpty() ? "--symmetry" : others.getFirst();
+        if (!conflictingOptions.isEmpty() || plan.symmetry() == Plan.Symmetry.ON) {
+            var conflictingOption =
+                    conflictingOptions.isEmpty() ? "--symmetry" : conflictingOptions.getFirst();
             throw OptionException.conflict(
                     CLUSTER,
-                    "cannot be combined with " + other,
-                    "--cluster cannot be combined with " + other,
-                    "Remove %s or %s.".formatted(other, CLUSTER));
+                    "cannot be combined with " + conflictingOption,
+                    "--cluster cannot be combined with " + conflictingOption,
+                    "Remove %s or %s.".formatted(conflictingOption, CLUSTER));
         }
         return withoutAutomaticReductions(plan);
     }
 
-    /// Disables symmetry reduction, which requires a breadth-first search from the initial
-    /// states. Throws if it was requested explicitly.
+    /// Returns the plan with symmetry reduction disabled, for search modes that do not support
+    /// it. Throws if the user specified `--symmetry on`.
     private static Plan withoutSymmetry(Plan plan) {
         if (plan.symmetry() == Plan.Symmetry.ON) {
             throw OptionException.conflict(

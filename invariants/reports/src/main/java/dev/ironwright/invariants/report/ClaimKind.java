@@ -21,10 +21,10 @@ public enum ClaimKind {
     CHAIN("chain"),
     FINAL("final state");
 
-    private final String word;
+    private final String displayName;
 
-    ClaimKind(String word) {
-        this.word = word;
+    ClaimKind(String displayName) {
+        this.displayName = displayName;
     }
 
     /// The kind of the claim with this name.
@@ -57,7 +57,7 @@ public enum ClaimKind {
 
     /// Returns the display name.
     public String word() {
-        return word;
+        return displayName;
     }
 
     /// Returns whether such a claim is vacuous if a search never evaluates it.

@@ -36,7 +36,7 @@ public record Envelope(String source, String destination, Tree message) {
                     + copiesSuffix();
         }
 
-        private Letter to(List<String> hosts) {
+        private Letter withDestinations(List<String> hosts) {
             return new Letter(source, hosts, message, copies);
         }
 
@@ -67,7 +67,7 @@ public record Envelope(String source, String destination, Tree message) {
             destinations.put(group, envelope.destination);
         }
         return destinations.asMap().entrySet().stream()
-                .map(each -> each.getKey().to(List.copyOf(each.getValue())))
+                .map(each -> each.getKey().withDestinations(List.copyOf(each.getValue())))
                 .collect(toImmutableList());
     }
 }

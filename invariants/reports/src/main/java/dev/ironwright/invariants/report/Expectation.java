@@ -23,7 +23,8 @@ public record Expectation(String label, Optional<String> property) {
                     "deadlock",
                     "unreached",
                     "error");
-    private static final List<String> WITH_PROPERTY = List.of("violated", "liveness", "unreached");
+    private static final List<String> LABELS_WITH_PROPERTY =
+            List.of("violated", "liveness", "unreached");
 
     /// Returns the verdict names that `--expect` accepts.
     public static List<String> labels() {
@@ -35,7 +36,7 @@ public record Expectation(String label, Optional<String> property) {
         var parts = text.split(":", 2);
         var property = parts.length == 2 ? Optional.of(parts[1]) : Optional.<String>empty();
         if (!LABELS.contains(parts[0])
-                || property.isPresent() && !WITH_PROPERTY.contains(parts[0])) {
+                || property.isPresent() && !LABELS_WITH_PROPERTY.contains(parts[0])) {
             throw OptionException.noSuchValue(
                     "--expect", text, String.join(", ", LABELS) + " or violated:NAME");
         }
@@ -47,28 +48,28 @@ public record Expectation(String label, Optional<String> property) {
         return variant.expect()
                 .map(text -> text.split(" "))
                 .map(words ->
-                        words.length > 1 && WITH_PROPERTY.contains(words[0])
+                        words.length > 1 && LABELS_WITH_PROPERTY.contains(words[0])
                                 ? of(words[0] + ":" + words[1])
                                 : of(words[0]));
     }
 
     /// Rejects a claim name that the model does not declare, since it could never match.
     public void checkAgainst(Model model) {
-        var declared = ModelWords.properties(model);
-        property.filter(name -> !declared.contains(name))
+        var declaredProperties = ModelWords.properties(model);
+        property.filter(name -> !declaredProperties.contains(name))
                 .ifPresent(name -> {
                     throw OptionException.noSuchValue(
-                            "--expect", this.toString(), "one of " + declared);
+                            "--expect", this.toString(), "one of " + declaredProperties);
                 });
     }
 
     /// True when this is the verdict that was expected.
     public boolean isMetBy(Verdict verdict) {
         return label.equals(verdict.label())
-                && property.map(name -> concerns(verdict, name)).orElse(true);
+                && property.map(name -> namesProperty(verdict, name)).orElse(true);
     }
 
-    private static boolean concerns(Verdict verdict, String name) {
+    private static boolean namesProperty(Verdict verdict, String name) {
         return switch (verdict) {
             case Verdict.Violated(var property, var _, var _, var _) -> property.equals(name);
             case Verdict.NotLive(var property, var _, var _) -> property.equals(name);

@@ -9,7 +9,7 @@ import java.util.zip.CRC32C;
 /// overwriting it. Line endings are ignored, because version control may convert them.
 public final class FileChecksum {
 
-    private static final String ZEROS = "00000000";
+    private static final String PLACEHOLDER = "00000000";
     private static final Pattern CHECKSUM =
             Pattern.compile("(ironwright-checksum(?:\":\"|: ))([0-9a-f]{8})");
     private static final Pattern CHECKSUM_ENTRY =
@@ -18,34 +18,37 @@ public final class FileChecksum {
 
     private FileChecksum() {}
 
-    /// Inserts the checksum as a JSON member after the first occurrence of `beginning`.
-    public static String inJson(String beginning, String text) {
-        int position = text.indexOf(beginning) + beginning.length();
-        var sum = "\"ironwright-checksum\":\"" + ZEROS + "\",";
-        return fillIn(text.substring(0, position) + sum + text.substring(position));
+    /// Inserts the checksum as a JSON member after the first occurrence of `marker`.
+    public static String inJson(String marker, String text) {
+        int position = text.indexOf(marker) + marker.length();
+        var checksumMember = "\"ironwright-checksum\":\"" + PLACEHOLDER + "\",";
+        return fillInChecksum(
+                text.substring(0, position) + checksumMember + text.substring(position));
     }
 
     /// Appends the checksum as a `#` comment.
     public static String inRemark(String text) {
-        return fillIn(without(text) + "# ironwright-checksum: " + ZEROS + "\n");
+        return fillInChecksum(without(text) + "# ironwright-checksum: " + PLACEHOLDER + "\n");
     }
 
     /// Appends the checksum as a comment.
     ///
-    /// @param remark a comment line in the file's syntax, with `%s` for the checksum
-    public static String in(String text, String remark) {
-        return fillIn(text + remark.formatted("ironwright-checksum: " + ZEROS) + "\n");
+    /// @param commentSyntax a comment line in the file's syntax, with `%s` for the checksum
+    public static String in(String text, String commentSyntax) {
+        return fillInChecksum(
+                text + commentSyntax.formatted("ironwright-checksum: " + PLACEHOLDER) + "\n");
     }
 
-    private static String fillIn(String text) {
-        return CHECKSUM.matcher(text).replaceFirst("$1" + sum(text));
+    private static String fillInChecksum(String text) {
+        return CHECKSUM.matcher(text).replaceFirst("$1" + checksum(text));
     }
 
     /// Returns whether the text contains a checksum that matches its contents.
     public static boolean isWhole(String text) {
-        var found = CHECKSUM.matcher(text);
-        return found.find()
-                && found.group(2).equals(sum(CHECKSUM.matcher(text).replaceFirst("$1" + ZEROS)));
+        var matcher = CHECKSUM.matcher(text);
+        return matcher.find()
+                && matcher.group(2)
+                        .equals(checksum(CHECKSUM.matcher(text).replaceFirst("$1" + PLACEHOLDER)));
     }
 
     /// Returns the text without its checksum.
@@ -53,9 +56,9 @@ public final class FileChecksum {
         return CHECKSUM_ENTRY.matcher(text).replaceFirst("");
     }
 
-    private static String sum(String text) {
-        var sum = new CRC32C();
-        sum.update(text.replace("\r\n", "\n").getBytes(StandardCharsets.UTF_8));
-        return HexFormat.of().toHexDigits((int) sum.getValue());
+    private static String checksum(String text) {
+        var crc = new CRC32C();
+        crc.update(text.replace("\r\n", "\n").getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().toHexDigits((int) crc.getValue());
     }
 }

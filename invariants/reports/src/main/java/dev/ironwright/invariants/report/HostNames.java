@@ -11,7 +11,7 @@ public final class HostNames {
 
     private static final int NO_INDEX = -1;
 
-    private static final Pattern NAME = Pattern.compile("(.*?)(\\d{1,9})");
+    private static final Pattern ROLE_AND_INDEX = Pattern.compile("(.*?)(\\d{1,9})");
 
     private HostNames() {}
 
@@ -19,7 +19,7 @@ public final class HostNames {
     private record HostRange(String role, int first, int last) {
 
         static HostRange of(String name) {
-            var match = NAME.matcher(name);
+            var match = ROLE_AND_INDEX.matcher(name);
             if (!match.matches()) {
                 return new HostRange(name, NO_INDEX, NO_INDEX);
             }
@@ -31,7 +31,7 @@ public final class HostNames {
             return first != NO_INDEX && role.equals(next.role) && last + 1 == next.first;
         }
 
-        String words() {
+        String text() {
             return switch (last - first) {
                 case 0 -> first == NO_INDEX ? role : role + first;
                 case 1 -> role + first + ", " + role + last;
@@ -52,6 +52,6 @@ public final class HostNames {
                 ranges.add(next);
             }
         }
-        return ranges.stream().map(HostRange::words).collect(joining(", "));
+        return ranges.stream().map(HostRange::text).collect(joining(", "));
     }
 }

@@ -54,12 +54,13 @@ public record ModelBounds(Instance instance) {
     /// Returns the sentences that follow the verdict of a search, each preceded by a space.
     /// Constraints are omitted, because a search reports them with the states that they prune.
     public String afterSearch() {
-        return truncations(List.of()) + assumptions();
+        return describeTruncations(List.of()) + assumptions();
     }
 
     /// Like [#afterSearch], with the constraints.
     public String sentences() {
-        return truncations(named(Kind.CONSTRAINT, "constraint")) + assumptions();
+        return describeTruncations(describeBoundsOfKind(Kind.CONSTRAINT, "constraint"))
+                + assumptions();
     }
 
     /// Returns a sentence for each assumption, preceded by a space.
@@ -75,20 +76,20 @@ public record ModelBounds(Instance instance) {
         return text.toString();
     }
 
-    private String truncations(List<String> first) {
-        var parts = new ArrayList<>(first);
-        parts.addAll(named(Kind.STEP_CONSTRAINT, "step constraint"));
+    private String describeTruncations(List<String> leadingPhrases) {
+        var phrases = new ArrayList<>(leadingPhrases);
+        phrases.addAll(describeBoundsOfKind(Kind.STEP_CONSTRAINT, "step constraint"));
         if (AssumedBound.reasonForLastTick(instance.setup()).isEmpty()) {
             instance.setup()
                     .faults()
                     .clocks()
                     .ifPresent(clocks ->
-                            parts.add(LAST_TICK + " of the clocks (" + clocks.last() + ")"));
+                            phrases.add(LAST_TICK + " of the clocks (" + clocks.last() + ")"));
         }
-        return parts.isEmpty() ? "" : " Bounded by " + String.join(", and by ", parts) + ".";
+        return phrases.isEmpty() ? "" : " Bounded by " + String.join(", and by ", phrases) + ".";
     }
 
-    private List<String> named(Kind kind, String noun) {
+    private List<String> describeBoundsOfKind(Kind kind, String noun) {
         var names =
                 all().stream()
                         .filter(bound -> bound.kind == kind && bound.assumption.isEmpty())

@@ -93,11 +93,11 @@ public final class ModelWords {
 
     /// Formats a claim with its arguments, such as `MutualExclusion[a=host0, b=host2]`.
     public static String tuple(Claim claim, Instance instance) {
-        var tuple = tupleOf(claim, instance);
+        var arguments = tupleOf(claim, instance);
         var name = claim.getClass().getSimpleName();
-        return tuple.isEmpty()
+        return arguments.isEmpty()
                 ? name
-                : tuple.entrySet().stream()
+                : arguments.entrySet().stream()
                         .map(each -> each.getKey() + "=" + ValueText.of(each.getValue()))
                         .collect(joining(", ", name + "[", "]"));
     }
@@ -105,7 +105,7 @@ public final class ModelWords {
     /// Returns the arguments that identify an instance of a claim. Hosts appear by name, and
     /// arguments with only one possible value, such as the bounds, are omitted.
     public static Map<String, Object> tupleOf(Claim claim, Instance instance) {
-        var tuple = new LinkedHashMap<String, Object>();
+        var arguments = new LinkedHashMap<String, Object>();
         for (var component : Records.components(claim.getClass())) {
             var type = component.getType();
             boolean hasOneValue =
@@ -116,13 +116,13 @@ public final class ModelWords {
                             || type == Environment.class
                             || Ghost.class.isAssignableFrom(type);
             if (!hasOneValue) {
-                tuple.put(component.getName(), identify(Records.get(component, claim)));
+                arguments.put(component.getName(), hostIdOrValue(Records.get(component, claim)));
             }
         }
-        return tuple;
+        return arguments;
     }
 
-    private static Object identify(Object value) {
+    private static Object hostIdOrValue(Object value) {
         return switch (value) {
             case At<?>(var id, var _) -> id;
             case Change<?>(var id, var _, var _) -> id;

@@ -43,27 +43,27 @@ public record Snapshot(
         this(hosts, network, shared, ghost, Optional.empty());
     }
 
-    public static Snapshot of(GlobalState state, Network kind) {
+    public static Snapshot of(GlobalState state, Network networkKind) {
         return new Snapshot(
                 state.hosts().stream()
                         .collect(
                                 toImmutableMap(
                                         at -> at.id().toString(), at -> Trees.of(at.state()))),
-                network(state.network(), kind),
+                network(state.network(), networkKind),
                 state.shared().map(Trees::of),
                 state.ghost().map(Trees::of),
                 state.environment().map(Trees::of));
     }
 
-    private static Tree network(List<Packet<?>> packets, Network kind) {
-        if (kind.ordered()) {
+    private static Tree network(List<Packet<?>> packets, Network networkKind) {
+        if (networkKind.ordered()) {
             return channels(packets);
         }
         var trees = packets.stream().map(Snapshot::packet).collect(toImmutableList());
-        return kind.consumes() ? bag(trees) : Trees.group(trees);
+        return networkKind.consumes() ? packetCounts(trees) : Trees.group(trees);
     }
 
-    private static Tree bag(List<Tree> packets) {
+    private static Tree packetCounts(List<Tree> packets) {
         return Trees.table(
                 ImmutableMultiset.copyOf(packets).entrySet().stream()
                         .map(entry -> new Tree.Entry(entry.getElement(), number(entry.getCount())))
@@ -71,9 +71,10 @@ public record Snapshot(
     }
 
     private static Tree channels(List<Packet<?>> packets) {
-        ImmutableListMultimap<Tree, Packet<?>> byPair = Multimaps.index(packets, Snapshot::pair);
+        ImmutableListMultimap<Tree, Packet<?>> packetsByChannel =
+                Multimaps.index(packets, Snapshot::channelKey);
         return Trees.table(
-                byPair.asMap().entrySet().stream()
+                packetsByChannel.asMap().entrySet().stream()
                         .map(entry -> new Tree.Entry(entry.getKey(), queue(entry.getValue())))
                         .toList());
     }
@@ -84,7 +85,7 @@ public record Snapshot(
         return new Tree.Sequence(messages.build().toList());
     }
 
-    private static Tree pair(Packet<?> packet) {
+    private static Tree channelKey(Packet<?> packet) {
         return new Tree.Tuple(List.of(Trees.of(packet.source()), Trees.of(packet.destination())));
     }
 
@@ -114,19 +115,19 @@ public record Snapshot(
     }
 
     private static Stream<Tree> packets(Tree.Entry entry) {
-        if (entry.key() instanceof Tree.Tuple(var pair)
+        if (entry.key() instanceof Tree.Tuple(var endpoints)
                 && entry.value() instanceof Tree.Sequence(var messages)
-                && pair.size() == 2) {
-            return messages.stream().map(message -> packet(pair, message));
+                && endpoints.size() == 2) {
+            return messages.stream().map(message -> packet(endpoints, message));
         }
         var count = entry.value() instanceof Tree.Whole(var number) ? number.intValue() : 1;
         return Collections.nCopies(count, entry.key()).stream();
     }
 
-    private static Tree packet(List<Tree> pair, Tree message) {
+    private static Tree packet(List<Tree> endpoints, Tree message) {
         var fields = ImmutableMap.<String, Tree>builder();
-        fields.put("source", pair.getFirst());
-        fields.put("destination", pair.getLast());
+        fields.put("source", endpoints.getFirst());
+        fields.put("destination", endpoints.getLast());
         fields.put("message", message);
         return new Tree.Fields(fields.buildOrThrow(), Optional.empty());
     }

@@ -21,16 +21,16 @@ public sealed interface StateDifference {
     static List<StateDifference> between(Snapshot before, Snapshot after) {
         var changes = new ArrayList<StateDifference>();
         ValueDiff.entries(variables(before), variables(after), "%s")
-                .forEach(part -> collect("", part, changes));
+                .forEach(childDiff -> collectDifferences("", childDiff, changes));
         ValueDiff.elements(before.packets(), after.packets())
-                .forEach(part -> collect("network", part, changes));
+                .forEach(childDiff -> collectDifferences("network", childDiff, changes));
         return List.copyOf(changes);
     }
 
     /// Returns all differences between two values.
     static List<StateDifference> between(String path, Tree before, Tree after) {
         var changes = new ArrayList<StateDifference>();
-        collect(path, new ValueDiff("", "", before, after), changes);
+        collectDifferences(path, new ValueDiff("", "", before, after), changes);
         return List.copyOf(changes);
     }
 
@@ -42,7 +42,8 @@ public sealed interface StateDifference {
         return byName;
     }
 
-    private static void collect(String parent, ValueDiff diff, List<StateDifference> changes) {
+    private static void collectDifferences(
+            String parent, ValueDiff diff, List<StateDifference> changes) {
         var path = parent + diff.selector();
         var before = diff.before();
         if (before == null) {
@@ -50,20 +51,23 @@ public sealed interface StateDifference {
         } else if (diff.after() == null) {
             changes.add(new Removed(path, before));
         } else if (!diff.unchanged()) {
-            var parts = diff.parts();
-            if (parts.isEmpty()
+            var childDiffs = diff.parts();
+            if (childDiffs.isEmpty()
                     || (diff.hasOwnText() && path.contains("."))
-                    || (diff.content() instanceof Tree.Sequence && isRewritten(parts.getLast()))) {
+                    || (diff.content() instanceof Tree.Sequence
+                            && isResizedUnlikeQueue(childDiffs.getLast()))) {
                 changes.add(new Replaced(path, before, diff.value()));
             } else {
-                parts.forEach(part -> collect(path, part, changes));
+                childDiffs.forEach(childDiff -> collectDifferences(path, childDiff, changes));
             }
         }
     }
 
-    /// Returns whether a list changed its length other than by appending or by removing from
-    /// the front, given the difference at its last index.
-    private static boolean isRewritten(ValueDiff last) {
+    /// Returns whether a list grew or shrank in a way that a queue would not. A queue only
+    /// gains elements at its end or loses them at its front.
+    ///
+    /// @param last the difference between the two lists at the last index
+    private static boolean isResizedUnlikeQueue(ValueDiff last) {
         return !last.selector().isEmpty() && (last.before() == null || last.after() == null);
     }
 }

@@ -93,15 +93,15 @@ public sealed interface TraceEvent {
                             "duplicate",
                             ImmutableMap.of(
                                     "packet", Trees.of(packet), "position", Trees.of(position)));
-            case Step.Crash(var host) -> happened("crash", "host", host);
-            case Step.Restart(var host) -> happened("restart", "host", host);
-            case Step.Tick(var host) -> happened("tick", "host", host);
-            case Step.Partition(var groups) -> happened("partition", "groups", groups);
+            case Step.Crash(var host) -> environmentEvent("crash", "host", host);
+            case Step.Restart(var host) -> environmentEvent("restart", "host", host);
+            case Step.Tick(var host) -> environmentEvent("tick", "host", host);
+            case Step.Partition(var groups) -> environmentEvent("partition", "groups", groups);
             case Step.Heal() -> new Happened("heal", Map.of());
         };
     }
 
-    private static TraceEvent happened(String kind, String name, Object subject) {
+    private static TraceEvent environmentEvent(String kind, String name, Object subject) {
         return new Happened(kind, Map.of(name, Trees.of(subject)));
     }
 
@@ -136,15 +136,17 @@ public sealed interface TraceEvent {
     /// Like [#words], followed by the packets that the step received and sent.
     default String withPackets() {
         var text = new StringBuilder(words());
-        if (this instanceof Taken taken) {
-            taken.received()
+        if (this instanceof Taken actionEvent) {
+            actionEvent
+                    .received()
                     .flatMap(Envelope::of)
                     .ifPresent(it ->
                             text.append(
                                     "  received %s from %s"
                                             .formatted(
                                                     ValueText.shown(it.message()), it.source())));
-            Envelope.letters(taken.sent()).forEach(it -> text.append("  sent ").append(it.sent()));
+            Envelope.letters(actionEvent.sent())
+                    .forEach(it -> text.append("  sent ").append(it.sent()));
         }
         return text.toString();
     }

@@ -23,7 +23,7 @@ import java.util.Set;
 public final class Trees {
 
     /// The payload of a variant without fields.
-    private static final Tree UNIT = new Tree.Tuple(List.of());
+    private static final Tree EMPTY_PAYLOAD = new Tree.Tuple(List.of());
 
     /// An arbitrary order that depends only on the values.
     private static final Comparator<Tree> ORDER =
@@ -46,7 +46,7 @@ public final class Trees {
             case HostId host -> new Tree.Text(host.toString());
             case Optional<?> optional ->
                     optional.map(some -> new Tree.Variant("Some", of(some)))
-                            .orElseGet(() -> new Tree.Variant("None", UNIT));
+                            .orElseGet(() -> new Tree.Variant("None", EMPTY_PAYLOAD));
             case Set<?> set -> group(set.stream().map(Trees::of).toList());
             case Collection<?> list ->
                     new Tree.Sequence(list.stream().map(Trees::of).collect(toImmutableList()));
@@ -86,7 +86,8 @@ public final class Trees {
         return record.toString().startsWith(record.getClass().getSimpleName() + "[");
     }
 
-    /// Returns whether a value needs a tag, because its declared type has several cases.
+    /// Returns whether values of a class are labelled with the class name. This applies to
+    /// messages and to cases of a sealed interface.
     private static boolean needsTag(Class<?> type) {
         return Message.class.isAssignableFrom(type)
                 || Arrays.stream(type.getInterfaces()).anyMatch(Class::isSealed);

@@ -58,9 +58,9 @@ public record ValueDiff(String name, String selector, @Nullable Tree before, @Nu
             case Tree.Group(var old) when after instanceof Tree.Group(var current) ->
                     elements(old, current);
             case Tree.Table old when after instanceof Tree.Table current ->
-                    entries(keyed(old), keyed(current), "[%s]");
+                    entries(toMap(old), toMap(current), "[%s]");
             case Tree.Sequence(var old) when after instanceof Tree.Sequence(var current) ->
-                    positions(old, current);
+                    matchByIndex(old, current);
             case null, default -> List.of();
         };
     }
@@ -68,51 +68,55 @@ public record ValueDiff(String name, String selector, @Nullable Tree before, @Nu
     static <K> List<ValueDiff> entries(Map<K, Tree> before, Map<K, Tree> after, String selector) {
         var keys = new LinkedHashSet<>(before.keySet());
         keys.addAll(after.keySet());
-        var parts = new ArrayList<ValueDiff>();
+        var childDiffs = new ArrayList<ValueDiff>();
         for (var key : keys) {
             var name = key instanceof Tree tree ? ValueText.shown(tree) : String.valueOf(key);
-            parts.add(
+            childDiffs.add(
                     new ValueDiff(name, selector.formatted(name), before.get(key), after.get(key)));
         }
-        return parts;
+        return childDiffs;
     }
 
-    private static Map<Tree, Tree> keyed(Tree.Table table) {
-        var keyed = new LinkedHashMap<Tree, Tree>();
-        table.entries().forEach(entry -> keyed.put(entry.key(), entry.value()));
-        return keyed;
+    private static Map<Tree, Tree> toMap(Tree.Table table) {
+        var valuesByKey = new LinkedHashMap<Tree, Tree>();
+        table.entries().forEach(entry -> valuesByKey.put(entry.key(), entry.value()));
+        return valuesByKey;
     }
 
     /// Matches the elements of two multisets. Removed elements come first.
     static List<ValueDiff> elements(List<Tree> before, List<Tree> after) {
-        var unmatched = LinkedHashMultiset.create(before);
-        var parts = new ArrayList<ValueDiff>();
-        after.forEach(it -> parts.add(new ValueDiff("", "", unmatched.remove(it) ? it : null, it)));
-        parts.addAll(0, unmatched.stream().map(it -> new ValueDiff("", "", it, null)).toList());
-        return parts;
+        var unmatchedElements = LinkedHashMultiset.create(before);
+        var childDiffs = new ArrayList<ValueDiff>();
+        after.forEach(it ->
+                childDiffs.add(
+                        new ValueDiff("", "", unmatchedElements.remove(it) ? it : null, it)));
+        childDiffs.addAll(
+                0, unmatchedElements.stream().map(it -> new ValueDiff("", "", it, null)).toList());
+        return childDiffs;
     }
 
-    /// Matches lists by index, except for a queue that grew at its end or shrank at its front.
-    private static List<ValueDiff> positions(List<Tree> before, List<Tree> after) {
+    /// Pairs the elements of two lists by index. If elements were only removed from the front,
+    /// as from a queue, the remaining ones are paired with their old positions instead.
+    private static List<ValueDiff> matchByIndex(List<Tree> before, List<Tree> after) {
         int removedCount = before.size() - after.size();
         boolean isQueue =
                 removedCount > 0
                         ? before.subList(removedCount, before.size()).equals(after)
                         : after.subList(0, before.size()).equals(before);
         int shift = isQueue ? Math.max(0, removedCount) : 0;
-        var parts = new ArrayList<ValueDiff>();
+        var childDiffs = new ArrayList<ValueDiff>();
         for (int i = 0; i < Math.max(before.size(), after.size()); i++) {
-            parts.add(
+            childDiffs.add(
                     new ValueDiff(
                             String.valueOf(i < shift ? i : i - shift),
                             isQueue ? "" : "[" + i + "]",
-                            at(before, i),
-                            at(after, i - shift)));
+                            elementOrNull(before, i),
+                            elementOrNull(after, i - shift)));
         }
-        return parts;
+        return childDiffs;
     }
 
-    private static @Nullable Tree at(List<Tree> list, int index) {
+    private static @Nullable Tree elementOrNull(List<Tree> list, int index) {
         return index >= 0 && index < list.size() ? list.get(index) : null;
     }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 public final class ValueText {
 
     /// Bidirectional control characters and the byte-order mark.
-    private static final String DIRECTIONS =
+    private static final String BIDI_CONTROLS =
             "\\x{061C}\\x{200E}\\x{200F}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}\\x{FEFF}";
 
     private ValueText() {}
@@ -60,7 +60,7 @@ public final class ValueText {
             case Tree.Text(var value) -> value.isEmpty() ? "\"\"" : oneLine(value);
             case Tree.Fields fields -> record(fields, "(", ")");
             case Tree.Variant(var tag, var value) when tag.equals("Some") -> text(value);
-            case Tree.Variant(var tag, Tree.Tuple(var none)) when none.isEmpty() -> tag;
+            case Tree.Variant(var tag, Tree.Tuple(var payload)) when payload.isEmpty() -> tag;
             case Tree.Variant(var tag, Tree.Fields fields) when fields.fields().isEmpty() ->
                     fields.words().map(ValueText::oneLine).orElse(tag);
             case Tree.Variant(var tag, Tree.Fields fields) -> record(fields, tag + "[", "]");
@@ -99,6 +99,6 @@ public final class ValueText {
     }
 
     private static String oneLine(String text) {
-        return text.replaceAll("\\R", "⏎").replaceAll("[\\p{Cc}\\p{Cs}" + DIRECTIONS + "]", "�");
+        return text.replaceAll("\\R", "⏎").replaceAll("[\\p{Cc}\\p{Cs}" + BIDI_CONTROLS + "]", "�");
     }
 }

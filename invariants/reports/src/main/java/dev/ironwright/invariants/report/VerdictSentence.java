@@ -32,28 +32,34 @@ public record VerdictSentence(Report report, boolean continued) {
     public Sentence headline() {
         return switch (report.verdict()) {
             case Verdict.Holds() ->
-                    Sentence.good("Holds: ", "all " + states() + " " + describeSatisfied() + ".");
-            case Verdict.HoldsWithin within ->
+                    Sentence.good(
+                            "Holds: ",
+                            "all " + describeStateCount() + " " + describeSatisfied() + ".");
+            case Verdict.HoldsWithin holdsWithin ->
                     Sentence.careful(
                             "No violation ",
-                            describeCoverage(within) + "; " + describeStop(within.limit()) + ".");
+                            describeCoverage(holdsWithin)
+                                    + "; "
+                                    + describeStop(holdsWithin.limit())
+                                    + ".");
             case Verdict.Violated violated ->
                     Sentence.bad(
                             "Violated: ",
-                            violation(violated)
+                            describeViolation(violated)
                                     + Edge.beyond(report.remarks().edge().beyond())
                                     + ".");
-            case Verdict.NotLive(var _, var tuple, var lasso) ->
+            case Verdict.NotLive(var _, var claimInstance, var lasso) ->
                     Sentence.bad(
                             "Not live: ",
-                            name(tuple)
+                            claimText(claimInstance)
                                     + " is violated by a behaviour that "
                                     + describeCycle(lasso)
                                     + ".");
-            case Verdict.BrokenLink(var _, var tuple, var link, var why, var _) ->
+            case Verdict.BrokenLink(var _, var claimInstance, var link, var reason, var _) ->
                     Sentence.bad(
                             "Broken chain: ",
-                            "%s fails at link “%s”: %s.".formatted(name(tuple), link, why));
+                            "%s fails at link “%s”: %s."
+                                    .formatted(claimText(claimInstance), link, reason));
             case Verdict.Deadlock(var trace) ->
                     Sentence.bad(
                             "Deadlock: ",
@@ -68,9 +74,8 @@ public record VerdictSentence(Report report, boolean continued) {
                                     .formatted(
                                             Words.list(goals),
                                             goals.size() == 1 ? "is" : "are",
-                                            states()));
-            case Verdict.Failed(var mistake, var _) ->
-                    Sentence.bad("Error: ", mistake.what() + ".");
+                                            describeStateCount()));
+            case Verdict.Failed(var error, var _) -> Sentence.bad("Error: ", error.what() + ".");
         };
     }
 
@@ -111,16 +116,16 @@ public record VerdictSentence(Report report, boolean continued) {
                 || !report.exploredAll()) {
             return Optional.empty();
         }
-        boolean qualified =
+        boolean hasUnreachedGoals =
                 report.remarks().further().stream().anyMatch(Verdict.Unreached.class::isInstance);
         return Optional.of(
                 new Sentence(
                         Severity.NEUTRAL,
                         "",
                         "No other violation in the "
-                                + states()
+                                + describeStateCount()
                                 + "."
-                                + (qualified ? "" : pruningNote())));
+                                + (hasUnreachedGoals ? "" : pruningNote())));
     }
 
     /// Returns a clause that explains why a limit left a claim undecided.
@@ -137,9 +142,9 @@ public record VerdictSentence(Report report, boolean continued) {
         };
     }
 
-    private String violation(Verdict.Violated verdict) {
+    private String describeViolation(Verdict.Violated verdict) {
         if (verdict.beside().isEmpty()) {
-            return name(verdict.tuple()) + " is false " + describePosition(verdict.trace());
+            return claimText(verdict.tuple()) + " is false " + describePosition(verdict.trace());
         }
         int last = TraceTree.number(verdict.trace().length() - 1);
         return "%s is not a refinement: the specification does not allow %s"
@@ -150,8 +155,8 @@ public record VerdictSentence(Report report, boolean continued) {
                                 : "step " + last);
     }
 
-    private String name(Claim tuple) {
-        return ModelWords.tuple(tuple, report.instance());
+    private String claimText(Claim claimInstance) {
+        return ModelWords.tuple(claimInstance, report.instance());
     }
 
     private static String describeCycle(Lasso lasso) {
@@ -161,7 +166,7 @@ public record VerdictSentence(Report report, boolean continued) {
                 : "repeats a loop of %s forever".formatted(count(steps, "step"));
     }
 
-    private String states() {
+    private String describeStateCount() {
         var constraints =
                 report.remarks().edge().leftOut().stream().map(Edge.LeftOut::constraint).toList();
         return count(report.census().states(), "state")
@@ -171,8 +176,8 @@ public record VerdictSentence(Report report, boolean continued) {
     }
 
     private String pruningNote() {
-        var words = report.remarks().edge().words();
-        return (words.isEmpty() ? "" : " " + words) + bounds().afterSearch();
+        var pruningText = report.remarks().edge().words();
+        return (pruningText.isEmpty() ? "" : " " + pruningText) + bounds().afterSearch();
     }
 
     private ModelBounds bounds() {
@@ -182,11 +187,11 @@ public record VerdictSentence(Report report, boolean continued) {
     private String faultNote() {
         var setup = report.instance().setup();
         var faults = setup.faults();
-        boolean faulty =
+        boolean allowsFaults =
                 setup.network().loses()
                         || faults.drops() + faults.duplicates() + faults.partitions() > 0
                         || faults.crashes().stream().anyMatch(crashes -> crashes.most() > 0);
-        return faulty ? " A possible fault does not count as progress." : "";
+        return allowsFaults ? " A possible fault does not count as progress." : "";
     }
 
     private String describeSatisfied() {
@@ -204,13 +209,13 @@ public record VerdictSentence(Report report, boolean continued) {
                         : ", and " + count(goals, "goal") + (goals == 1 ? " is met" : " are met"));
     }
 
-    private String describeCoverage(Verdict.HoldsWithin within) {
-        if (within.limit() == Verdict.Limit.CONSTRAINT
-                || within.limit() == Verdict.Limit.UNSUPPORTED) {
-            return "in the " + states();
+    private String describeCoverage(Verdict.HoldsWithin holdsWithin) {
+        if (holdsWithin.limit() == Verdict.Limit.CONSTRAINT
+                || holdsWithin.limit() == Verdict.Limit.UNSUPPORTED) {
+            return "in the " + describeStateCount();
         }
-        if (within.depth() > 0) {
-            return "in all behaviours of up to " + count(within.depth(), "state");
+        if (holdsWithin.depth() > 0) {
+            return "in all behaviours of up to " + count(holdsWithin.depth(), "state");
         }
         return report.plan().order() == Order.DEPTH_FIRST
                 ? "in the states explored, but no depth was covered completely"
@@ -239,7 +244,7 @@ public record VerdictSentence(Report report, boolean continued) {
 
     private String remedy(Verdict.Limit limit) {
         var storage = report.plan().storage();
-        var resume =
+        var resumeHint =
                 storage.checkpoints()
                         .map(it ->
                                 ", then continue with %s resume %s."
@@ -253,8 +258,8 @@ public record VerdictSentence(Report report, boolean continued) {
                     (storage.memory().isPresent()
                                     ? " Increase --memory"
                                     : " Allow more memory, such as --memory 8g")
-                            + resume;
-            case DISK -> " Free some disk space" + resume;
+                            + resumeHint;
+            case DISK -> " Free some disk space" + resumeHint;
             case CONSTRAINT ->
                     " If the bound is deliberate, declare it with .assume(…)"
                             + " or .assumeLastTick(…).";

@@ -32,13 +32,14 @@ public final class Warnings {
 
     /// Returns all warnings about a check.
     public static List<Warning> of(Report report) {
-        var warnings = new ArrayList<>(vacuity(report));
-        warnings.addAll(pitfalls(report));
+        var warnings = new ArrayList<>(vacuityWarnings(report));
+        warnings.addAll(setupAndPacketWarnings(report));
         return warnings;
     }
 
-    /// Returns the warnings that apply to any verdict, since they can also explain a failure.
-    private static List<Warning> pitfalls(Report report) {
+    /// Returns the warnings about repeated settings, and about claims that saw equal packets
+    /// as one. They are reported for every verdict, because they may explain a violation.
+    private static List<Warning> setupAndPacketWarnings(Report report) {
         var warnings = new ArrayList<Warning>();
         for (var text : report.instance().repeatedSettings()) {
             warnings.add(new Warning(Kind.REPEATED_SETTING, "setup", text));
@@ -57,25 +58,25 @@ public final class Warnings {
 
     /// Returns the warnings about vacuous actions, claims and goals. Returns none if a
     /// violation or the user ended the search early, because coverage is then meaningless.
-    private static List<Warning> vacuity(Report report) {
+    private static List<Warning> vacuityWarnings(Report report) {
         return switch (report.verdict()) {
             case Verdict.Holds _, Verdict.NotLive _, Verdict.BrokenLink _ ->
                     coverageWarnings(report, List.of());
             case Verdict.Unreached(var goals) -> coverageWarnings(report, goals);
-            case Verdict.HoldsWithin(var limit, var _, var unreached) ->
+            case Verdict.HoldsWithin(var limit, var _, var unreachedGoals) ->
                     limit == Verdict.Limit.CANCELLED
                                     || limit == Verdict.Limit.TIME && report.census().cells() == 0
                             ? List.of()
-                            : coverageWarnings(report, unreached);
+                            : coverageWarnings(report, unreachedGoals);
             case Verdict.Violated _, Verdict.Deadlock _, Verdict.Failed _ -> List.of();
         };
     }
 
-    private static List<Warning> coverageWarnings(Report report, List<String> unreached) {
+    private static List<Warning> coverageWarnings(Report report, List<String> unreachedGoals) {
         var warnings = new ArrayList<Warning>();
         addActionWarnings(report, warnings);
         addClaimWarnings(report, warnings);
-        for (var goal : unreached) {
+        for (var goal : unreachedGoals) {
             var text = goal + " was not reached in any explored state";
             warnings.add(new Warning(Kind.NOT_REACHED, goal, text));
         }
@@ -103,16 +104,17 @@ public final class Warnings {
                 warnings.add(new Warning(Kind.NEVER_ASKED, claim.claim(), text));
             }
             claim.premises()
-                    .forEach((part, times) -> {
-                        if (times == 0) {
-                            warnings.add(premise(claim.claim(), part));
+                    .forEach((premiseName, timesTrue) -> {
+                        if (timesTrue == 0) {
+                            warnings.add(vacuousPremiseWarning(claim.claim(), premiseName));
                         }
                     });
         }
     }
 
-    private static Warning premise(String claim, String part) {
-        var text = "%s is vacuous in \"%s\": its premise was never true".formatted(claim, part);
+    private static Warning vacuousPremiseWarning(String claim, String premiseName) {
+        var text =
+                "%s is vacuous in \"%s\": its premise was never true".formatted(claim, premiseName);
         return new Warning(Kind.PREMISE_NEVER_TRUE, claim, text);
     }
 

@@ -79,14 +79,14 @@ public final class Words {
     }
 
     /// Joins with commas and a last `and`.
-    public static String list(List<String> words) {
-        return switch (words.size()) {
+    public static String list(List<String> items) {
+        return switch (items.size()) {
             case 0 -> "";
-            case 1 -> words.getFirst();
+            case 1 -> items.getFirst();
             default ->
-                    String.join(", ", words.subList(0, words.size() - 1))
+                    String.join(", ", items.subList(0, items.size() - 1))
                             + " and "
-                            + words.getLast();
+                            + items.getLast();
         };
     }
 }

@@ -17,17 +17,17 @@ import java.util.stream.Stream;
 final class ArrowRouter {
 
     /// The sideways offsets to try, as fractions of a route's length.
-    private static final List<Double> BENDS =
+    private static final List<Double> BEND_FRACTIONS =
             List.of(0.04, -0.04, 0.15, -0.15, 0.3, -0.3, 0.45, -0.45, 0.7, -0.7, 1.0, -1.0);
 
     /// The distances to try for a route next to a column of hosts, as multiples of half the
     /// label's width plus a margin.
-    private static final List<Double> BOWS = List.of(1.0, 1.5, 2.2, 3.2);
+    private static final List<Double> BOW_DISTANCES = List.of(1.0, 1.5, 2.2, 3.2);
 
     private static final List<Double> LABEL_POSITIONS =
             List.of(0.5, 0.43, 0.57, 0.36, 0.64, 0.29, 0.71, 0.22, 0.78);
 
-    private static final int SEGMENTS = 48;
+    private static final int SEGMENTS_PER_CURVE = 48;
     private static final double LABEL_CLEARANCE = 4;
     private static final double END_CLEARANCE = 14;
 
@@ -45,15 +45,17 @@ final class ArrowRouter {
 
     /// Returns the route from one host to another, or a loop for a host that sends to itself.
     ///
-    /// @param listed whether the hosts form a column, so that routes run next to it
-    /// @param label the width of the route's label
-    List<Point2D> route(Rectangle2D from, Rectangle2D to, boolean listed, double label) {
-        var bent = BENDS.stream().map(bend -> bentRoute(from, to, bend));
-        var bowed = BOWS.stream().map(bow -> bowedRoute(from, to, bow * (label / 2 + 30)));
+    /// @param isColumn whether the hosts form a column, so that routes run next to it
+    /// @param labelWidth the width of the route's label
+    List<Point2D> route(Rectangle2D from, Rectangle2D to, boolean isColumn, double labelWidth) {
+        var bentRoutes = BEND_FRACTIONS.stream().map(bend -> bentRoute(from, to, bend));
+        var bowedRoutes =
+                BOW_DISTANCES.stream()
+                        .map(bow -> bowedRoute(from, to, bow * (labelWidth / 2 + 30)));
         var candidates =
                 from.equals(to)
-                        ? List.of(loop(from))
-                        : (listed ? Stream.concat(bowed, bent) : bent).toList();
+                        ? List.of(selfLoop(from))
+                        : (isColumn ? Stream.concat(bowedRoutes, bentRoutes) : bentRoutes).toList();
         var route =
                 candidates.stream()
                         .filter(each -> isFree(each, from, to))
@@ -74,8 +76,9 @@ final class ArrowRouter {
         return best;
     }
 
-    /// Returns the candidate bounds for a label at a fraction of a route: on the route first,
-    /// then above and below it.
+    /// Returns the candidate rectangles for a label at a point along an arrow's route: first
+    /// on the route, then above and below it. `fraction` runs from 0 at the start to 1 at the
+    /// end.
     private static Stream<Rectangle2D> labelCandidates(
             List<Point2D> route, double fraction, double width, double height) {
         var middle = route.get((int) Math.round(fraction * (route.size() - 1)));
@@ -101,17 +104,19 @@ final class ArrowRouter {
     /// Returns the penalty for a label position. It rises if the label covers other arrows or
     /// an end of its own arrow, or is not on its own arrow.
     private double occlusionCost(Rectangle2D bounds, List<Point2D> ownRoute) {
-        long others =
+        long coveredRoutes =
                 routes.stream()
                         .filter(route -> !route.equals(ownRoute))
                         .filter(route -> crosses(route, bounds))
                         .count();
-        boolean end = isNear(bounds, ownRoute.getFirst()) || isNear(bounds, ownRoute.getLast());
-        return others + (crosses(ownRoute, bounds) ? 0 : 1.5) + (end ? 2 : 0);
+        boolean coversOwnEnd =
+                coversArrowEnd(bounds, ownRoute.getFirst())
+                        || coversArrowEnd(bounds, ownRoute.getLast());
+        return coveredRoutes + (crosses(ownRoute, bounds) ? 0 : 1.5) + (coversOwnEnd ? 2 : 0);
     }
 
     /// Returns whether a label would hide the end of an arrow.
-    private static boolean isNear(Rectangle2D bounds, Point2D end) {
+    private static boolean coversArrowEnd(Rectangle2D bounds, Point2D end) {
         return bounds.intersects(
                 end.getX() - END_CLEARANCE,
                 end.getY() - END_CLEARANCE,
@@ -144,10 +149,10 @@ final class ArrowRouter {
         return curve(start, control, end);
     }
 
-    /// Returns the point on a host's border at which a route to or from another host
-    /// attaches.
+    /// Returns the point on the border of the box `host` where an arrow to or from the box
+    /// `other` attaches.
     ///
-    /// @param direction 1 for a route that leaves, -1 for one that comes in
+    /// @param direction 1 for an outgoing arrow, -1 for an incoming one
     private static Point2D attachmentPoint(Rectangle2D host, Rectangle2D other, int direction) {
         double x = other.getCenterX() - host.getCenterX();
         double y = other.getCenterY() - host.getCenterY();
@@ -164,37 +169,38 @@ final class ArrowRouter {
                 host.getCenterY() - LANE_OFFSET * direction * Math.signum(x));
     }
 
-    /// Returns a curve on the right of a column of hosts, between the right edges of two of
-    /// them.
-    private static List<Point2D> bowedRoute(Rectangle2D from, Rectangle2D to, double reach) {
-        int down = to.getCenterY() > from.getCenterY() ? 1 : -1;
+    /// Returns a curved arrow between two vertically stacked boxes. It joins their right edges
+    /// and bulges to the right.
+    private static List<Point2D> bowedRoute(Rectangle2D from, Rectangle2D to, double bulge) {
+        int directionY = to.getCenterY() > from.getCenterY() ? 1 : -1;
         // Longer routes swing out further, so that they enclose shorter ones.
         double length = Math.abs(to.getCenterY() - from.getCenterY());
-        double extraReach = 0.2 * length;
-        double inner = down * Math.max(-12, 12 - length / 12);
-        var start = new Point2D.Double(from.getMaxX() + 4, from.getCenterY() + inner + 3);
-        var end = new Point2D.Double(to.getMaxX() + 4, to.getCenterY() - inner - 3);
+        double extraBulge = 0.2 * length;
+        double attachmentOffset = directionY * Math.max(-12, 12 - length / 12);
+        var start =
+                new Point2D.Double(from.getMaxX() + 4, from.getCenterY() + attachmentOffset + 3);
+        var end = new Point2D.Double(to.getMaxX() + 4, to.getCenterY() - attachmentOffset - 3);
         double right = Math.max(start.getX(), end.getX());
         var control =
                 new Point2D.Double(
-                        right + 2 * (reach + extraReach) * (down > 0 ? 1 : 1.3),
+                        right + 2 * (bulge + extraBulge) * (directionY > 0 ? 1 : 1.3),
                         (start.getY() + end.getY()) / 2);
         return curve(start, control, end);
     }
 
-    private static List<Point2D> loop(Rectangle2D host) {
+    private static List<Point2D> selfLoop(Rectangle2D host) {
         double x = host.getMaxX() + 3;
         double y = host.getCenterY();
-        return IntStream.rangeClosed(0, SEGMENTS)
-                .mapToObj(i -> Math.PI * i / SEGMENTS)
+        return IntStream.rangeClosed(0, SEGMENTS_PER_CURVE)
+                .mapToObj(i -> Math.PI * i / SEGMENTS_PER_CURVE)
                 .<Point2D>map(angle ->
                         new Point2D.Double(x + 40 * Math.sin(angle), y - 14 * Math.cos(angle)))
                 .toList();
     }
 
     private static List<Point2D> curve(Point2D from, Point2D control, Point2D to) {
-        return IntStream.rangeClosed(0, SEGMENTS)
-                .mapToDouble(i -> (double) i / SEGMENTS)
+        return IntStream.rangeClosed(0, SEGMENTS_PER_CURVE)
+                .mapToDouble(i -> (double) i / SEGMENTS_PER_CURVE)
                 .<Point2D>mapToObj(fraction ->
                         new Point2D.Double(
                                 bezier(from.getX(), control.getX(), to.getX(), fraction),

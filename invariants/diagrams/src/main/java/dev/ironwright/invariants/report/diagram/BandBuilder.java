@@ -24,12 +24,12 @@ import java.util.Map;
 final class BandBuilder {
 
     /// The width of the loop of a packet that a host sends to itself.
-    private static final double LOOP = 26;
+    private static final double SELF_LOOP_WIDTH = 26;
 
     /// The size of the hook at the end of a line that leads to no step.
-    private static final double HOOK = 10;
+    private static final double HOOK_SIZE = 10;
 
-    private static final double ARROWHEAD = 11;
+    private static final double ARROWHEAD_LENGTH = 11;
 
     /// A line that runs down towards a row that is not laid out yet.
     private record Descent(Arrow arrow, List<Point2D> points, Tip start) {
@@ -42,10 +42,10 @@ final class BandBuilder {
     private final Sequence sequence;
     private final LaneGrid grid;
     private final PacketRoutes routes;
-    private final LabelPlacer placer;
+    private final LabelPlacer labelPlacer;
     private final DeliveryStatus status;
-    private final Map<Integer, Row> specification = new HashMap<>();
-    private final List<Descent> descents = new ArrayList<>();
+    private final Map<Integer, Row> specificationRows = new HashMap<>();
+    private final List<Descent> openArrows = new ArrayList<>();
     private final List<Caption> captions = new ArrayList<>();
     private final List<Wire> wires = new ArrayList<>();
     private double y;
@@ -54,116 +54,124 @@ final class BandBuilder {
         this.grid = grid;
         sequence = content.sequence();
         routes = new PacketRoutes(sequence);
-        placer = new LabelPlacer(grid, maxLines);
+        labelPlacer = new LabelPlacer(grid, maxLines);
         status = new DeliveryStatus(content);
-        sequence.beside().forEach(row -> specification.put(row.index(), row));
+        sequence.beside().forEach(row -> specificationRows.put(row.index(), row));
     }
 
     List<Band> build() {
-        return sequence.rows().stream().map(this::band).toList();
+        return sequence.rows().stream().map(this::layOutRow).toList();
     }
 
-    private Band band(Row row) {
+    private Band layOutRow(Row row) {
         double top = y;
         captions.clear();
         wires.clear();
-        routes.entering(row.index()).forEach(this::enter);
-        var arriving = descents.stream().filter(it -> it.arrow.endsAt() == row.index()).toList();
-        boolean fromTrack = arriving.stream().anyMatch(it -> it.x() != grid.x(it.arrow.to()));
-        y += fromTrack ? ARROWHEAD + 7 : arriving.isEmpty() ? 7 : ARROWHEAD - 2;
+        routes.entering(row.index()).forEach(this::startIncomingArrow);
+        var arrivingArrows =
+                openArrows.stream().filter(it -> it.arrow.endsAt() == row.index()).toList();
+        boolean arrivesBesideLifeline =
+                arrivingArrows.stream().anyMatch(it -> it.x() != grid.x(it.arrow.to()));
+        y +=
+                arrivesBesideLifeline
+                        ? ARROWHEAD_LENGTH + 7
+                        : arrivingArrows.isEmpty() ? 7 : ARROWHEAD_LENGTH - 2;
         // A lost packet ends next to the title, so the title must avoid its line.
-        descents.removeIf(it -> it.arrow.endsAt() == row.index() && !isLost(it.arrow));
-        var titles = titles(row);
-        descents.removeIf(it -> it.arrow.endsAt() == row.index());
-        var box = titles.getFirst().label().bounds();
-        arriving.forEach(descent -> arrive(descent, box));
+        openArrows.removeIf(it -> it.arrow.endsAt() == row.index() && !isLost(it.arrow));
+        var titles = placeTitles(row);
+        openArrows.removeIf(it -> it.arrow.endsAt() == row.index());
+        var titleBox = titles.getFirst().label().bounds();
+        arrivingArrows.forEach(openArrow -> finishArrow(openArrow, titleBox));
         y = titles.stream().mapToDouble(it -> it.label().bounds().getMaxY()).max().orElseThrow();
-        routes.leaving(row.index()).forEach(copies -> leave(copies, row, box));
+        routes.leaving(row.index()).forEach(copies -> addOutgoingArrows(copies, row, titleBox));
         y += 5;
         return new Band(top, y, titles, List.copyOf(captions), List.copyOf(wires));
     }
 
-    private List<Title> titles(Row row) {
-        var specificationRow = specification.get(row.index());
-        var page = placer.page();
+    private List<Title> placeTitles(Row row) {
+        var specificationRow = specificationRows.get(row.index());
+        var page = labelPlacer.page();
         if (specificationRow == null) {
-            return List.of(new Title(row, placer.title(row, y, page, verticals())));
+            return List.of(new Title(row, labelPlacer.title(row, y, page, verticalLineXs())));
         }
         double limit = grid.x(specificationRow.lane()) - grid.spacing() / 2;
-        var ownTitle = placer.title(row, y, new Span(page.left(), limit), verticals());
-        var remainingSpan = new Span(ownTitle.bounds().getMaxX() + HOOK, page.right());
-        var other = placer.title(specificationRow, y, remainingSpan, verticals());
-        return List.of(new Title(row, ownTitle), new Title(specificationRow, other));
+        var ownTitle = labelPlacer.title(row, y, new Span(page.left(), limit), verticalLineXs());
+        var remainingSpan = new Span(ownTitle.bounds().getMaxX() + HOOK_SIZE, page.right());
+        var specificationTitle =
+                labelPlacer.title(specificationRow, y, remainingSpan, verticalLineXs());
+        return List.of(new Title(row, ownTitle), new Title(specificationRow, specificationTitle));
     }
 
-    /// Returns the x coordinates of the vertical lines at the current height, plus the given
-    /// ones.
-    private List<Double> verticals(double... additional) {
+    /// Returns the x coordinates of the vertical arrow segments that text must avoid at the
+    /// current y position, followed by `additionalXs`.
+    private List<Double> verticalLineXs(double... additionalXs) {
         var positions = new ArrayList<Double>();
-        descents.forEach(descent -> positions.add(descent.x()));
-        for (double x : additional) {
+        openArrows.forEach(openArrow -> positions.add(openArrow.x()));
+        for (double x : additionalXs) {
             positions.add(x);
         }
         return positions;
     }
 
-    /// Starts the line of an arrow whose sending step is unknown or too far above to connect.
-    private void enter(Route route) {
+    /// Starts an incoming arrow that is not connected to its sending step, because that step
+    /// is unknown or too far up in the diagram.
+    private void startIncomingArrow(Route route) {
         var arrow = route.arrow();
         double to = grid.x(arrow.to());
-        int inward = grid.inward(arrow.to());
+        int inwardDirection = grid.inward(arrow.to());
         double from =
                 arrow.from() == arrow.to()
-                        ? to + inward * LOOP
-                        : grid.x(arrow.from()) + grid.inward(arrow.from()) * HOOK;
-        caption(List.of(route), status.atReceiver(route), new Span(from, from).including(to), from);
+                        ? to + inwardDirection * SELF_LOOP_WIDTH
+                        : grid.x(arrow.from()) + grid.inward(arrow.from()) * HOOK_SIZE;
+        addCaption(
+                List.of(route), status.atReceiver(route), new Span(from, from).including(to), from);
         if (isLost(arrow)) {
-            var points = List.of(point(from, y), point(to + inward * HOOK, y));
+            var points = List.of(point(from, y), point(to + inwardDirection * HOOK_SIZE, y));
             wires.add(new Wire(arrow, points, Tip.DOT, Tip.CROSS));
         } else {
-            descents.add(new Descent(arrow, List.of(point(from, y), point(to, y)), Tip.DOT));
+            openArrows.add(new Descent(arrow, List.of(point(from, y), point(to, y)), Tip.DOT));
         }
         y += 5;
     }
 
-    private void arrive(Descent descent, Rectangle2D box) {
-        var points = new ArrayList<>(descent.points);
-        if (isLost(descent.arrow)) {
-            points.add(point(descent.x(), box.getCenterY()));
-            wires.add(new Wire(descent.arrow, points, descent.start, Tip.CROSS));
+    private void finishArrow(Descent openArrow, Rectangle2D titleBox) {
+        var points = new ArrayList<>(openArrow.points);
+        if (isLost(openArrow.arrow)) {
+            points.add(point(openArrow.x(), titleBox.getCenterY()));
+            wires.add(new Wire(openArrow.arrow, points, openArrow.start, Tip.CROSS));
             return;
         }
-        double lifeline = grid.x(descent.arrow.to());
-        if (descent.x() != lifeline) {
-            points.add(point(descent.x(), box.getY() - ARROWHEAD - 2));
-            points.add(point(lifeline, box.getY() - ARROWHEAD - 2));
+        double lifelineX = grid.x(openArrow.arrow.to());
+        if (openArrow.x() != lifelineX) {
+            points.add(point(openArrow.x(), titleBox.getY() - ARROWHEAD_LENGTH - 2));
+            points.add(point(lifelineX, titleBox.getY() - ARROWHEAD_LENGTH - 2));
         }
-        points.add(point(lifeline, box.getY()));
-        wires.add(new Wire(descent.arrow, points, descent.start, Tip.HEAD));
+        points.add(point(lifelineX, titleBox.getY()));
+        wires.add(new Wire(openArrow.arrow, points, openArrow.start, Tip.HEAD));
     }
 
-    /// Adds the label and the lines of one message.
-    private void leave(List<Route> copies, Row row, Rectangle2D box) {
+    /// Adds the label and the arrows for a message that a step sends to one or more hosts.
+    private void addOutgoingArrows(List<Route> copies, Row row, Rectangle2D titleBox) {
         int sender = copies.getFirst().arrow().from();
-        double origin = grid.x(sender);
-        boolean fromStep = sender == row.lane();
-        var extent = new Span(origin, origin);
+        double senderX = grid.x(sender);
+        boolean startsAtStep = sender == row.lane();
+        var extent = new Span(senderX, senderX);
         for (var route : copies) {
-            extent = extent.including(branch(route, 0).getFirst().getX());
+            extent = extent.including(arrowTailPoints(route, 0).getFirst().getX());
         }
-        caption(copies, status.atSender(copies), extent, origin);
+        addCaption(copies, status.atSender(copies), extent, senderX);
         double bottom = y;
         for (var route : copies) {
             var points = new ArrayList<Point2D>();
-            if (fromStep) {
-                points.add(point(origin, box.getMaxY()));
+            if (startsAtStep) {
+                points.add(point(senderX, titleBox.getMaxY()));
             }
-            points.add(point(origin, y));
-            points.addAll(branch(route, y));
-            var start = fromStep ? Tip.NONE : Tip.DOT;
+            points.add(point(senderX, y));
+            points.addAll(arrowTailPoints(route, y));
+            var start = startsAtStep ? Tip.NONE : Tip.DOT;
             bottom = Math.max(bottom, points.getLast().getY());
             switch (route.kind()) {
-                case CONNECTED -> descents.add(new Descent(route.arrow(), points, start));
+                case CONNECTED -> openArrows.add(new Descent(route.arrow(), points, start));
                 case PENDING -> wires.add(new Wire(route.arrow(), points, start, Tip.RING));
                 case SPLIT -> wires.add(new Wire(route.arrow(), points, start, Tip.DOT));
                 case OUTGOING, INCOMING ->
@@ -173,37 +181,45 @@ final class BandBuilder {
         y = bottom + 3;
     }
 
-    /// Returns the points of an arrow from the end of its horizontal segment, whose y
-    /// coordinate is `level`.
-    private List<Point2D> branch(Route route, double level) {
+    /// Returns the points of an arrow from the end of its horizontal segment onwards.
+    ///
+    /// @param segmentY the y coordinate of that segment
+    private List<Point2D> arrowTailPoints(Route route, double segmentY) {
         var arrow = route.arrow();
-        double lifeline = grid.x(arrow.to());
-        int inward = grid.inward(arrow.to());
-        boolean self = arrow.from() == arrow.to();
+        double lifelineX = grid.x(arrow.to());
+        int inwardDirection = grid.inward(arrow.to());
+        boolean isSelfSend = arrow.from() == arrow.to();
         if (route.kind() == Kind.OUTGOING) {
-            return List.of(point(self ? lifeline + inward * LOOP : lifeline, level));
+            return List.of(
+                    point(
+                            isSelfSend ? lifelineX + inwardDirection * SELF_LOOP_WIDTH : lifelineX,
+                            segmentY));
         }
-        double turn = lifeline + inward * (self ? LOOP : HOOK);
+        double turnX = lifelineX + inwardDirection * (isSelfSend ? SELF_LOOP_WIDTH : HOOK_SIZE);
         if (route.kind() != Kind.CONNECTED) {
-            return List.of(point(turn, level), point(turn, level + HOOK - 1));
+            return List.of(point(turnX, segmentY), point(turnX, segmentY + HOOK_SIZE - 1));
         }
-        double track = grid.x(arrow.to(), route.track());
-        return self
-                ? List.of(point(turn, level), point(turn, level + 8), point(track, level + 8))
-                : List.of(point(track, level));
+        double trackX = grid.x(arrow.to(), route.track());
+        return isSelfSend
+                ? List.of(
+                        point(turnX, segmentY),
+                        point(turnX, segmentY + 8),
+                        point(trackX, segmentY + 8))
+                : List.of(point(trackX, segmentY));
     }
 
-    /// Adds the label of a message, and moves the current height to the arrow below it.
-    private void caption(List<Route> copies, String remark, Span extent, double origin) {
+    /// Adds the label of a message, and advances `y` to where the message's arrow is drawn
+    /// below the label.
+    private void addCaption(List<Route> copies, String statusText, Span extent, double senderX) {
         var arrows = copies.stream().map(Route::arrow).toList();
         var label =
-                placer.caption(
+                labelPlacer.caption(
                         arrows.getFirst().label(),
-                        remark,
+                        statusText,
                         y + 3,
                         extent,
-                        origin,
-                        verticals(origin));
+                        senderX,
+                        verticalLineXs(senderX));
         captions.add(new Caption(label, arrows));
         y = label.bounds().getMaxY() + 3;
     }

@@ -14,21 +14,23 @@ record DeliveryStatus(VisibleSequence content) {
 
     static final String IN_FLIGHT = "in flight";
 
-    private static final int MAX_STEPS = 3;
+    private static final int MAX_LISTED_STEPS = 3;
 
     /// Returns the remark for the copies of one message, or an empty string if they need none.
     String atSender(List<Route> copies) {
-        var parts = new ArrayList<String>();
-        var split = arrows(copies, Kind.SPLIT);
-        steps("received in", split.stream().filter(it -> !isLost(it)).toList(), parts);
-        steps("lost in", split.stream().filter(DeliveryStatus::isLost).toList(), parts);
-        var pending = arrows(copies, Kind.PENDING);
-        if (pending.size() == copies.size()) {
-            parts.add(IN_FLIGHT);
-        } else if (!pending.isEmpty()) {
-            parts.add(pending.size() + " " + IN_FLIGHT);
+        var phrases = new ArrayList<String>();
+        var splitArrows = arrowsOfKind(copies, Kind.SPLIT);
+        addStepNumbers(
+                "received in", splitArrows.stream().filter(it -> !isLost(it)).toList(), phrases);
+        addStepNumbers(
+                "lost in", splitArrows.stream().filter(DeliveryStatus::isLost).toList(), phrases);
+        var pendingArrows = arrowsOfKind(copies, Kind.PENDING);
+        if (pendingArrows.size() == copies.size()) {
+            phrases.add(IN_FLIGHT);
+        } else if (!pendingArrows.isEmpty()) {
+            phrases.add(pendingArrows.size() + " " + IN_FLIGHT);
         }
-        return parts.isEmpty() ? "" : "· " + String.join(", ", parts);
+        return phrases.isEmpty() ? "" : "· " + String.join(", ", phrases);
     }
 
     String atReceiver(Route route) {
@@ -37,19 +39,19 @@ record DeliveryStatus(VisibleSequence content) {
                 : "";
     }
 
-    private void steps(String outcome, List<Arrow> arrows, List<String> parts) {
+    private void addStepNumbers(String outcome, List<Arrow> arrows, List<String> phrases) {
         if (!arrows.isEmpty()) {
             var numbers =
                     arrows.stream()
-                            .limit(MAX_STEPS)
+                            .limit(MAX_LISTED_STEPS)
                             .map(arrow -> content.number(arrow.endsAt()))
                             .collect(Collectors.joining(", "));
-            var suffix = arrows.size() > MAX_STEPS ? " and later" : "";
-            parts.add(outcome + (arrows.size() == 1 ? " step " : " steps ") + numbers + suffix);
+            var suffix = arrows.size() > MAX_LISTED_STEPS ? " and later" : "";
+            phrases.add(outcome + (arrows.size() == 1 ? " step " : " steps ") + numbers + suffix);
         }
     }
 
-    private static List<Arrow> arrows(List<Route> copies, Kind kind) {
+    private static List<Arrow> arrowsOfKind(List<Route> copies, Kind kind) {
         return copies.stream().filter(it -> it.kind() == kind).map(Route::arrow).toList();
     }
 

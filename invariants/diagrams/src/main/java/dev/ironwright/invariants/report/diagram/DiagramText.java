@@ -20,15 +20,15 @@ import java.util.stream.IntStream;
 final class DiagramText {
 
     /// Mermaid rejects diagrams of more than 50,000 characters by default.
-    private static final int MERMAID_CHARACTERS = 45_000;
+    private static final int MAX_MERMAID_CHARACTERS = 45_000;
 
     /// PlantUML crops images at 4,096 pixels by default, and a line takes up to 40.
-    private static final int PLANT_UML_LINES = 90;
+    private static final int MAX_PLANT_UML_LINES = 90;
 
     /// The punctuation that has no special meaning in either language, except at the start of a line.
-    private static final String PLAIN = " (),.?=";
+    private static final String SAFE_PUNCTUATION = " (),.?=";
 
-    private static final Pattern END = Pattern.compile("(?i)\\be(?=nd\\b)");
+    private static final Pattern END_KEYWORD = Pattern.compile("(?i)\\be(?=nd\\b)");
 
     /// The syntax templates and escaping function for Mermaid or PlantUML.
     private record Language(
@@ -64,38 +64,38 @@ final class DiagramText {
     private final Sequence sequence;
     private final Language language;
     private final ListMultimap<Integer, Arrow> arrows;
-    private final ListMultimap<Integer, Row> specification;
+    private final ListMultimap<Integer, Row> specificationRows;
 
     private DiagramText(VisibleSequence content, Language language) {
         this.content = content;
         this.language = language;
         sequence = content.sequence();
-        int last = sequence.rows().size() - 1;
+        int lastIndex = sequence.rows().size() - 1;
         arrows =
                 Multimaps.index(
                         sequence.arrows(),
                         it ->
                                 it.fate() == Fate.PENDING
-                                        ? Math.min(it.sentAt(), last)
+                                        ? Math.min(it.sentAt(), lastIndex)
                                         : it.endsAt());
-        specification = Multimaps.index(sequence.beside(), Row::index);
+        specificationRows = Multimaps.index(sequence.beside(), Row::index);
     }
 
     /// Returns one diagram for each file.
     static List<String> mermaid(VisibleSequence content) {
         var text = new DiagramText(content, MERMAID);
-        var head = "sequenceDiagram\n" + text.lanes();
+        var header = "sequenceDiagram\n" + text.lanes();
         var files = new ArrayList<String>();
         var body = new StringBuilder();
         for (var row : text.rows()) {
             if (!body.isEmpty()
-                    && head.length() + body.length() + row.length() > MERMAID_CHARACTERS) {
-                files.add(head + body);
+                    && header.length() + body.length() + row.length() > MAX_MERMAID_CHARACTERS) {
+                files.add(header + body);
                 body.setLength(0);
             }
             body.append(row);
         }
-        files.add(head + body);
+        files.add(header + body);
         return files;
     }
 
@@ -104,13 +104,13 @@ final class DiagramText {
         var file = new StringBuilder("@startuml\n").append(text.lanes());
         long lines = 0;
         for (var row : text.rows()) {
-            long added = row.lines().count();
-            if (lines > 0 && lines + added > PLANT_UML_LINES) {
+            long rowLineCount = row.lines().count();
+            if (lines > 0 && lines + rowLineCount > MAX_PLANT_UML_LINES) {
                 file.append("newpage\n");
                 lines = 0;
             }
             file.append(row);
-            lines += added;
+            lines += rowLineCount;
         }
         return file.append("@enduml\n").toString();
     }
@@ -129,24 +129,26 @@ final class DiagramText {
     }
 
     private String row(Row row) {
-        var before = new StringBuilder();
-        var after = new StringBuilder();
+        var textBeforeStep = new StringBuilder();
+        var textAfterStep = new StringBuilder();
         for (var arrow : arrows.get(row.index())) {
-            boolean sentHere =
+            boolean isSentInThisRow =
                     arrow.fate() == Fate.PENDING
                             || arrow.sentAt() == row.index() && arrow.from() == row.lane();
-            (sentHere ? after : before).append(arrow(arrow));
+            (isSentInThisRow ? textAfterStep : textBeforeStep).append(arrow(arrow));
         }
-        before.append(note(row.lane(), content.number(row.index()) + " " + row.title()));
-        specification.get(row.index()).forEach(it -> before.append(note(it.lane(), it.title())));
-        return before.append(after).toString();
+        textBeforeStep.append(note(row.lane(), content.number(row.index()) + " " + row.title()));
+        specificationRows
+                .get(row.index())
+                .forEach(it -> textBeforeStep.append(note(it.lane(), it.title())));
+        return textBeforeStep.append(textAfterStep).toString();
     }
 
     /// Formats a note over a lane, or over all lanes for a step without a host.
     private String note(int lane, String text) {
-        int last = sequence.lanes().size() - 1;
-        return lane < 0 && last > 0
-                ? language.wideNote.formatted(last, escaped(text))
+        int lastIndex = sequence.lanes().size() - 1;
+        return lane < 0 && lastIndex > 0
+                ? language.wideNote.formatted(lastIndex, escaped(text))
                 : language.note.formatted(Math.max(0, lane), escaped(text));
     }
 
@@ -167,7 +169,8 @@ final class DiagramText {
 
     /// Escapes Mermaid's markup, and the word `end`, as entity codes.
     static String mermaid(String text) {
-        return END.matcher(encoded(text, "#%d;"))
+        return END_KEYWORD
+                .matcher(encoded(text, "#%d;"))
                 .replaceAll(letter -> "#" + (int) letter.group().charAt(0) + ";");
     }
 
@@ -177,15 +180,15 @@ final class DiagramText {
         return encoded(text, "<U+%04X>").replace("<U+005C>t", "<U+005C><plain>t</plain>");
     }
 
-    private static String encoded(String text, String reference) {
+    private static String encoded(String text, String escapeFormat) {
         var encoded = new StringBuilder();
         for (int c : text.replaceAll("\\R", " ").codePoints().toArray()) {
             if (c > 127
                     || Character.isLetterOrDigit(c)
-                    || !encoded.isEmpty() && PLAIN.indexOf(c) >= 0) {
+                    || !encoded.isEmpty() && SAFE_PUNCTUATION.indexOf(c) >= 0) {
                 encoded.appendCodePoint(c);
             } else {
-                encoded.append(String.format(Locale.ROOT, reference, c));
+                encoded.append(String.format(Locale.ROOT, escapeFormat, c));
             }
         }
         return encoded.toString();

@@ -51,8 +51,8 @@ public record Execution(
     }
 
     /// Returns this trace with the diagram as it is displayed.
-    public Execution showing(VisibleSequence displayed) {
-        return new Execution(title, about, states, sequence, displayed, pictures, notes);
+    public Execution showing(VisibleSequence displayedSequence) {
+        return new Execution(title, about, states, sequence, displayedSequence, pictures, notes);
     }
 
     public Execution withNotes(List<TraceNote> commentary) {

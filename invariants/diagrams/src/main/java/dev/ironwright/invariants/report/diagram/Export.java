@@ -22,27 +22,29 @@ public record Export(List<byte[]> contents, List<String> warnings) {
     }
 
     /// Names the files in order: `trace.png`, `trace-2.png` and so on.
-    public Map<Path, byte[]> files(Path first) {
+    public Map<Path, byte[]> files(Path firstFile) {
         var files = new LinkedHashMap<Path, byte[]>();
         for (var content : contents) {
-            files.put(page(first, files.size() + 1), content);
+            files.put(numberedFile(firstFile, files.size() + 1), content);
         }
         return files;
     }
 
     /// Describes the files for a message such as "Saved to …".
-    public String destination(Path first) {
+    public String destination(Path firstFile) {
         return contents.size() == 1
-                ? first.toString()
+                ? firstFile.toString()
                 : "%d files, %s to %s"
                         .formatted(
-                                contents.size(), first, page(first, contents.size()).getFileName());
+                                contents.size(),
+                                firstFile,
+                                numberedFile(firstFile, contents.size()).getFileName());
     }
 
-    private static Path page(Path first, int number) {
-        var name = String.valueOf(first.getFileName());
+    private static Path numberedFile(Path firstFile, int number) {
+        var name = String.valueOf(firstFile.getFileName());
         return number == 1
-                ? first
-                : first.resolveSibling(name.replaceFirst("\\.[^.]*$", "-" + number + "$0"));
+                ? firstFile
+                : firstFile.resolveSibling(name.replaceFirst("\\.[^.]*$", "-" + number + "$0"));
     }
 }

@@ -24,15 +24,21 @@ public record FileFormat<T>(String title, Function<T, Export> writer, List<Strin
 
     /// Returns a text format whose files have a checksum, so that a later export may replace them.
     ///
-    /// @param comment the format's comment syntax, with `%s` for the text
+    /// @param commentSyntax the format's comment syntax, with `%s` for the text
     /// @param texts returns the text of each file
     static <T> FileFormat<T> text(
-            String title, String comment, Function<T, List<String>> texts, String... endings) {
-        Function<String, byte[]> sealed = text -> FileChecksum.in(text, comment).getBytes(UTF_8);
+            String title,
+            String commentSyntax,
+            Function<T, List<String>> texts,
+            String... endings) {
+        Function<String, byte[]> withChecksum =
+                text -> FileChecksum.in(text, commentSyntax).getBytes(UTF_8);
         return new FileFormat<>(
                 title,
                 content ->
-                        new Export(texts.apply(content).stream().map(sealed).toList(), List.of()),
+                        new Export(
+                                texts.apply(content).stream().map(withChecksum).toList(),
+                                List.of()),
                 List.of(endings));
     }
 

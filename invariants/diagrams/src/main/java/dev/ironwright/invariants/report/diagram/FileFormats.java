@@ -50,7 +50,7 @@ public record FileFormats<T>(List<FileFormat<T>> all) {
     /// The formats of a timeline of client operations.
     public static final FileFormats<HistoryDiagram> HISTORY =
             new FileFormats<>(
-                    drawn(
+                    imageAndTextFormats(
                             history -> new HistoryDrawing(history, PictureColours.LIGHT),
                             HistoryText::mermaid,
                             HistoryText::plantUml));
@@ -58,7 +58,7 @@ public record FileFormats<T>(List<FileFormat<T>> all) {
     /// The formats of a state machine. Images highlight the path of a trace.
     public static final FileFormats<WalkedMachine> MACHINE =
             new FileFormats<>(
-                    drawn(
+                    imageAndTextFormats(
                             it -> new StateDrawing(StateDiagram.of(it.machine()), it.path()),
                             it -> StateMachineSource.mermaid(it.machine()),
                             it -> StateMachineSource.plantUml(it.machine())));
@@ -70,7 +70,7 @@ public record FileFormats<T>(List<FileFormat<T>> all) {
         all = ImmutableList.copyOf(all);
     }
 
-    private static <T> List<FileFormat<T>> drawn(
+    private static <T> List<FileFormat<T>> imageAndTextFormats(
             Function<T, Drawing> drawing,
             Function<T, String> mermaid,
             Function<T, String> plantUml) {

@@ -58,11 +58,14 @@ final class GraphicsPen implements Pen {
     }
 
     @Override
-    public void oval(Bounds at, Color fill, Color border) {
-        filled(new Ellipse2D.Double(at.x(), at.y(), at.width(), at.height()), fill, border);
+    public void oval(Bounds bounds, Color fill, Color border) {
+        fillAndOutline(
+                new Ellipse2D.Double(bounds.x(), bounds.y(), bounds.width(), bounds.height()),
+                fill,
+                border);
     }
 
-    private void filled(Shape shape, Color fill, Color border) {
+    private void fillAndOutline(Shape shape, Color fill, Color border) {
         graphics.setColor(fill);
         graphics.fill(shape);
         graphics.setStroke(new BasicStroke(1));
@@ -71,21 +74,24 @@ final class GraphicsPen implements Pen {
     }
 
     @Override
-    public void box(Bounds at, Color fill, Color border) {
-        filled(
-                new RoundRectangle2D.Double(at.x(), at.y(), at.width(), at.height(), 8, 8),
+    public void box(Bounds bounds, Color fill, Color border) {
+        fillAndOutline(
+                new RoundRectangle2D.Double(
+                        bounds.x(), bounds.y(), bounds.width(), bounds.height(), 8, 8),
                 fill,
                 border);
     }
 
     @Override
-    public void text(String text, Point2D at, Type type, String whole) {
-        var runs = PictureFonts.runs(text, type.bold(), type.size());
-        double x = at.getX() - type.anchor() * runs.stream().mapToDouble(this::width).sum();
-        graphics.setColor(type.colour());
+    public void text(String text, Point2D position, Type textStyle, String fullText) {
+        var runs = PictureFonts.runs(text, textStyle.bold(), textStyle.size());
+        double x =
+                position.getX() - textStyle.anchor() * runs.stream().mapToDouble(this::width).sum();
+        graphics.setColor(textStyle.colour());
         for (var run : runs) {
             graphics.setFont(run.font());
-            graphics.drawString(run.text(), (float) x, (float) (at.getY() + type.size() * 0.35));
+            graphics.drawString(
+                    run.text(), (float) x, (float) (position.getY() + textStyle.size() * 0.35));
             x += width(run);
         }
     }

@@ -37,7 +37,7 @@ public record HistoryDiagram(int clients, int length, List<Operation> operations
     /// that cannot be linearized marked.
     public static Optional<HistoryDiagram> of(GlobalState state, Instance instance) {
         return of(state)
-                .map(unmarked ->
+                .map(unmarkedDiagram ->
                         new StateClaims(instance)
                                 .broken(new Trace(state, List.of())).stream()
                                         .flatMap(claim -> claim.tuples().stream())
@@ -46,7 +46,7 @@ public record HistoryDiagram(int clients, int length, List<Operation> operations
                                         .map(Why.NoOrder.class::cast)
                                         .findFirst()
                                         .map(it -> of(it.clients(), it.events(), it.explained()))
-                                        .orElse(unmarked));
+                                        .orElse(unmarkedDiagram));
     }
 
     /// Returns the client history of a state without marking any operation.
@@ -74,7 +74,7 @@ public record HistoryDiagram(int clients, int length, List<Operation> operations
         };
     }
 
-    private static HistoryDiagram of(int clients, List<Event> events, int stuck) {
+    private static HistoryDiagram of(int clients, List<Event> events, int nonLinearizableEvent) {
         var operations = new ArrayList<Operation>();
         for (int begin = 0; begin < events.size(); begin++) {
             if (events.get(begin) instanceof Event.Invoked(int client, var call)) {
@@ -89,7 +89,7 @@ public record HistoryDiagram(int clients, int length, List<Operation> operations
                                 hasResponse ? text((Event.Returned) events.get(end)) : text(call),
                                 begin,
                                 hasResponse ? OptionalInt.of(end) : OptionalInt.empty(),
-                                end == stuck));
+                                end == nonLinearizableEvent));
             }
         }
         return new HistoryDiagram(clients, events.size(), operations);

@@ -25,7 +25,7 @@ public record HistoryDrawing(HistoryDiagram diagram, PictureColours colours) imp
         for (int i = 1; i < eventXs.length; i++) {
             eventXs[i] = eventXs[i - 1] + MIN_EVENT_GAP;
             for (var operation : diagram.operations()) {
-                if (end(operation) == i) {
+                if (endEventIndex(operation) == i) {
                     eventXs[i] =
                             Math.max(
                                     eventXs[i],
@@ -38,7 +38,7 @@ public record HistoryDrawing(HistoryDiagram diagram, PictureColours colours) imp
         return eventXs;
     }
 
-    private int end(Operation operation) {
+    private int endEventIndex(Operation operation) {
         return operation.end().orElse(diagram.length());
     }
 
@@ -56,7 +56,7 @@ public record HistoryDrawing(HistoryDiagram diagram, PictureColours colours) imp
     public void on(Pen pen) {
         var eventXs = eventPositions();
         for (int client = 0; client < diagram.clients(); client++) {
-            double y = middle(client);
+            double y = laneCentreY(client);
             var name = "client " + client;
             pen.text(
                     name,
@@ -68,13 +68,13 @@ public record HistoryDrawing(HistoryDiagram diagram, PictureColours colours) imp
                     1,
                     colours.plain().strong());
         }
-        diagram.operations().forEach(operation -> operation(pen, operation, eventXs));
+        diagram.operations().forEach(operation -> drawOperation(pen, operation, eventXs));
     }
 
-    private void operation(Pen pen, Operation operation, double[] eventXs) {
-        double y = middle(operation.client());
+    private void drawOperation(Pen pen, Operation operation, double[] eventXs) {
+        double y = laneCentreY(operation.client());
         double from = eventXs[operation.begin()];
-        double to = eventXs[end(operation)];
+        double to = eventXs[endEventIndex(operation)];
         var shade = colours.of(operation.stuck() ? Colour.RED : Colour.BLUE);
         var bounds = new Pen.Bounds(from, y - BAR_HEIGHT / 2, to - from, BAR_HEIGHT);
         boolean isPending = operation.end().isEmpty();
@@ -95,7 +95,7 @@ public record HistoryDrawing(HistoryDiagram diagram, PictureColours colours) imp
                 operation.text());
     }
 
-    private static double middle(int client) {
+    private static double laneCentreY(int client) {
         return MARGIN + LANE_HEIGHT * (client + 0.5);
     }
 

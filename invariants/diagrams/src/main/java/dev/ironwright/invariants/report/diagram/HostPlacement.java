@@ -21,10 +21,10 @@ import java.util.Set;
 final class HostPlacement {
 
     /// The width at which a row of hosts wraps.
-    private static final double WIDEST_ROW = 1000;
+    private static final double MAX_ROW_WIDTH = 1000;
 
     /// The vertical gap between hosts in a single column.
-    private static final double LIST_GAP = 22;
+    private static final double COLUMN_ROW_GAP = 22;
 
     /// A host or variable in a picture, with its maximum size over all states.
     record Framed(Subject subject, double width, double height) {}
@@ -33,20 +33,20 @@ final class HostPlacement {
     private record Group(String name, List<Framed> members) {}
 
     private final Map<Subject, Framed> frames;
-    private final List<Map<Subject, Optional<Place>>> states;
+    private final List<Map<Subject, Optional<Place>>> positionsByState;
     private final double horizontalGap;
     private final double verticalGap;
 
-    /// @param states the subjects of each state, with their requested positions
+    /// @param positionsByState the subjects of each state, with their requested positions
     /// @param horizontalGap the horizontal gap between subjects
     /// @param verticalGap the vertical gap between subjects
     HostPlacement(
             Map<Subject, Framed> frames,
-            List<Map<Subject, Optional<Place>>> states,
+            List<Map<Subject, Optional<Place>>> positionsByState,
             double horizontalGap,
             double verticalGap) {
         this.frames = frames;
-        this.states = states;
+        this.positionsByState = positionsByState;
         this.horizontalGap = horizontalGap;
         this.verticalGap = verticalGap;
     }
@@ -55,15 +55,15 @@ final class HostPlacement {
     List<Map<Subject, Rectangle2D>> all() {
         var groups = groups();
         var boundsByState = new ArrayList<Map<Subject, Rectangle2D>>();
-        states.forEach(_ -> boundsByState.add(new LinkedHashMap<>()));
+        positionsByState.forEach(_ -> boundsByState.add(new LinkedHashMap<>()));
         double top = 0;
         for (var group : groups) {
-            var placed = layOut(group);
+            var boundsBySubject = layOut(group);
             double minY = 0;
             double maxY = 0;
             double left = 0;
             double right = 0;
-            for (var state : placed) {
+            for (var state : boundsBySubject) {
                 for (var bounds : state.values()) {
                     minY = Math.min(minY, bounds.getMinY());
                     maxY = Math.max(maxY, bounds.getMaxY());
@@ -71,11 +71,13 @@ final class HostPlacement {
                     right = Math.max(right, bounds.getMaxX());
                 }
             }
-            for (int i = 0; i < placed.size(); i++) {
+            for (int i = 0; i < boundsBySubject.size(); i++) {
                 double x = -(left + right) / 2;
                 double y = top - minY;
                 var state = boundsByState.get(i);
-                placed.get(i).forEach((subject, bounds) -> state.put(subject, moved(bounds, x, y)));
+                boundsBySubject
+                        .get(i)
+                        .forEach((subject, bounds) -> state.put(subject, translated(bounds, x, y)));
             }
             top += maxY - minY + verticalGap;
         }
@@ -85,15 +87,16 @@ final class HostPlacement {
     private List<Group> groups() {
         var groups = new LinkedHashMap<String, Set<Framed>>();
         for (var frame : frames.values()) {
-            groups.computeIfAbsent(group(frame.subject()), _ -> new LinkedHashSet<>()).add(frame);
+            groups.computeIfAbsent(groupName(frame.subject()), _ -> new LinkedHashSet<>())
+                    .add(frame);
         }
         return groups.entrySet().stream()
                 .map(group -> new Group(group.getKey(), List.copyOf(group.getValue())))
                 .toList();
     }
 
-    private String group(Subject subject) {
-        return switch (requestedPlace(subject).orElse(null)) {
+    private String groupName(Subject subject) {
+        return switch (requestedPosition(subject).orElse(null)) {
             case Place.Cell _ -> "grid";
             case Place.Ring _ -> "ring " + role(subject);
             case null -> isOnRing(role(subject)) ? "ring " + role(subject) : role(subject);
@@ -104,125 +107,125 @@ final class HostPlacement {
         return subject instanceof Subject.Host(var id, var _) ? id.role() : "";
     }
 
-    /// Returns whether any host of a role requests a ring. The role's other hosts then join
-    /// that ring.
+    /// Returns whether the model's picture places any host of a role on a ring. If so, all
+    /// hosts of that role are drawn on the ring.
     private boolean isOnRing(String role) {
         return !role.isEmpty()
                 && frames.keySet().stream()
                         .filter(subject -> role(subject).equals(role))
                         .anyMatch(subject ->
-                                requestedPlace(subject).orElse(null) instanceof Place.Ring);
+                                requestedPosition(subject).orElse(null) instanceof Place.Ring);
     }
 
-    /// Returns the first position that a subject requests in any state.
-    private Optional<Place> requestedPlace(Subject subject) {
-        return states.stream()
+    /// Returns the position that the model's picture specifies for a host or variable, from
+    /// the first state that specifies one.
+    private Optional<Place> requestedPosition(Subject subject) {
+        return positionsByState.stream()
                 .flatMap(state -> state.getOrDefault(subject, Optional.empty()).stream())
                 .findFirst();
     }
 
     private List<Map<Subject, Rectangle2D>> layOut(Group group) {
         if (group.name.equals("grid")) {
-            return states.stream().map(state -> grid(group, state)).toList();
+            return positionsByState.stream().map(state -> layOutGrid(group, state)).toList();
         }
-        var fixed = group.name.startsWith("ring ") ? ring(group) : rows(group);
-        return states.stream().map(_ -> fixed).toList();
+        var fixedBounds = group.name.startsWith("ring ") ? layOutRing(group) : layOutRows(group);
+        return positionsByState.stream().map(_ -> fixedBounds).toList();
     }
 
-    private Map<Subject, Rectangle2D> rows(Group group) {
-        var placed = new LinkedHashMap<Subject, Rectangle2D>();
+    private Map<Subject, Rectangle2D> layOutRows(Group group) {
+        var boundsBySubject = new LinkedHashMap<Subject, Rectangle2D>();
         double totalWidth =
                 group.members.stream().mapToDouble(it -> it.width() + horizontalGap).sum();
-        double rowWidth = totalWidth / Math.ceil(totalWidth / WIDEST_ROW);
-        double highest = group.members.stream().mapToDouble(Framed::height).max().orElse(0);
+        double rowWidth = totalWidth / Math.ceil(totalWidth / MAX_ROW_WIDTH);
+        double maxHeight = group.members.stream().mapToDouble(Framed::height).max().orElse(0);
         double x = 0;
         double y = 0;
         for (var member : group.members) {
             if (x > 0 && x + member.width() > rowWidth + 1) {
                 x = 0;
-                y += highest + verticalGap;
+                y += maxHeight + verticalGap;
             }
-            placed.put(
+            boundsBySubject.put(
                     member.subject(),
                     new Rectangle2D.Double(x, y, member.width(), member.height()));
             x += member.width() + horizontalGap;
         }
-        return placed;
+        return boundsBySubject;
     }
 
     /// Places hosts on the smallest circle that keeps them apart, with the first at the top.
-    private Map<Subject, Rectangle2D> ring(Group group) {
-        int hosts = group.members.size();
+    private Map<Subject, Rectangle2D> layOutRing(Group group) {
+        int hostCount = group.members.size();
         double width = group.members.stream().mapToDouble(Framed::width).max().orElse(0);
         double height = group.members.stream().mapToDouble(Framed::height).max().orElse(0);
         double radius = 0;
-        for (int i = 1; i < hosts; i++) {
+        for (int i = 1; i < hostCount; i++) {
             for (int j = 0; j < i; j++) {
-                double x = Math.abs(Math.sin(angle(i, hosts)) - Math.sin(angle(j, hosts)));
-                double y = Math.abs(Math.cos(angle(i, hosts)) - Math.cos(angle(j, hosts)));
+                double x = Math.abs(Math.sin(angle(i, hostCount)) - Math.sin(angle(j, hostCount)));
+                double y = Math.abs(Math.cos(angle(i, hostCount)) - Math.cos(angle(j, hostCount)));
                 radius =
                         Math.max(
                                 radius,
                                 Math.min((width + horizontalGap) / x, (height + verticalGap) / y));
             }
         }
-        var placed = new LinkedHashMap<Subject, Rectangle2D>();
-        for (int i = 0; i < hosts; i++) {
+        var boundsBySubject = new LinkedHashMap<Subject, Rectangle2D>();
+        for (int i = 0; i < hostCount; i++) {
             var member = group.members.get(i);
-            placed.put(
+            boundsBySubject.put(
                     member.subject(),
                     new Rectangle2D.Double(
-                            radius * Math.sin(angle(i, hosts)) - member.width() / 2,
-                            -radius * Math.cos(angle(i, hosts)) - member.height() / 2,
+                            radius * Math.sin(angle(i, hostCount)) - member.width() / 2,
+                            -radius * Math.cos(angle(i, hostCount)) - member.height() / 2,
                             member.width(),
                             member.height()));
         }
-        return placed;
+        return boundsBySubject;
     }
 
-    private static double angle(int place, int hosts) {
-        return Math.TAU * place / hosts;
+    private static double angle(int position, int hostCount) {
+        return Math.TAU * position / hostCount;
     }
 
-    /// Places each subject in its requested grid cell, or in the next free cell below if that
-    /// one is occupied.
-    private Map<Subject, Rectangle2D> grid(Group group, Map<Subject, Optional<Place>> state) {
+    /// Places each host or variable in the grid cell that the model's picture specifies. If
+    /// that cell is occupied, the next free cell below is used.
+    private Map<Subject, Rectangle2D> layOutGrid(Group group, Map<Subject, Optional<Place>> state) {
         double width = group.members.stream().mapToDouble(Framed::width).max().orElse(0);
         double height = group.members.stream().mapToDouble(Framed::height).max().orElse(0);
-        double rowGap = isSingleColumn(group) ? Math.min(verticalGap, LIST_GAP) : verticalGap;
-        var placed = new HashMap<Subject, Rectangle2D>();
+        double rowGap = isSingleColumn(group) ? Math.min(verticalGap, COLUMN_ROW_GAP) : verticalGap;
+        var boundsBySubject = new HashMap<Subject, Rectangle2D>();
         for (var member : group.members) {
-            var place =
+            var position =
                     state.getOrDefault(member.subject(), Optional.empty())
-                            .or(() -> requestedPlace(member.subject()));
-            if (place.orElse(null) instanceof Place.Cell(double column, double row)) {
+                            .or(() -> requestedPosition(member.subject()));
+            if (position.orElse(null) instanceof Place.Cell(double column, double row)) {
                 Rectangle2D bounds =
                         new Rectangle2D.Double(
                                 column * (width + horizontalGap),
                                 row * (height + rowGap),
                                 member.width(),
                                 member.height());
-                while (placed.values().stream().anyMatch(bounds::intersects)) {
-                    bounds = moved(bounds, 0, height + rowGap);
+                while (boundsBySubject.values().stream().anyMatch(bounds::intersects)) {
+                    bounds = translated(bounds, 0, height + rowGap);
                 }
-                placed.put(member.subject(), bounds);
+                boundsBySubject.put(member.subject(), bounds);
             }
         }
-        return placed;
+        return boundsBySubject;
     }
 
-    /// Returns whether all subjects of a group are in one column, so that arrows run next to
-    /// it.
+    /// Returns whether all members of a group are drawn in the same grid column.
     private boolean isSingleColumn(Group group) {
         return group.members.stream()
-                        .flatMap(member -> requestedPlace(member.subject()).stream())
-                        .map(place -> place instanceof Place.Cell cell ? cell.column() : -1)
+                        .flatMap(member -> requestedPosition(member.subject()).stream())
+                        .map(position -> position instanceof Place.Cell cell ? cell.column() : -1)
                         .distinct()
                         .count()
                 == 1;
     }
 
-    private static Rectangle2D moved(Rectangle2D bounds, double x, double y) {
+    private static Rectangle2D translated(Rectangle2D bounds, double x, double y) {
         return new Rectangle2D.Double(
                 bounds.getX() + x, bounds.getY() + y, bounds.getWidth(), bounds.getHeight());
     }

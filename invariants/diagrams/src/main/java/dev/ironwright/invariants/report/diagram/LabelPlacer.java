@@ -17,7 +17,7 @@ record LabelPlacer(LaneGrid grid, int maxLines) {
     /// The font size of titles and labels.
     static final double SIZE = 11;
 
-    private static final double LINE = 14;
+    private static final double LINE_HEIGHT = 14;
     private static final double PADDING = 4;
     private static final double TITLE_CLEARANCE = 8;
     private static final double LABEL_CLEARANCE = 5;
@@ -41,9 +41,10 @@ record LabelPlacer(LaneGrid grid, int maxLines) {
             return new Span(Math.min(left, x), Math.max(right, x));
         }
 
-        /// Returns the left edge closest to `preferred` at which `width` fits into this span.
-        private double fit(double preferred, double width) {
-            return Math.max(left, Math.min(preferred, right - width));
+        /// Returns the x coordinate closest to `preferredLeft` at which a box of the given
+        /// width can start and still fit into this span.
+        private double fit(double preferredLeft, double width) {
+            return Math.max(left, Math.min(preferredLeft, right - width));
         }
     }
 
@@ -54,21 +55,26 @@ record LabelPlacer(LaneGrid grid, int maxLines) {
 
     /// Places a step's title on its lifeline, or in the widest gap if it has none.
     ///
-    /// @param lines the positions of the vertical lines to avoid
-    Label title(Row row, double top, Span within, Collection<Double> lines) {
-        var gaps = gaps(within, lines, TITLE_CLEARANCE);
+    /// @param verticalLineXs the positions of the vertical lines to avoid
+    Label title(Row row, double top, Span availableSpan, Collection<Double> verticalLineXs) {
+        var gaps = gaps(availableSpan, verticalLineXs, TITLE_CLEARANCE);
         if (row.lane() < 0) {
-            double needed = TextWidth.of(row.title(), SIZE) + 2 * PADDING;
+            double neededWidth = TextWidth.of(row.title(), SIZE) + 2 * PADDING;
             var gap =
                     gaps.stream()
-                            .max(Comparator.comparingDouble(it -> Math.min(it.width(), needed)))
+                            .max(
+                                    Comparator.comparingDouble(
+                                            it -> Math.min(it.width(), neededWidth)))
                             .orElseThrow();
             return title(row.title(), top, gap, gap.left);
         }
         double x = grid.x(row.lane());
         var gap = gaps.stream().filter(it -> it.right >= x).findFirst().orElseThrow();
-        double reach = grid.spacing() - TITLE_CLEARANCE;
-        var span = new Span(Math.max(gap.left, x - reach), Math.min(gap.right, x + reach));
+        double maxHalfWidth = grid.spacing() - TITLE_CLEARANCE;
+        var span =
+                new Span(
+                        Math.max(gap.left, x - maxHalfWidth),
+                        Math.min(gap.right, x + maxHalfWidth));
         return title(row.title(), top, span, x);
     }
 
@@ -79,55 +85,60 @@ record LabelPlacer(LaneGrid grid, int maxLines) {
         var runs = new ArrayList<Run>();
         for (var line : text.lines()) {
             double x = left + (width - TextWidth.of(line, SIZE)) / 2;
-            runs.add(new Run(line, x, top + PADDING + (runs.size() + 0.5) * LINE, false));
+            runs.add(new Run(line, x, top + PADDING + (runs.size() + 0.5) * LINE_HEIGHT, false));
         }
-        double height = runs.size() * LINE + 2 * PADDING;
+        double height = runs.size() * LINE_HEIGHT + 2 * PADDING;
         return new Label(title, new Rectangle2D.Double(left, top, width, height), runs);
     }
 
     /// Places a message's label above its horizontal line, as close to the sender as it fits.
     ///
     /// @param remark the delivery status, or an empty string
-    /// @param line the extent of the horizontal line
-    /// @param origin the point of the line at which the message starts
+    /// @param arrowSpan the extent of the horizontal line
+    /// @param senderX the point of the line at which the message starts
     Label caption(
             String text,
             String remark,
             double top,
-            Span line,
-            double origin,
-            Collection<Double> lines) {
-        Comparator<Label> best = Comparator.comparingDouble(label -> cost(label, line, origin));
-        return gaps(page(), lines, LABEL_CLEARANCE).stream()
+            Span arrowSpan,
+            double senderX,
+            Collection<Double> verticalLineXs) {
+        Comparator<Label> byCost =
+                Comparator.comparingDouble(label -> cost(label, arrowSpan, senderX));
+        return gaps(page(), verticalLineXs, LABEL_CLEARANCE).stream()
                 .filter(gap ->
-                        gap.right > line.left - grid.spacing() / 2
-                                && gap.left < line.right + grid.spacing() / 2)
-                .map(gap -> caption(text, remark, top, gap, line, origin))
-                .min(best)
+                        gap.right > arrowSpan.left - grid.spacing() / 2
+                                && gap.left < arrowSpan.right + grid.spacing() / 2)
+                .map(gap -> caption(text, remark, top, gap, arrowSpan, senderX))
+                .min(byCost)
                 .orElseThrow();
     }
 
     /// Returns the cost of a label position. It favours few text lines, then a position above
     /// the arrow, then one near the sender.
-    private static double cost(Label label, Span line, double origin) {
+    private static double cost(Label label, Span arrowSpan, double senderX) {
         var bounds = label.bounds();
         double overlap =
-                Math.min(bounds.getMaxX(), line.right) - Math.max(bounds.getMinX(), line.left);
-        boolean above =
-                overlap >= Math.min(2 * LINE, Math.min(line.width(), bounds.getWidth()) / 2);
-        double shown = label.runs().stream().mapToInt(run -> run.text().length()).sum();
-        double truncation = Math.max(1, label.text().length() / Math.max(1, shown));
-        return bounds.getHeight() * truncation * (above ? 1 : 3)
-                + Math.min(LINE / 2, Math.abs(bounds.getCenterX() - origin) / 100);
+                Math.min(bounds.getMaxX(), arrowSpan.right)
+                        - Math.max(bounds.getMinX(), arrowSpan.left);
+        boolean isAboveArrow =
+                overlap
+                        >= Math.min(
+                                2 * LINE_HEIGHT,
+                                Math.min(arrowSpan.width(), bounds.getWidth()) / 2);
+        double shownCharacters = label.runs().stream().mapToInt(run -> run.text().length()).sum();
+        double truncationFactor = Math.max(1, label.text().length() / Math.max(1, shownCharacters));
+        return bounds.getHeight() * truncationFactor * (isAboveArrow ? 1 : 3)
+                + Math.min(LINE_HEIGHT / 2, Math.abs(bounds.getCenterX() - senderX) / 100);
     }
 
     private Label caption(
-            String message, String remark, double top, Span gap, Span line, double origin) {
+            String message, String remark, double top, Span gap, Span arrowSpan, double senderX) {
         var text = wrap(message, gap.width());
         var runs = new ArrayList<Run>();
-        double y = top - LINE / 2;
+        double y = top - LINE_HEIGHT / 2;
         for (var each : text.lines()) {
-            y += LINE;
+            y += LINE_HEIGHT;
             runs.add(new Run(each, 0, y, false));
         }
         double width = text.width();
@@ -138,19 +149,20 @@ record LabelPlacer(LaneGrid grid, int maxLines) {
                 runs.add(new Run(remark, x, y, true));
                 width = Math.max(width, end);
             } else {
-                var wrapped = wrap(remark, gap.width());
-                for (var each : wrapped.lines()) {
-                    y += LINE;
+                var wrappedRemark = wrap(remark, gap.width());
+                for (var each : wrappedRemark.lines()) {
+                    y += LINE_HEIGHT;
                     runs.add(new Run(each, 0, y, true));
                 }
-                width = Math.max(width, wrapped.width());
+                width = Math.max(width, wrappedRemark.width());
             }
         }
-        boolean rightward = gap.right > origin && (gap.left > origin || line.centre() >= origin);
-        double left = gap.fit(rightward ? origin + 8 : origin - 8 - width, width);
+        boolean extendsRight =
+                gap.right > senderX && (gap.left > senderX || arrowSpan.centre() >= senderX);
+        double left = gap.fit(extendsRight ? senderX + 8 : senderX - 8 - width, width);
         return new Label(
                 remark.isEmpty() ? message : message + " " + remark,
-                new Rectangle2D.Double(left, top, width, y + LINE / 2 - top),
+                new Rectangle2D.Double(left, top, width, y + LINE_HEIGHT / 2 - top),
                 runs.stream()
                         .map(run -> new Run(run.text(), left + run.x(), run.y(), run.remark()))
                         .toList());
@@ -160,15 +172,17 @@ record LabelPlacer(LaneGrid grid, int maxLines) {
         return WrappedText.of(text, SIZE, Math.min(maxWidth, MAX_WIDTH), maxLines);
     }
 
-    /// Returns the intervals between the lines that can hold text, from left to right.
-    private static List<Span> gaps(Span within, Collection<Double> lines, double clearance) {
+    /// Returns the horizontal gaps between vertical lines that are wide enough for text, from
+    /// left to right.
+    private static List<Span> gaps(
+            Span availableSpan, Collection<Double> verticalLineXs, double clearance) {
         var gaps = new ArrayList<Span>();
-        double left = within.left;
-        for (double x : new TreeSet<>(lines)) {
-            gaps.add(new Span(left, Math.min(within.right, x - clearance)));
+        double left = availableSpan.left;
+        for (double x : new TreeSet<>(verticalLineXs)) {
+            gaps.add(new Span(left, Math.min(availableSpan.right, x - clearance)));
             left = Math.max(left, x + clearance);
         }
-        gaps.add(new Span(left, within.right));
+        gaps.add(new Span(left, availableSpan.right));
         gaps.removeIf(gap -> gap.width() < 2 * SIZE);
         return gaps;
     }

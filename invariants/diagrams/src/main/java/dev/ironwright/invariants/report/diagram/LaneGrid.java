@@ -11,7 +11,7 @@ record LaneGrid(int lanes, double gutter, double margin, double spacing) {
     /// The number of tracks next to each lifeline. Track 0 is the lifeline itself.
     static final int TRACKS = 3;
 
-    private static final double FIRST_TRACK = 16;
+    private static final double FIRST_TRACK_OFFSET = 16;
     private static final double TRACK_GAP = 6;
     private static final double MIN_MARGIN = 38;
 
@@ -20,17 +20,21 @@ record LaneGrid(int lanes, double gutter, double margin, double spacing) {
 
     /// Fills the given width, or exceeds it if the lifelines would be closer than `minSpacing`.
     ///
-    /// @param lastName the width of the last host's name, which extends into the margin
-    static LaneGrid of(int lanes, double gutter, double width, double minSpacing, double lastName) {
-        double minMargin = Math.clamp(lastName / 2, MIN_MARGIN, 1.5 * MIN_MARGIN);
-        double room = Math.max(width - gutter, 2 * minMargin + minSpacing);
+    /// @param lastNameWidth the width of the last host's name, which extends into the margin
+    static LaneGrid of(
+            int lanes, double gutter, double width, double minSpacing, double lastNameWidth) {
+        double minMargin = Math.clamp(lastNameWidth / 2, MIN_MARGIN, 1.5 * MIN_MARGIN);
+        double availableWidth = Math.max(width - gutter, 2 * minMargin + minSpacing);
         if (lanes <= 1) {
-            return new LaneGrid(lanes, gutter, room / 2, room);
+            return new LaneGrid(lanes, gutter, availableWidth / 2, availableWidth);
         }
-        double spare = (room - (lanes - 1) * COMFORTABLE_SPACING) / 2;
-        double margin = Math.max(minMargin, Math.min(spare, room / lanes / 2));
+        double spareMargin = (availableWidth - (lanes - 1) * COMFORTABLE_SPACING) / 2;
+        double margin = Math.max(minMargin, Math.min(spareMargin, availableWidth / lanes / 2));
         return new LaneGrid(
-                lanes, gutter, margin, Math.max(minSpacing, (room - 2 * margin) / (lanes - 1)));
+                lanes,
+                gutter,
+                margin,
+                Math.max(minSpacing, (availableWidth - 2 * margin) / (lanes - 1)));
     }
 
     double width() {
@@ -45,7 +49,7 @@ record LaneGrid(int lanes, double gutter, double margin, double spacing) {
     double x(int lane, int track) {
         return track == 0
                 ? x(lane)
-                : x(lane) - inward(lane) * (FIRST_TRACK + (track - 1) * TRACK_GAP);
+                : x(lane) - inward(lane) * (FIRST_TRACK_OFFSET + (track - 1) * TRACK_GAP);
     }
 
     /// Returns the direction from a lifeline to the centre: 1 for right, -1 for left.

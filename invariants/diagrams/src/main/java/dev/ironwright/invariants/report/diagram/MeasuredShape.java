@@ -20,38 +20,39 @@ record MeasuredShape(
 
     private static final int MAX_LINE_LENGTH = 80;
     private static final double PADDING = 8;
-    private static final double SMALLEST_BOX = 28;
-    private static final double SMALLEST_CIRCLE = 46;
+    private static final double MIN_BOX_SIZE = 28;
+    private static final double MIN_CIRCLE_DIAMETER = 46;
 
     /// Measures shapes. The boxes of a row get the same size for all hosts of a role and in all
     /// states, so that entries such as log slots stay aligned.
     static final class Ruler {
 
-        private final Map<String, double[]> cells = new HashMap<>();
+        private final Map<String, double[]> boxSizesByKey = new HashMap<>();
 
         /// Records the box sizes of a shape that will be measured later.
         ///
-        /// @param kind a key; the rows of shapes with the same key get equally sized boxes
-        void register(String kind, Shape shape) {
+        /// @param sizeKey a key; the rows of shapes with the same key get equally sized boxes
+        void register(String sizeKey, Shape shape) {
             for (int i = 0; i < shape.parts().size(); i++) {
-                var part = shape.parts().get(i);
-                if (shape.form() == Shape.Form.ROW && part.form() == Shape.Form.BOX) {
-                    var size = measure(kind, part);
-                    var maxSize = cells.computeIfAbsent(kind, _ -> new double[2]);
+                var child = shape.parts().get(i);
+                if (shape.form() == Shape.Form.ROW && child.form() == Shape.Form.BOX) {
+                    var size = measure(sizeKey, child);
+                    var maxSize = boxSizesByKey.computeIfAbsent(sizeKey, _ -> new double[2]);
                     maxSize[0] = Math.max(maxSize[0], size.width);
                     maxSize[1] = Math.max(maxSize[1], size.height);
                 }
-                register(kindOfPart(kind, shape, i), part);
+                register(sizeKeyOfChild(sizeKey, shape, i), child);
             }
         }
 
-        /// Returns the size key of a part. The parts of a row share a key, whereas each part
-        /// of a column has its own.
-        private static String kindOfPart(String kind, Shape shape, int part) {
-            return kind + "/" + (shape.form() == Shape.Form.ROW ? "" : part);
+        /// Returns the key under which the box size for a child of a shape is recorded. All
+        /// children of a row share one key, so that they get the same size. Each child of a
+        /// column has its own key.
+        private static String sizeKeyOfChild(String sizeKey, Shape shape, int child) {
+            return sizeKey + "/" + (shape.form() == Shape.Form.ROW ? "" : child);
         }
 
-        MeasuredShape measure(String kind, Shape shape) {
+        MeasuredShape measure(String sizeKey, Shape shape) {
             var lines = shape.label().lines().map(MeasuredShape::truncate).toList();
             double width =
                     1.06 * lines.stream().mapToDouble(it -> TextWidth.of(it, TEXT)).max().orElse(0);
@@ -63,40 +64,42 @@ record MeasuredShape(
                         new MeasuredShape(
                                 shape,
                                 lines,
-                                Math.max(SMALLEST_BOX, width + 2 * PADDING),
-                                Math.max(SMALLEST_BOX, height + PADDING),
+                                Math.max(MIN_BOX_SIZE, width + 2 * PADDING),
+                                Math.max(MIN_BOX_SIZE, height + PADDING),
                                 List.of());
                 case CIRCLE -> {
                     double diameter =
-                            Math.max(SMALLEST_CIRCLE, Math.hypot(width, height) + PADDING);
+                            Math.max(MIN_CIRCLE_DIAMETER, Math.hypot(width, height) + PADDING);
                     yield new MeasuredShape(shape, lines, diameter, diameter, List.of());
                 }
-                case ROW, COLUMN -> measureCompound(kind, shape);
+                case ROW, COLUMN -> measureCompound(sizeKey, shape);
             };
         }
 
-        private MeasuredShape measureCompound(String kind, Shape shape) {
+        private MeasuredShape measureCompound(String sizeKey, Shape shape) {
             boolean isRow = shape.form() == Shape.Form.ROW;
             var parts = new ArrayList<MeasuredShape>();
             for (int i = 0; i < shape.parts().size(); i++) {
-                var part = measure(kindOfPart(kind, shape, i), shape.parts().get(i));
-                boolean uniform = isRow && part.shape.form() == Shape.Form.BOX;
-                var cell = cells.getOrDefault(kind, new double[] {part.width, part.height});
-                if (part.shape.form() != Shape.Form.NOTHING) {
-                    parts.add(uniform ? part.resized(cell[0], cell[1]) : part);
+                var child = measure(sizeKeyOfChild(sizeKey, shape, i), shape.parts().get(i));
+                boolean hasUniformSize = isRow && child.shape.form() == Shape.Form.BOX;
+                var boxSize =
+                        boxSizesByKey.getOrDefault(
+                                sizeKey, new double[] {child.width, child.height});
+                if (child.shape.form() != Shape.Form.NOTHING) {
+                    parts.add(hasUniformSize ? child.resized(boxSize[0], boxSize[1]) : child);
                 }
             }
-            double gaps = GAP * Math.max(0, parts.size() - 1);
-            double widths = parts.stream().mapToDouble(MeasuredShape::width).sum();
-            double heights = parts.stream().mapToDouble(MeasuredShape::height).sum();
-            double widest = parts.stream().mapToDouble(MeasuredShape::width).max().orElse(0);
-            double highest = parts.stream().mapToDouble(MeasuredShape::height).max().orElse(0);
-            double frame = shape.colour().isPresent() ? 2 * FRAME : 0;
+            double totalGap = GAP * Math.max(0, parts.size() - 1);
+            double totalWidth = parts.stream().mapToDouble(MeasuredShape::width).sum();
+            double totalHeight = parts.stream().mapToDouble(MeasuredShape::height).sum();
+            double maxWidth = parts.stream().mapToDouble(MeasuredShape::width).max().orElse(0);
+            double maxHeight = parts.stream().mapToDouble(MeasuredShape::height).max().orElse(0);
+            double frameSize = shape.colour().isPresent() ? 2 * FRAME : 0;
             return new MeasuredShape(
                     shape,
                     List.of(),
-                    (isRow ? widths + gaps : widest) + frame,
-                    (isRow ? highest : heights + gaps) + frame,
+                    (isRow ? totalWidth + totalGap : maxWidth) + frameSize,
+                    (isRow ? maxHeight : totalHeight + totalGap) + frameSize,
                     parts);
         }
     }

@@ -20,7 +20,7 @@ final class MissingGlyphs implements Pen {
     }
 
     /// Warns about characters that no installed font has either.
-    List<String> undrawable() {
+    List<String> undrawableWarnings() {
         return warning(
                 character -> !PictureFonts.isInstalled(character),
                 "No installed font has %s, so the file shows empty boxes instead. Install a font"
@@ -28,7 +28,7 @@ final class MissingGlyphs implements Pen {
     }
 
     /// Warns about letters and digits that a PDF contains only as outlines.
-    List<String> outlined() {
+    List<String> outlineWarnings() {
         return warning(
                 character ->
                         Character.isLetterOrDigit(character) && PictureFonts.isInstalled(character),
@@ -36,20 +36,20 @@ final class MissingGlyphs implements Pen {
                         + " searched or copied.");
     }
 
-    private List<String> warning(IntPredicate affected, String template) {
-        var glyphs = characters.stream().filter(affected::test).toList();
-        var listed =
+    private List<String> warning(IntPredicate isAffected, String template) {
+        var glyphs = characters.stream().filter(isAffected::test).toList();
+        var glyphList =
                 glyphs.stream()
                         .limit(MAX_LISTED)
                         .map(it -> "%s (U+%04X)".formatted(Character.toString(it), it))
                         .collect(Collectors.joining(", "));
         var suffix =
                 glyphs.size() > MAX_LISTED ? " and " + (glyphs.size() - MAX_LISTED) + " more" : "";
-        return glyphs.isEmpty() ? List.of() : List.of(template.formatted(listed + suffix));
+        return glyphs.isEmpty() ? List.of() : List.of(template.formatted(glyphList + suffix));
     }
 
     @Override
-    public void text(String text, Point2D at, Type type, String whole) {
+    public void text(String text, Point2D position, Type textStyle, String fullText) {
         text.codePoints().filter(it -> !PictureFonts.isBundled(it)).forEach(characters::add);
     }
 
@@ -63,8 +63,8 @@ final class MissingGlyphs implements Pen {
     public void shape(List<Point2D> corners, Color fill) {}
 
     @Override
-    public void box(Bounds at, Color fill, Color border) {}
+    public void box(Bounds bounds, Color fill, Color border) {}
 
     @Override
-    public void oval(Bounds at, Color fill, Color border) {}
+    public void oval(Bounds bounds, Color fill, Color border) {}
 }

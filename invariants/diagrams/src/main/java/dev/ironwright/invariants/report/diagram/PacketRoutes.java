@@ -45,29 +45,30 @@ final class PacketRoutes {
     private record Message(int from, String label) {}
 
     private final Sequence sequence;
-    private final SetMultimap<Origin, String> origins = HashMultimap.create();
-    private final ListMultimap<Integer, Route> leaving = ArrayListMultimap.create();
-    private final ListMultimap<Integer, Route> entering = ArrayListMultimap.create();
+    private final SetMultimap<Origin, String> labelsByOrigin = HashMultimap.create();
+    private final ListMultimap<Integer, Route> routesByStartRow = ArrayListMultimap.create();
+    private final ListMultimap<Integer, Route> routesByEndRow = ArrayListMultimap.create();
 
     /// For each lane and track, the row at which the latest arrow on it ends.
-    private final int[][] occupiedUntil;
+    private final int[][] trackEndRows;
 
     PacketRoutes(Sequence sequence) {
         this.sequence = sequence;
-        occupiedUntil = new int[sequence.lanes().size()][LaneGrid.TRACKS + 1];
+        trackEndRows = new int[sequence.lanes().size()][LaneGrid.TRACKS + 1];
         sequence.arrows()
                 .forEach(arrow ->
-                        origins.put(new Origin(arrow.sentAt(), arrow.from()), arrow.label()));
-        int last = sequence.rows().size() - 1;
+                        labelsByOrigin.put(
+                                new Origin(arrow.sentAt(), arrow.from()), arrow.label()));
+        int lastRow = sequence.rows().size() - 1;
         var arrows = new ArrayList<>(sequence.arrows());
         arrows.sort(Comparator.comparingInt(Arrow::sentAt).thenComparingInt(Arrow::endsAt));
         for (var arrow : arrows) {
             var route = route(arrow);
             if (route.kind != Kind.INCOMING) {
-                leaving.put(Math.min(arrow.sentAt(), last), route);
+                routesByStartRow.put(Math.min(arrow.sentAt(), lastRow), route);
             }
             if (route.kind == Kind.INCOMING || route.kind == Kind.SPLIT) {
-                entering.put(arrow.endsAt(), route);
+                routesByEndRow.put(arrow.endsAt(), route);
             }
         }
     }
@@ -76,7 +77,7 @@ final class PacketRoutes {
     /// shares a line and a label.
     Collection<List<Route>> leaving(int row) {
         var groups = new LinkedHashMap<Message, List<Route>>();
-        for (var route : leaving.get(row)) {
+        for (var route : routesByStartRow.get(row)) {
             var message = new Message(route.arrow.from(), route.arrow.label());
             groups.computeIfAbsent(message, _ -> new ArrayList<>()).add(route);
         }
@@ -85,7 +86,7 @@ final class PacketRoutes {
 
     /// Returns the arrows that end in a row without a line from their sending step.
     List<Route> entering(int row) {
-        return entering.get(row);
+        return routesByEndRow.get(row);
     }
 
     private Route route(Arrow arrow) {
@@ -93,13 +94,13 @@ final class PacketRoutes {
             return new Route(arrow, Kind.PENDING, 0);
         }
         if (arrow.sentAt() == arrow.endsAt()) {
-            boolean outgoing =
+            boolean isOutgoing =
                     arrow.fate() != Fate.DROPPED
                             && sequence.rows().get(arrow.sentAt()).lane() != arrow.to();
-            return new Route(arrow, outgoing ? Kind.OUTGOING : Kind.INCOMING, 0);
+            return new Route(arrow, isOutgoing ? Kind.OUTGOING : Kind.INCOMING, 0);
         }
         if (arrow.endsAt() - arrow.sentAt() <= MAX_SPAN) {
-            var trackEnds = occupiedUntil[arrow.to()];
+            var trackEnds = trackEndRows[arrow.to()];
             for (int track = isLifelineFree(arrow) ? 0 : 1; track < trackEnds.length; track++) {
                 // Packets that the same step reads share a track.
                 if (trackEnds[track] <= arrow.sentAt() || trackEnds[track] == arrow.endsAt()) {
@@ -113,12 +114,12 @@ final class PacketRoutes {
 
     private boolean isLifelineFree(Arrow arrow) {
         // A loop can return to the lifeline unless the step's next message starts there.
-        boolean loop =
+        boolean isSingleSelfSend =
                 arrow.from() == arrow.to()
-                        && origins.get(new Origin(arrow.sentAt(), arrow.from())).size() == 1;
-        for (int row = arrow.sentAt() + (loop ? 1 : 0); row < arrow.endsAt(); row++) {
+                        && labelsByOrigin.get(new Origin(arrow.sentAt(), arrow.from())).size() == 1;
+        for (int row = arrow.sentAt() + (isSingleSelfSend ? 1 : 0); row < arrow.endsAt(); row++) {
             if (sequence.rows().get(row).lane() == arrow.to()
-                    || origins.containsKey(new Origin(row, arrow.to()))) {
+                    || labelsByOrigin.containsKey(new Origin(row, arrow.to()))) {
                 return false;
             }
         }

@@ -38,21 +38,23 @@ final class PdfFile {
             document.setDocumentId(0L); // Makes the output reproducible.
             double height = pages.stream().mapToDouble(Drawing::height).max().orElseThrow();
             for (var page : pages) {
-                add(document, page, (float) height, fonts);
+                addPage(document, page, (float) height, fonts);
             }
             var bytes = new ByteArrayOutputStream();
             document.save(bytes);
-            var missing = new MissingGlyphs(pages);
+            var missingGlyphs = new MissingGlyphs(pages);
             return new Export(
                     List.of(bytes.toByteArray()),
-                    Stream.concat(missing.undrawable().stream(), missing.outlined().stream())
+                    Stream.concat(
+                                    missingGlyphs.undrawableWarnings().stream(),
+                                    missingGlyphs.outlineWarnings().stream())
                             .toList());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static void add(
+    private static void addPage(
             PDDocument document,
             Drawing drawing,
             float pageHeight,

@@ -21,15 +21,15 @@ public interface Pen {
     void shape(List<Point2D> corners, Color fill);
 
     /// Draws a box with rounded corners.
-    void box(Bounds at, Color fill, Color border);
+    void box(Bounds bounds, Color fill, Color border);
 
     /// Draws the ellipse that fills the bounds.
-    void oval(Bounds at, Color fill, Color border);
+    void oval(Bounds bounds, Color fill, Color border);
 
     /// Draws a line of text, vertically centred at the given point.
     ///
-    /// @param whole the unabridged text
-    void text(String text, Point2D at, Type type, String whole);
+    /// @param fullText the unabridged text
+    void text(String text, Point2D position, Type textStyle, String fullText);
 
     /// A rectangle, given by its top-left corner and its size in pixels.
     record Bounds(double x, double y, double width, double height) {}

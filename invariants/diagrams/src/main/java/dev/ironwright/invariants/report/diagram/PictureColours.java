@@ -52,21 +52,21 @@ public record PictureColours(
     }
 
     private static PictureColours of(
-            List<Integer> common, List<Integer> strong, double strength, List<Integer> roles) {
-        var surface = new Color(common.getFirst());
+            List<Integer> baseColours, List<Integer> strong, double opacity, List<Integer> roles) {
+        var surface = new Color(baseColours.getFirst());
         var names = List.of(Colour.values());
         var colours = new EnumMap<Colour, Shade>(Colour.class);
         for (int i = 0; i < strong.size(); i++) {
             var colour = new Color(strong.get(i));
-            colours.put(names.get(i), new Shade(colour, mixed(surface, colour, strength), surface));
+            colours.put(names.get(i), new Shade(colour, blend(surface, colour, opacity), surface));
         }
-        var text = new Color(common.get(1));
-        var muted = new Color(common.get(2));
+        var text = new Color(baseColours.get(1));
+        var muted = new Color(baseColours.get(2));
         return new PictureColours(
                 surface,
                 text,
                 muted,
-                new Shade(muted, mixed(surface, muted, strength / 3), surface),
+                new Shade(muted, blend(surface, muted, opacity / 3), surface),
                 colours,
                 roles.stream().map(Color::new).toList());
     }
@@ -81,18 +81,22 @@ public record PictureColours(
     }
 
     /// Blends a colour with the background: 0 gives the background, and 1 the colour.
-    Color tint(Color colour, double strength) {
-        return mixed(surface, colour, strength);
+    Color tint(Color colour, double opacity) {
+        return blend(surface, colour, opacity);
     }
 
-    private static Color mixed(Color background, Color colour, double strength) {
-        var parts = background.getRGBColorComponents(null);
-        var colourParts = colour.getRGBColorComponents(null);
-        var sum =
+    private static Color blend(Color background, Color colour, double opacity) {
+        var backgroundRgb = background.getRGBColorComponents(null);
+        var colourRgb = colour.getRGBColorComponents(null);
+        var blendedRgb =
                 IntStream.range(0, 3)
                         .mapToDouble(i ->
-                                Math.clamp(parts[i] + (colourParts[i] - parts[i]) * strength, 0, 1))
+                                Math.clamp(
+                                        backgroundRgb[i]
+                                                + (colourRgb[i] - backgroundRgb[i]) * opacity,
+                                        0,
+                                        1))
                         .toArray();
-        return new Color((float) sum[0], (float) sum[1], (float) sum[2]);
+        return new Color((float) blendedRgb[0], (float) blendedRgb[1], (float) blendedRgb[2]);
     }
 }

@@ -31,31 +31,31 @@ public record PictureDrawing(PictureDiagram diagram, PictureColours colours) imp
         for (var arrow : diagram.arrows()) {
             if (arrow.size() > 1) {
                 pen.path(arrow, ARROW_WIDTH, colours.muted());
-                pen.shape(head(arrow), colours.muted());
+                pen.shape(arrowhead(arrow), colours.muted());
             }
         }
-        diagram.names().forEach(name -> name(pen, name));
-        for (var placed : diagram.shapes()) {
-            if (placed.onArrow()) {
-                background(pen, placed);
+        diagram.names().forEach(name -> drawHostName(pen, name));
+        for (var placedShape : diagram.shapes()) {
+            if (placedShape.onArrow()) {
+                drawLabelBackground(pen, placedShape);
             }
-            shape(pen, placed.shape(), placed.x(), placed.y(), colours.text());
+            drawShape(pen, placedShape.shape(), placedShape.x(), placedShape.y(), colours.text());
         }
     }
 
     /// Fills the area behind a label, so that its arrow does not cross the text.
-    private void background(Pen pen, Placed placed) {
+    private void drawLabelBackground(Pen pen, Placed placedShape) {
         pen.box(
                 new Pen.Bounds(
-                        placed.x() - 3,
-                        placed.y() - 1,
-                        placed.shape().width() + 6,
-                        placed.shape().height() + 2),
+                        placedShape.x() - 3,
+                        placedShape.y() - 1,
+                        placedShape.shape().width() + 6,
+                        placedShape.shape().height() + 2),
                 colours.surface(),
                 colours.surface());
     }
 
-    private void name(Pen pen, Name name) {
+    private void drawHostName(Pen pen, Name name) {
         pen.text(
                 name.name(),
                 new Point2D.Double(name.x(), name.y()),
@@ -63,75 +63,80 @@ public record PictureDrawing(PictureDiagram diagram, PictureColours colours) imp
                 name.name());
     }
 
-    private void shape(Pen pen, MeasuredShape measured, double x, double y, Color textColour) {
-        var shape = measured.shape();
+    private void drawShape(
+            Pen pen, MeasuredShape measuredShape, double x, double y, Color textColour) {
+        var shape = measuredShape.shape();
         var shade = shape.colour().map(colours::of).orElse(colours.plain());
-        var bounds = new Pen.Bounds(x, y, measured.width(), measured.height());
+        var bounds = new Pen.Bounds(x, y, measuredShape.width(), measuredShape.height());
         boolean filled = shape.filled();
         switch (shape.form()) {
             case NOTHING -> {}
             case TEXT ->
-                    text(
+                    drawText(
                             pen,
-                            measured,
+                            measuredShape,
                             bounds,
                             shape.colour().isEmpty() ? textColour : shade.strong());
             case BOX -> {
                 pen.box(bounds, filled ? shade.strong() : shade.pale(), shade.strong());
-                text(pen, measured, bounds, filled ? shade.onStrong() : colours.text());
+                drawText(pen, measuredShape, bounds, filled ? shade.onStrong() : colours.text());
             }
             case CIRCLE -> {
                 pen.oval(bounds, filled ? shade.strong() : shade.pale(), shade.strong());
-                text(pen, measured, bounds, filled ? shade.onStrong() : colours.text());
+                drawText(pen, measuredShape, bounds, filled ? shade.onStrong() : colours.text());
             }
             case ROW, COLUMN -> {
                 if (shape.colour().isPresent()) {
                     pen.box(bounds, filled ? shade.pale() : colours.surface(), shade.strong());
                 }
-                parts(pen, measured, bounds, textColour);
+                drawChildren(pen, measuredShape, bounds, textColour);
             }
         }
     }
 
-    private void parts(Pen pen, MeasuredShape measured, Pen.Bounds bounds, Color textColour) {
-        double frame = measured.shape().colour().isPresent() ? MeasuredShape.FRAME : 0;
-        boolean isRow = measured.shape().form() == Form.ROW;
-        boolean leftAligned = PictureLayout.isAtLeft(measured);
-        double x = bounds.x() + frame;
-        double y = bounds.y() + frame;
-        for (var part : measured.parts()) {
-            double xOffset = leftAligned ? 0 : (measured.width() - 2 * frame - part.width()) / 2;
-            double yOffset = (measured.height() - 2 * frame - part.height()) / 2;
-            shape(pen, part, isRow ? x : x + xOffset, isRow ? y + yOffset : y, textColour);
-            x += isRow ? part.width() + MeasuredShape.GAP : 0;
-            y += isRow ? 0 : part.height() + MeasuredShape.GAP;
+    private void drawChildren(
+            Pen pen, MeasuredShape measuredShape, Pen.Bounds bounds, Color textColour) {
+        double frameWidth = measuredShape.shape().colour().isPresent() ? MeasuredShape.FRAME : 0;
+        boolean isRow = measuredShape.shape().form() == Form.ROW;
+        boolean leftAligned = PictureLayout.isLeftAligned(measuredShape);
+        double x = bounds.x() + frameWidth;
+        double y = bounds.y() + frameWidth;
+        for (var child : measuredShape.parts()) {
+            double xOffset =
+                    leftAligned ? 0 : (measuredShape.width() - 2 * frameWidth - child.width()) / 2;
+            double yOffset = (measuredShape.height() - 2 * frameWidth - child.height()) / 2;
+            drawShape(pen, child, isRow ? x : x + xOffset, isRow ? y + yOffset : y, textColour);
+            x += isRow ? child.width() + MeasuredShape.GAP : 0;
+            y += isRow ? 0 : child.height() + MeasuredShape.GAP;
         }
     }
 
-    private static void text(Pen pen, MeasuredShape measured, Pen.Bounds bounds, Color colour) {
-        var shape = measured.shape();
+    private static void drawText(
+            Pen pen, MeasuredShape measuredShape, Pen.Bounds bounds, Color colour) {
+        var shape = measuredShape.shape();
         var fullLines = shape.label().lines().toList();
         double y =
                 bounds.y()
                         + bounds.height() / 2
-                        - (measured.lines().size() - 1) * MeasuredShape.LINE / 2;
-        for (int i = 0; i < measured.lines().size(); i++) {
+                        - (measuredShape.lines().size() - 1) * MeasuredShape.LINE / 2;
+        for (int i = 0; i < measuredShape.lines().size(); i++) {
             pen.text(
-                    measured.lines().get(i),
+                    measuredShape.lines().get(i),
                     new Point2D.Double(bounds.x() + bounds.width() / 2, y + i * MeasuredShape.LINE),
-                    new Pen.Type(MeasuredShape.TEXT, isStrong(shape), 0.5, colour),
+                    new Pen.Type(MeasuredShape.TEXT, isBold(shape), 0.5, colour),
                     fullLines.get(i));
         }
     }
 
-    private static boolean isStrong(Shape shape) {
+    private static boolean isBold(Shape shape) {
         return shape.filled();
     }
 
-    private static List<Point2D> head(List<Point2D> arrow) {
+    private static List<Point2D> arrowhead(List<Point2D> arrow) {
         var end = arrow.getLast();
-        var before = arrow.get(Math.max(0, arrow.size() - 3));
-        double angle = Math.atan2(end.getY() - before.getY(), end.getX() - before.getX());
+        var previousPoint = arrow.get(Math.max(0, arrow.size() - 3));
+        double angle =
+                Math.atan2(end.getY() - previousPoint.getY(), end.getX() - previousPoint.getX());
         return List.of(end, arrowheadCorner(end, angle - 0.4), arrowheadCorner(end, angle + 0.4));
     }
 

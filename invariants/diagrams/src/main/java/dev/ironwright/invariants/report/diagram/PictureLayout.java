@@ -32,17 +32,17 @@ final class PictureLayout {
     PictureLayout(List<StatePicture> states) {
         this.states = states;
         for (var state : states) {
-            state.items().forEach(item -> ruler.register(kind(item.subject()), item.shape()));
+            state.items().forEach(item -> ruler.register(sizeKey(item.subject()), item.shape()));
         }
         for (var state : states) {
-            state.items().forEach(this::frame);
+            state.items().forEach(this::reserveRoomFor);
         }
     }
 
-    /// Enlarges a subject's frame to fit an item. For a packet, widens the gaps between hosts
-    /// instead.
-    private void frame(Item item) {
-        var size = ruler.measure(kind(item.subject()), item.shape());
+    /// Reserves room for an item of the picture. For a host or variable, enlarges its frame.
+    /// For a packet, widens the gaps between the hosts so that its label fits.
+    private void reserveRoomFor(Item item) {
+        var size = ruler.measure(sizeKey(item.subject()), item.shape());
         if (item.subject() instanceof Subject.Packet) {
             horizontalGap = Math.max(horizontalGap, Math.min(MAX_GAP, size.width() + 50));
             verticalGap = Math.max(verticalGap, Math.min(MAX_GAP, size.height() + 84));
@@ -68,7 +68,7 @@ final class PictureLayout {
         return 1.08 * TextWidth.of(name, MeasuredShape.TEXT);
     }
 
-    static String kind(Subject subject) {
+    static String sizeKey(Subject subject) {
         return switch (subject) {
             case Subject.Host(var id, var _) -> id.role();
             case Subject.Packet _ -> "packet";
@@ -78,27 +78,27 @@ final class PictureLayout {
 
     /// Returns whether a shape is left-aligned, so that its entries stay in place as it
     /// grows.
-    static boolean isAtLeft(MeasuredShape shape) {
+    static boolean isLeftAligned(MeasuredShape shape) {
         return shape.shape().form() == Form.ROW
                 || shape.shape().form() == Form.COLUMN
-                        && shape.parts().stream().anyMatch(PictureLayout::isAtLeft);
+                        && shape.parts().stream().anyMatch(PictureLayout::isLeftAligned);
     }
 
     List<PictureDiagram> diagrams() {
-        var places =
+        var boundsByState =
                 new HostPlacement(
                                 frames,
-                                states.stream().map(PictureLayout::requestedPlaces).toList(),
+                                states.stream().map(PictureLayout::requestedPositions).toList(),
                                 horizontalGap,
                                 verticalGap)
                         .all();
         var layouts = new ArrayList<SingleStateLayout>();
         for (int i = 0; i < states.size(); i++) {
-            layouts.add(new SingleStateLayout(states.get(i), places.get(i), ruler));
+            layouts.add(new SingleStateLayout(states.get(i), boundsByState.get(i), ruler));
         }
         var extent =
                 layouts.stream()
-                        .map(SingleStateLayout::room)
+                        .map(SingleStateLayout::extent)
                         .reduce(Rectangle2D::createUnion)
                         .orElseGet(Rectangle2D.Double::new);
         return layouts.stream()
@@ -112,10 +112,11 @@ final class PictureLayout {
                 .toList();
     }
 
-    private static Map<Subject, Optional<Place>> requestedPlaces(StatePicture state) {
-        var requestedPlaces = new LinkedHashMap<Subject, Optional<Place>>();
+    private static Map<Subject, Optional<Place>> requestedPositions(StatePicture state) {
+        var positionsBySubject = new LinkedHashMap<Subject, Optional<Place>>();
         state.items()
-                .forEach(item -> requestedPlaces.putIfAbsent(item.subject(), item.shape().place()));
-        return requestedPlaces;
+                .forEach(item ->
+                        positionsBySubject.putIfAbsent(item.subject(), item.shape().place()));
+        return positionsBySubject;
     }
 }

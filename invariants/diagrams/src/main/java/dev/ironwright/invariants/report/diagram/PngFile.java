@@ -29,7 +29,8 @@ final class PngFile {
     /// Exports each page as a file.
     static Export of(List<Drawing> pages) {
         return new Export(
-                pages.stream().map(PngFile::image).toList(), new MissingGlyphs(pages).undrawable());
+                pages.stream().map(PngFile::image).toList(),
+                new MissingGlyphs(pages).undrawableWarnings());
     }
 
     /// Renders a drawing as a PNG on white, at up to twice its size so that it stays sharp on

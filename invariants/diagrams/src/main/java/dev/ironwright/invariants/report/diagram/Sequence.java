@@ -65,8 +65,8 @@ public record Sequence(
 
     /// Returns a copy with the given title for its first row.
     public Sequence beginning(String title) {
-        var named = new ArrayList<>(rows);
-        named.set(0, new Row(0, -1, title));
-        return new Sequence(lanes, named, arrows, beside, loop);
+        var retitledRows = new ArrayList<>(rows);
+        retitledRows.set(0, new Row(0, -1, title));
+        return new Sequence(lanes, retitledRows, arrows, beside, loop);
     }
 }

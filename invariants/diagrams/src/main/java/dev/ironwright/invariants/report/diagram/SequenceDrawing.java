@@ -63,20 +63,21 @@ public record SequenceDrawing(
     @Override
     public void on(Pen pen) {
         fill(pen, new Pen.Bounds(0, 0, width(), height()), colours.surface());
-        int first = Math.max(0, layout.rowNear(area.getY()));
+        int firstRow = Math.max(0, layout.rowNear(area.getY()));
         int end = area.isEmpty() ? 0 : layout.rowNear(area.getMaxY() - 0.01) + 1;
-        var bands = layout.bands().subList(first, Math.max(first, end));
-        bands.forEach(band -> shade(pen, band, width()));
-        lifelines(pen);
-        divergence(pen);
-        bands.forEach(band -> captions(pen, band));
+        var bands = layout.bands().subList(firstRow, Math.max(firstRow, end));
+        bands.forEach(band -> drawRowBackground(pen, band, width()));
+        drawLifelines(pen);
+        drawDivergenceLine(pen);
+        bands.forEach(band -> drawCaptions(pen, band));
         // A line belongs to the row in which it ends, which may be below the area.
-        int below = Math.min(layout.bands().size(), first + bands.size() + PacketRoutes.MAX_SPAN);
-        wires(pen, layout.bands().subList(first, below));
-        bands.forEach(band -> band.titles().forEach(title -> title(pen, title)));
-        numbers(pen, bands);
-        loop(pen);
-        names(pen);
+        int arrowRowsEnd =
+                Math.min(layout.bands().size(), firstRow + bands.size() + PacketRoutes.MAX_SPAN);
+        drawArrows(pen, layout.bands().subList(firstRow, arrowRowsEnd));
+        bands.forEach(band -> band.titles().forEach(title -> drawTitle(pen, title)));
+        drawStepNumbers(pen, bands);
+        drawLoopMarker(pen);
+        drawHostNames(pen);
     }
 
     private Sequence sequence() {
@@ -91,64 +92,66 @@ public record SequenceDrawing(
         return arrow.sentAt() == selected || arrow.endsAt() == selected;
     }
 
-    private Color danger() {
+    private Color errorColour() {
         return colours.of(Colour.RED).strong();
     }
 
-    private Color accent() {
+    private Color accentColour() {
         return colours.of(Colour.BLUE).strong();
     }
 
-    private Color role(int lane) {
+    private Color roleColour(int lane) {
         return colours.role(sequence().lanes().get(lane).role());
     }
 
     private Color background(int row) {
         if (isFailing(row)) {
-            return colours.tint(danger(), row == selected ? 0.16 : 0.1);
+            return colours.tint(errorColour(), row == selected ? 0.16 : 0.1);
         }
         if (row == selected) {
-            return colours.tint(accent(), 0.13);
+            return colours.tint(accentColour(), 0.13);
         }
         return row > sequence().loop().orElse(row)
-                ? colours.tint(danger(), 0.06)
+                ? colours.tint(errorColour(), 0.06)
                 : colours.surface();
     }
 
-    private void shade(Pen pen, Band band, double width) {
+    private void drawRowBackground(Pen pen, Band band, double width) {
         var colour = background(band.row().index());
         if (!colour.equals(colours.surface())) {
             fill(pen, new Pen.Bounds(0, y(band.top()), width, band.bottom() - band.top()), colour);
         }
     }
 
-    private void lifelines(Pen pen) {
+    private void drawLifelines(Pen pen) {
         for (int lane = 0; lane < sequence().lanes().size(); lane++) {
             double x = x(layout.grid().x(lane));
             if (x >= 0 && x <= width()) {
-                var colour = colours.tint(role(lane), 0.25);
+                var colour = colours.tint(roleColour(lane), 0.25);
                 pen.line(point(x, HEADER), point(x, height()), 1, false, colour);
             }
         }
     }
 
-    private void divergence(Pen pen) {
+    private void drawDivergenceLine(Pen pen) {
         if (divergence >= 0 && divergence < layout.bands().size()) {
             double y = y(layout.bands().get(divergence).top());
             pen.line(point(0, y), point(width(), y), 2, true, colours.of(Colour.ORANGE).strong());
         }
     }
 
-    private void captions(Pen pen, Band band) {
+    private void drawCaptions(Pen pen, Band band) {
         for (var caption : band.captions()) {
             fill(pen, bounds(caption.label()), background(band.row().index()));
-            boolean strong = selected < 0 || caption.arrows().stream().anyMatch(this::isSelected);
-            text(pen, caption.label(), strong ? colours.text() : colours.muted());
+            boolean isEmphasized =
+                    selected < 0 || caption.arrows().stream().anyMatch(this::isSelected);
+            drawLabel(pen, caption.label(), isEmphasized ? colours.text() : colours.muted());
         }
     }
 
-    /// Draws solid lines over dashed ones, and the selected step's lines over the others.
-    private void wires(Pen pen, List<Band> bands) {
+    /// Draws the packet arrows. Solid arrows are drawn on top of dashed ones, and those of the
+    /// selected step on top of all others.
+    private void drawArrows(Pen pen, List<Band> bands) {
         var wires =
                 bands.stream()
                         .flatMap(band -> band.wires().stream())
@@ -160,12 +163,12 @@ public record SequenceDrawing(
         for (var wire : wires) {
             var points =
                     wire.points().stream().map(it -> point(x(it.getX()), y(it.getY()))).toList();
-            boolean strong = isSelected(wire.arrow());
+            boolean isEmphasized = isSelected(wire.arrow());
             var colour =
                     wire.arrow().fate() == Fate.DROPPED
-                            ? danger()
-                            : strong ? accent() : colours.muted();
-            var drawing = new WireDrawing(pen, colour, colours.surface(), strong ? 1.8 : 1.3);
+                            ? errorColour()
+                            : isEmphasized ? accentColour() : colours.muted();
+            var drawing = new WireDrawing(pen, colour, colours.surface(), isEmphasized ? 1.8 : 1.3);
             drawing.line(points, isDashed(wire));
             drawing.tip(wire.start(), points.get(1), points.getFirst());
             drawing.tip(wire.end(), points.get(points.size() - 2), points.getLast());
@@ -176,63 +179,67 @@ public record SequenceDrawing(
         return wire.arrow().fate() == Fate.PENDING || wire.arrow().fate() == Fate.DROPPED;
     }
 
-    private void title(Pen pen, Title title) {
+    private void drawTitle(Pen pen, Title title) {
         int row = title.row().index();
         if (title.row().lane() < 0) {
             fill(pen, bounds(title.label()), background(row));
-            text(pen, title.label(), colours.muted());
+            drawLabel(pen, title.label(), colours.muted());
             return;
         }
-        var colour = isFailing(row) ? danger() : role(title.row().lane());
+        var colour = isFailing(row) ? errorColour() : roleColour(title.row().lane());
         pen.box(
                 bounds(title.label()),
                 colours.tint(colour, row == selected ? 0.28 : 0.14),
                 colours.tint(colour, row == selected ? 1 : 0.7));
         var bounds = title.label().bounds();
-        var type = new Pen.Type(LabelPlacer.SIZE, false, 0.5, colours.text());
+        var textStyle = new Pen.Type(LabelPlacer.SIZE, false, 0.5, colours.text());
         for (var run : title.label().runs()) {
             var position = point(x(bounds.getCenterX()), y(run.y()));
-            pen.text(run.text(), position, type, title.label().text());
+            pen.text(run.text(), position, textStyle, title.label().text());
         }
     }
 
-    private void text(Pen pen, Label label, Color colour) {
+    private void drawLabel(Pen pen, Label label, Color colour) {
         for (var run : label.runs()) {
             var textColour = run.remark() ? colours.of(Colour.ORANGE).strong() : colour;
-            var type = new Pen.Type(LabelPlacer.SIZE, false, 0, textColour);
-            pen.text(run.text(), point(x(run.x()), y(run.y())), type, label.text());
+            var textStyle = new Pen.Type(LabelPlacer.SIZE, false, 0, textColour);
+            pen.text(run.text(), point(x(run.x()), y(run.y())), textStyle, label.text());
         }
     }
 
-    private void numbers(Pen pen, List<Band> bands) {
-        double gutter = layout.gutter();
+    private void drawStepNumbers(Pen pen, List<Band> bands) {
+        double gutterWidth = layout.gutter();
         if (area.getX() > 0) {
-            fill(pen, new Pen.Bounds(0, 0, gutter - 2, height()), colours.surface());
-            bands.forEach(band -> shade(pen, band, gutter - 2));
+            fill(pen, new Pen.Bounds(0, 0, gutterWidth - 2, height()), colours.surface());
+            bands.forEach(band -> drawRowBackground(pen, band, gutterWidth - 2));
         }
         for (var band : bands) {
             int row = band.row().index();
-            var colour = isFailing(row) ? danger() : row == selected ? accent() : colours.muted();
+            var colour =
+                    isFailing(row)
+                            ? errorColour()
+                            : row == selected ? accentColour() : colours.muted();
             if (row == selected) {
                 fill(pen, new Pen.Bounds(0, y(band.top()), 3, band.bottom() - band.top()), colour);
             }
             var number = layout.content().number(row);
-            var type = new Pen.Type(LabelPlacer.SIZE, row == selected || isFailing(row), 1, colour);
-            pen.text(number, point(gutter - 6, y(band.box().getCenterY())), type, number);
+            var textStyle =
+                    new Pen.Type(LabelPlacer.SIZE, row == selected || isFailing(row), 1, colour);
+            pen.text(number, point(gutterWidth - 6, y(band.box().getCenterY())), textStyle, number);
         }
     }
 
     /// Marks the cycle of an infinite trace with an arrow next to the step numbers and a caption.
-    private void loop(Pen pen) {
+    private void drawLoopMarker(Pen pen) {
         var caption = layout.content().loopCaption();
         if (caption.isEmpty()) {
             return;
         }
         double bottom = y(layout.bands().getLast().bottom());
-        int first = sequence().loop().orElseThrow() + 1;
-        if (first < layout.bands().size()) {
-            double top = y(layout.bands().get(first).top()) + 5;
-            var loopArrow = new WireDrawing(pen, danger(), colours.surface(), 1.5);
+        int firstRow = sequence().loop().orElseThrow() + 1;
+        if (firstRow < layout.bands().size()) {
+            double top = y(layout.bands().get(firstRow).top()) + 5;
+            var loopArrow = new WireDrawing(pen, errorColour(), colours.surface(), 1.5);
             var end = point(19, top);
             loopArrow.line(
                     List.of(point(16, bottom - 3), point(7, bottom - 3), point(7, top), end),
@@ -241,25 +248,25 @@ public record SequenceDrawing(
         }
         if (bottom < height()) {
             double width = TextWidth.of(caption.get(), LabelPlacer.SIZE) * 1.06 + 12;
-            pen.box(new Pen.Bounds(6, bottom + 5, width, 18), danger(), danger());
-            var type = new Pen.Type(LabelPlacer.SIZE, true, 0.5, colours.surface());
-            pen.text(caption.get(), point(6 + width / 2, bottom + 14), type, caption.get());
+            pen.box(new Pen.Bounds(6, bottom + 5, width, 18), errorColour(), errorColour());
+            var textStyle = new Pen.Type(LabelPlacer.SIZE, true, 0.5, colours.surface());
+            pen.text(caption.get(), point(6 + width / 2, bottom + 14), textStyle, caption.get());
         }
     }
 
-    private void names(Pen pen) {
+    private void drawHostNames(Pen pen) {
         fill(pen, new Pen.Bounds(0, 0, width(), HEADER), colours.tint(colours.muted(), 0.06));
-        var rule = colours.tint(colours.muted(), 0.3);
-        pen.line(point(0, HEADER - 0.5), point(width(), HEADER - 0.5), 1, false, rule);
+        var separatorColour = colours.tint(colours.muted(), 0.3);
+        pen.line(point(0, HEADER - 0.5), point(width(), HEADER - 0.5), 1, false, separatorColour);
         var grid = layout.grid();
         for (int lane = 0; lane < grid.lanes(); lane++) {
             double x = x(grid.x(lane));
             if (x > -grid.spacing() && x < width() + grid.spacing()) {
                 var name = sequence().lanes().get(lane).name();
-                double edge = Math.min(grid.x(lane), grid.width() - grid.x(lane));
-                double maxWidth = Math.min(grid.spacing(), 2 * edge + 8);
-                var type = new Pen.Type(NAME_SIZE, true, 0.5, role(lane));
-                pen.text(abbreviated(name, maxWidth - 4), point(x, HEADER / 2), type, name);
+                double distanceToEdge = Math.min(grid.x(lane), grid.width() - grid.x(lane));
+                double maxWidth = Math.min(grid.spacing(), 2 * distanceToEdge + 8);
+                var textStyle = new Pen.Type(NAME_SIZE, true, 0.5, roleColour(lane));
+                pen.text(abbreviated(name, maxWidth - 4), point(x, HEADER / 2), textStyle, name);
             }
         }
     }
@@ -290,12 +297,12 @@ public record SequenceDrawing(
                 colour);
     }
 
-    private double x(double inLayout) {
-        return inLayout - area.getX();
+    private double x(double layoutCoordinate) {
+        return layoutCoordinate - area.getX();
     }
 
-    private double y(double inLayout) {
-        return inLayout - area.getY() + HEADER;
+    private double y(double layoutCoordinate) {
+        return layoutCoordinate - area.getY() + HEADER;
     }
 
     private static Point2D point(double x, double y) {

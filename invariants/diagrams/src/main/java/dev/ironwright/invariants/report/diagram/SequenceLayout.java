@@ -22,9 +22,9 @@ public final class SequenceLayout {
     /// The font size of the names in the header.
     static final double NAME_SIZE = 12;
 
-    private static final double FOOTER = 32;
-    private static final int SCREEN_LINES = 8;
-    private static final int EXPORT_LINES = 40;
+    private static final double FOOTER_HEIGHT = 32;
+    private static final int MAX_LABEL_LINES_ON_SCREEN = 8;
+    private static final int MAX_LABEL_LINES_IN_EXPORT = 40;
 
     /// A line of text, positioned by its left edge and vertical centre.
     ///
@@ -90,16 +90,17 @@ public final class SequenceLayout {
     private SequenceLayout(VisibleSequence content, double width, double spacing, int maxLines) {
         this.content = content;
         var lanes = content.sequence().lanes();
-        double lastName = lanes.isEmpty() ? 0 : TextWidth.of(lanes.getLast().name(), NAME_SIZE);
-        grid = LaneGrid.of(lanes.size(), gutter(content), width, spacing, lastName);
+        double lastNameWidth =
+                lanes.isEmpty() ? 0 : TextWidth.of(lanes.getLast().name(), NAME_SIZE);
+        grid = LaneGrid.of(lanes.size(), gutter(content), width, spacing, lastNameWidth);
         bands = new BandBuilder(content, grid, maxLines).build();
     }
 
     /// Lays out a diagram for a pane. The result is wider than the pane only if its text would
     /// otherwise be unreadable.
     public static SequenceLayout fitting(VisibleSequence content, double width) {
-        double spacing = Math.clamp(longestText(content.sequence()) / 5, 68, 104);
-        return new SequenceLayout(content, width, spacing, SCREEN_LINES);
+        double spacing = Math.clamp(maxTextWidth(content.sequence()) / 5, 68, 104);
+        return new SequenceLayout(content, width, spacing, MAX_LABEL_LINES_ON_SCREEN);
     }
 
     /// Lays out a diagram at the width that suits its text.
@@ -109,14 +110,17 @@ public final class SequenceLayout {
 
     /// Lays out a diagram for export, wrapping more text if that keeps it within a width.
     static SequenceLayout natural(VisibleSequence content, double preferredWidth) {
-        double spacing = Math.clamp(longestText(content.sequence()) + 40, 150, 250);
+        double spacing = Math.clamp(maxTextWidth(content.sequence()) + 40, 150, 250);
         int lanes = Math.max(2, content.sequence().lanes().size());
         spacing = Math.clamp((preferredWidth - gutter(content)) / lanes, 120, spacing);
         return new SequenceLayout(
-                content, Math.ceil(gutter(content) + lanes * spacing), spacing - 1, EXPORT_LINES);
+                content,
+                Math.ceil(gutter(content) + lanes * spacing),
+                spacing - 1,
+                MAX_LABEL_LINES_IN_EXPORT);
     }
 
-    private static double longestText(Sequence sequence) {
+    private static double maxTextWidth(Sequence sequence) {
         return Stream.concat(
                         sequence.rows().stream().map(Row::title),
                         sequence.arrows().stream().map(Arrow::label))
@@ -148,7 +152,7 @@ public final class SequenceLayout {
 
     /// Returns the height without the header.
     public double height() {
-        return (bands.isEmpty() ? 0 : bands.getLast().bottom()) + FOOTER;
+        return (bands.isEmpty() ? 0 : bands.getLast().bottom()) + FOOTER_HEIGHT;
     }
 
     /// Returns the width of the column of step numbers.
@@ -177,7 +181,7 @@ public final class SequenceLayout {
         var pages = new ArrayList<Rectangle2D>();
         double top = 0;
         for (var band : bands) {
-            if (band.top() > top && band.bottom() + FOOTER - top > maxHeight) {
+            if (band.top() > top && band.bottom() + FOOTER_HEIGHT - top > maxHeight) {
                 pages.add(new Rectangle2D.Double(0, top, width(), band.top() - top));
                 top = band.top();
             }

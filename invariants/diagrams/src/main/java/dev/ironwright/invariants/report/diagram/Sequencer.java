@@ -51,13 +51,14 @@ public final class Sequencer {
     }
 
     private final Trace trace;
-    private final boolean partial;
-    private final boolean consumes;
-    private final Calls calls;
+    private final boolean omitsSteps;
+    private final boolean deliveryRemovesPacket;
+    private final Calls callFormatter;
     private final Reads reads;
     private final List<HostId> hosts;
-    private final List<SentPacket> flights = new ArrayList<>();
-    private final ListMultimap<Packet<?>, SentPacket> flightsByPacket = ArrayListMultimap.create();
+    private final List<SentPacket> sentPackets = new ArrayList<>();
+    private final ListMultimap<Packet<?>, SentPacket> sentCopiesByPacket =
+            ArrayListMultimap.create();
 
     /// The roles of hosts outside the trace, such as external clients.
     private final Set<String> externalRoles = new LinkedHashSet<>();
@@ -65,12 +66,12 @@ public final class Sequencer {
     private final List<Row> rows = new ArrayList<>();
     private final List<Arrow> arrows = new ArrayList<>();
 
-    /// Creates a builder. `partial` means that the trace omits some steps.
-    private Sequencer(Trace trace, Instance instance, boolean partial, Reads reads) {
+    /// Creates a builder. `omitsSteps` means that the trace omits some steps.
+    private Sequencer(Trace trace, Instance instance, boolean omitsSteps, Reads reads) {
         this.trace = trace;
-        this.partial = partial;
-        this.consumes = partial || instance.setup().network().consumes();
-        this.calls = Calls.of(instance);
+        this.omitsSteps = omitsSteps;
+        this.deliveryRemovesPacket = omitsSteps || instance.setup().network().consumes();
+        this.callFormatter = Calls.of(instance);
         this.reads = reads;
         this.hosts = trace.initial().hosts().stream().map(at -> at.id()).toList();
     }
@@ -91,42 +92,42 @@ public final class Sequencer {
 
     private Sequence build() {
         rows.add(new Row(0, -1, "Initial state"));
-        trace.initial().network().forEach(packet -> addFlight(packet, 0));
+        trace.initial().network().forEach(packet -> addSentPacket(packet, 0));
         for (int i = 0; i < trace.transitions().size(); i++) {
-            step(i + 1, trace.transitions().get(i));
+            addStep(i + 1, trace.transitions().get(i));
         }
         int end = rows.size();
-        flights.stream()
+        sentPackets.stream()
                 // A running host logs no step for an ignored packet, so it would seem in
                 // flight.
-                .filter(flight -> !partial && !flight.removed && !flight.delivered)
-                .forEach(flight -> arrow(flight, end, Fate.PENDING));
+                .filter(sentPacket -> !omitsSteps && !sentPacket.removed && !sentPacket.delivered)
+                .forEach(sentPacket -> addArrow(sentPacket, end, Fate.PENDING));
         return new Sequence(lanes(), rows, arrows);
     }
 
-    private void step(int row, Trace.Transition transition) {
+    private void addStep(int row, Trace.Transition transition) {
         var before = row == 1 ? trace.initial() : trace.transitions().get(row - 2).after();
         switch (transition.step()) {
             case Step.Taken(var host, var action, var received, var sent) -> {
-                rows.add(new Row(row, hosts.indexOf(host), calls.text(action)));
+                rows.add(new Row(row, hosts.indexOf(host), callFormatter.text(action)));
                 received.ifPresent(packet -> receive(row, packet));
                 readInbox(row, host, action);
-                write(row, hosts.indexOf(host), before, transition.after());
+                addSharedWriteArrow(row, hosts.indexOf(host), before, transition.after());
                 sent.forEach(packet -> send(row, packet));
             }
             case Step.Shared(var action) ->
-                    rows.add(new Row(row, hosts.size(), calls.text(action)));
+                    rows.add(new Row(row, hosts.size(), callFormatter.text(action)));
             case Step.Drop(var packet, var position) -> {
                 rows.add(new Row(row, -1, "the network loses a packet"));
                 oldestInFlight(packet, position)
-                        .ifPresent(flight -> {
-                            flight.removed = true;
-                            arrow(flight, row, Fate.DROPPED);
+                        .ifPresent(sentPacket -> {
+                            sentPacket.removed = true;
+                            addArrow(sentPacket, row, Fate.DROPPED);
                         });
             }
             case Step.Duplicate(var packet, var _) -> {
                 rows.add(new Row(row, -1, "the network duplicates a packet"));
-                addFlight(packet, row);
+                addSentPacket(packet, row);
             }
             case Step.Environmental environmental ->
                     rows.add(new Row(row, -1, environmental.words()));
@@ -135,45 +136,46 @@ public final class Sequencer {
 
     private void send(int row, Packet<?> packet) {
         if (!hosts.contains(packet.destination())) {
-            arrow(new SentPacket(packet, row), row, Fate.RECEIVED);
-        } else if (consumes || oldestInFlight(packet, 0).isEmpty()) {
-            addFlight(packet, row);
+            addArrow(new SentPacket(packet, row), row, Fate.RECEIVED);
+        } else if (deliveryRemovesPacket || oldestInFlight(packet, 0).isEmpty()) {
+            addSentPacket(packet, row);
         }
     }
 
-    private void addFlight(Packet<?> packet, int row) {
-        var flight = new SentPacket(packet, row);
-        flights.add(flight);
-        flightsByPacket.put(packet, flight);
+    private void addSentPacket(Packet<?> packet, int row) {
+        var sentPacket = new SentPacket(packet, row);
+        sentPackets.add(sentPacket);
+        sentCopiesByPacket.put(packet, sentPacket);
     }
 
     private void receive(int row, Packet<?> packet) {
         oldestInFlight(packet, 0)
-                .ifPresent(flight -> {
-                    flight.removed = consumes;
-                    flight.delivered = true;
-                    arrow(flight, row, Fate.RECEIVED);
+                .ifPresent(sentPacket -> {
+                    sentPacket.removed = deliveryRemovesPacket;
+                    sentPacket.delivered = true;
+                    addArrow(sentPacket, row, Fate.RECEIVED);
                 });
     }
 
-    /// Adds an arrow for each packet in the action's inbox that no earlier step has read.
+    /// Adds an arrow for each packet that the action reads from the host's inbox, unless an
+    /// earlier step has already read that packet.
     private void readInbox(int row, HostId host, Action<?> action) {
         if (!(action instanceof ReadInbox)) {
             return;
         }
-        for (var flight : flights) {
-            if (!flight.delivered
-                    && flight.packet.destination().equals(host)
-                    && reads.reads(action, flight.packet.message())) {
-                flight.delivered = true;
-                arrow(flight, row, Fate.READ);
+        for (var sentPacket : sentPackets) {
+            if (!sentPacket.delivered
+                    && sentPacket.packet.destination().equals(host)
+                    && reads.reads(action, sentPacket.packet.message())) {
+                sentPacket.delivered = true;
+                addArrow(sentPacket, row, Fate.READ);
             }
         }
     }
 
-    private void write(int row, int lane, GlobalState before, GlobalState after) {
+    private void addSharedWriteArrow(int row, int lane, GlobalState before, GlobalState after) {
         if (after.shared().isPresent() && !after.shared().equals(before.shared())) {
-            var changed =
+            var changeTexts =
                     StateDifference.between(
                                     "",
                                     Trees.of(before.shared().orElseThrow()),
@@ -183,7 +185,7 @@ public final class Sequencer {
                             .toList();
             arrows.add(
                     new Arrow(
-                            String.join(", ", changed),
+                            String.join(", ", changeTexts),
                             lane,
                             row,
                             hosts.size(),
@@ -205,43 +207,45 @@ public final class Sequencer {
         };
     }
 
-    /// Returns the copy of a packet that is at position `skip` in its channel, or the oldest
-    /// copy in flight if `skip` is 0.
-    private Optional<SentPacket> oldestInFlight(Packet<?> packet, int skip) {
-        return flightsByPacket.get(packet).stream()
-                .filter(flight -> !flight.removed)
-                .skip(Math.min(skip, equalBefore(packet, skip)))
+    /// Returns the in-flight copy of a packet at index `channelIndex` in its channel. If
+    /// `channelIndex` is 0, returns the oldest copy.
+    private Optional<SentPacket> oldestInFlight(Packet<?> packet, int channelIndex) {
+        return sentCopiesByPacket.get(packet).stream()
+                .filter(sentPacket -> !sentPacket.removed)
+                .skip(Math.min(channelIndex, countCopiesBefore(packet, channelIndex)))
                 .findFirst();
     }
 
     /// Counts the copies of a packet among the first `position` packets in its channel.
-    private long equalBefore(Packet<?> packet, int position) {
+    private long countCopiesBefore(Packet<?> packet, int position) {
         return position == 0
                 ? 0
-                : flights.stream()
-                        .filter(flight -> !flight.removed)
-                        .filter(flight -> flight.packet.source().equals(packet.source()))
-                        .filter(flight -> flight.packet.destination().equals(packet.destination()))
+                : sentPackets.stream()
+                        .filter(sentPacket -> !sentPacket.removed)
+                        .filter(sentPacket -> sentPacket.packet.source().equals(packet.source()))
+                        .filter(sentPacket ->
+                                sentPacket.packet.destination().equals(packet.destination()))
                         .limit(position)
-                        .filter(flight -> flight.packet.equals(packet))
+                        .filter(sentPacket -> sentPacket.packet.equals(packet))
                         .count();
     }
 
     /// Adds the arrow of a packet. If its sending step is unknown, the arrow starts in the
     /// row where it ends.
-    private void arrow(SentPacket flight, int endsAt, Fate fate) {
+    private void addArrow(SentPacket sentPacket, int endsAt, Fate fate) {
         arrows.add(
                 new Arrow(
-                        ValueText.call(flight.packet.message()),
-                        lane(flight.packet.source()),
-                        hasKnownSend(flight) ? flight.sentAt : endsAt,
-                        lane(flight.packet.destination()),
+                        ValueText.call(sentPacket.packet.message()),
+                        lane(sentPacket.packet.source()),
+                        hasKnownSend(sentPacket) ? sentPacket.sentAt : endsAt,
+                        lane(sentPacket.packet.destination()),
                         endsAt,
                         fate));
     }
 
-    private boolean hasKnownSend(SentPacket flight) {
-        return hosts.contains(flight.packet.source()) && !(partial && flight.sentAt == 0);
+    private boolean hasKnownSend(SentPacket sentPacket) {
+        return hosts.contains(sentPacket.packet.source())
+                && !(omitsSteps && sentPacket.sentAt == 0);
     }
 
     /// Returns the lane of a host. Hosts outside the trace share the last lane.

@@ -21,7 +21,7 @@ import java.util.Objects;
 /// then routes the packet arrows.
 final class SingleStateLayout {
 
-    private static final int MAX_MESSAGES = 4;
+    private static final int MAX_MESSAGES_PER_LABEL = 4;
     private static final double GAP = 8;
 
     private final Ruler ruler;
@@ -30,25 +30,25 @@ final class SingleStateLayout {
     private final List<List<Point2D>> arrows = new ArrayList<>();
 
     /// The bounds of each host, including its name.
-    private final Map<HostId, Rectangle2D> hosts = new LinkedHashMap<>();
+    private final Map<HostId, Rectangle2D> boundsByHost = new LinkedHashMap<>();
 
-    private final List<Rectangle2D> occupied = new ArrayList<>();
+    private final List<Rectangle2D> occupiedAreas = new ArrayList<>();
     private Rectangle2D extent = new Rectangle2D.Double();
 
-    SingleStateLayout(StatePicture state, Map<Subject, Rectangle2D> places, Ruler ruler) {
+    SingleStateLayout(StatePicture state, Map<Subject, Rectangle2D> framesBySubject, Ruler ruler) {
         this.ruler = ruler;
-        places.values().forEach(this::reserve);
+        framesBySubject.values().forEach(this::reserve);
         for (var item : state.items()) {
-            var frame = places.get(item.subject());
+            var frame = framesBySubject.get(item.subject());
             if (frame != null && item.shape().form() != Shape.Form.NOTHING) {
-                put(item, frame);
+                addShape(item, frame);
             }
         }
-        packets(state);
+        layOutPackets(state);
     }
 
     /// Returns the area that is occupied in this state or reserved for another.
-    Rectangle2D room() {
+    Rectangle2D extent() {
         return extent;
     }
 
@@ -61,47 +61,47 @@ final class SingleStateLayout {
         extent = extent.isEmpty() ? at : extent.createUnion(at);
     }
 
-    private void put(Item item, Rectangle2D frame) {
-        var shape = ruler.measure(PictureLayout.kind(item.subject()), item.shape());
-        boolean leftAligned = PictureLayout.isAtLeft(shape);
+    private void addShape(Item item, Rectangle2D frame) {
+        var shape = ruler.measure(PictureLayout.sizeKey(item.subject()), item.shape());
+        boolean leftAligned = PictureLayout.isLeftAligned(shape);
         double anchor = leftAligned ? 0 : 0.5;
         double x = frame.getX() + anchor * (frame.getWidth() - shape.width());
         double y = frame.getY();
-        Rectangle2D drawn = new Rectangle2D.Double(x, y, shape.width(), shape.height());
+        Rectangle2D drawnBounds = new Rectangle2D.Double(x, y, shape.width(), shape.height());
         if (item.subject() instanceof Subject.Host(var id, int role)) {
-            double middle = frame.getX() + anchor * frame.getWidth();
+            double nameX = frame.getX() + anchor * frame.getWidth();
             double width = PictureLayout.nameWidth(id.toString());
-            names.add(new Name(id.toString(), role, middle, y + PictureDiagram.NAME / 2, anchor));
+            names.add(new Name(id.toString(), role, nameX, y + PictureDiagram.NAME / 2, anchor));
             y += PictureDiagram.NAME;
-            drawn =
+            drawnBounds =
                     new Rectangle2D.Double(x, y, shape.width(), shape.height())
                             .createUnion(
                                     new Rectangle2D.Double(
-                                            middle - anchor * width,
+                                            nameX - anchor * width,
                                             frame.getY(),
                                             width,
                                             PictureDiagram.NAME));
-            hosts.put(id, drawn);
+            boundsByHost.put(id, drawnBounds);
         }
         shapes.add(new Placed(shape, x, y, false));
-        occupied.add(drawn);
+        occupiedAreas.add(drawnBounds);
     }
 
-    private void packets(StatePicture state) {
+    private void layOutPackets(StatePicture state) {
         var messages = new LinkedHashMap<Subject.Packet, Map<Shape, Integer>>();
         for (var item : state.items()) {
             if (item.subject() instanceof Subject.Packet packet
                     && item.shape().form() != Shape.Form.NOTHING
-                    && hosts.containsKey(packet.source())
-                    && hosts.containsKey(packet.destination())) {
+                    && boundsByHost.containsKey(packet.source())
+                    && boundsByHost.containsKey(packet.destination())) {
                 messages.computeIfAbsent(packet, _ -> new LinkedHashMap<>())
                         .merge(item.shape(), 1, Integer::sum);
             }
         }
-        var router = new ArrowRouter(occupied);
-        double widest =
+        var router = new ArrowRouter(occupiedAreas);
+        double maxLabelWidth =
                 messages.values().stream()
-                        .mapToDouble(label -> ruler.measure("packet", combine(label)).width())
+                        .mapToDouble(label -> ruler.measure("packet", combinedLabel(label)).width())
                         .max()
                         .orElse(0);
         for (var packet : messages.keySet()) {
@@ -110,22 +110,22 @@ final class SingleStateLayout {
                             boundsOf(packet.source()),
                             boundsOf(packet.destination()),
                             isWithinColumn(packet),
-                            widest));
+                            maxLabelWidth));
         }
-        arrows.forEach(arrow -> arrow.forEach(at -> reserve(around(at))));
-        var unplaced = new ArrayList<Map.Entry<Subject.Packet, Shape>>();
-        int number = 0;
-        for (var sent : messages.entrySet()) {
-            var label = combine(sent.getValue());
-            if (!placeLabel(label, router, arrows.get(number++))) {
-                unplaced.add(Map.entry(sent.getKey(), label));
+        arrows.forEach(arrow -> arrow.forEach(at -> reserve(squareAround(at))));
+        var unplacedLabels = new ArrayList<Map.Entry<Subject.Packet, Shape>>();
+        int arrowIndex = 0;
+        for (var routeMessages : messages.entrySet()) {
+            var label = combinedLabel(routeMessages.getValue());
+            if (!placeLabel(label, router, arrows.get(arrowIndex++))) {
+                unplacedLabels.add(Map.entry(routeMessages.getKey(), label));
             }
         }
-        unplaced.forEach(each -> listBelow(each.getKey(), each.getValue()));
+        unplacedLabels.forEach(each -> listBelowPicture(each.getKey(), each.getValue()));
     }
 
     private Rectangle2D boundsOf(HostId host) {
-        return Objects.requireNonNull(hosts.get(host));
+        return Objects.requireNonNull(boundsByHost.get(host));
     }
 
     /// Returns whether a packet travels between hosts of one role that are stacked in a
@@ -144,55 +144,57 @@ final class SingleStateLayout {
                         == 1;
     }
 
-    private static Rectangle2D around(Point2D at) {
+    private static Rectangle2D squareAround(Point2D at) {
         return new Rectangle2D.Double(at.getX() - 4, at.getY() - 4, 8, 8);
     }
 
-    /// Places a label on an arrow, and returns false if there is no room.
+    /// Places a label on an arrow. Returns false if there is no room.
     private boolean placeLabel(Shape label, ArrowRouter router, List<Point2D> route) {
         var size = ruler.measure("packet", label);
         var bounds = router.label(route, size.width(), size.height());
-        bounds.ifPresent(it -> put(size, it));
+        bounds.ifPresent(it -> addShape(size, it));
         return bounds.isPresent();
     }
 
-    /// Lists the messages between two hosts below the picture.
-    private void listBelow(Subject.Packet packet, Shape label) {
+    /// Adds a line below the picture that lists the messages from one host to another. It is
+    /// used when their label does not fit on the arrow.
+    private void listBelowPicture(Subject.Packet packet, Shape label) {
         var names = text("%s → %s ".formatted(packet.source(), packet.destination()));
-        var size = ruler.measure("packet", compound(Shape.Form.ROW, List.of(names, label)));
-        put(
+        var size = ruler.measure("packet", compoundShape(Shape.Form.ROW, List.of(names, label)));
+        addShape(
                 size,
                 new Rectangle2D.Double(
                         extent.getX(), extent.getMaxY() + GAP, size.width(), size.height()));
     }
 
-    private void put(MeasuredShape label, Rectangle2D at) {
+    private void addShape(MeasuredShape label, Rectangle2D at) {
         shapes.add(new Placed(label, at.getX(), at.getY(), true));
         reserve(at);
     }
 
     /// Combines the messages from one host to another into one label, showing equal messages
     /// once with a count.
-    private static Shape combine(Map<Shape, Integer> messages) {
+    private static Shape combinedLabel(Map<Shape, Integer> messages) {
         var entries = new ArrayList<Shape>();
-        messages.forEach((message, times) ->
+        messages.forEach((message, copyCount) ->
                 entries.add(
-                        times == 1
+                        copyCount == 1
                                 ? message
-                                : compound(Shape.Form.ROW, List.of(message, text("×" + times)))));
-        if (entries.size() > MAX_MESSAGES) {
-            int omitted = entries.size() - MAX_MESSAGES + 1;
-            entries.subList(MAX_MESSAGES - 1, entries.size()).clear();
-            entries.add(text("and %d more".formatted(omitted)));
+                                : compoundShape(
+                                        Shape.Form.ROW, List.of(message, text("×" + copyCount)))));
+        if (entries.size() > MAX_MESSAGES_PER_LABEL) {
+            int omittedCount = entries.size() - MAX_MESSAGES_PER_LABEL + 1;
+            entries.subList(MAX_MESSAGES_PER_LABEL - 1, entries.size()).clear();
+            entries.add(text("and %d more".formatted(omittedCount)));
         }
-        return entries.size() == 1 ? entries.getFirst() : compound(Shape.Form.COLUMN, entries);
+        return entries.size() == 1 ? entries.getFirst() : compoundShape(Shape.Form.COLUMN, entries);
     }
 
     private static Shape text(String text) {
         return Shape.of(Shape.Form.TEXT, text, List.of());
     }
 
-    private static Shape compound(Shape.Form form, List<Shape> parts) {
+    private static Shape compoundShape(Shape.Form form, List<Shape> parts) {
         return Shape.of(form, "", parts);
     }
 }

@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
 final class StateDrawing implements Drawing {
 
     private static final Color TEXT_COLOUR = new Color(0x24292f);
-    private static final Color MUTED = new Color(0x57606a);
-    private static final Color FRAME = new Color(0x8c959f);
-    private static final Color FILL = new Color(0xf6f8fa);
+    private static final Color MUTED_COLOUR = new Color(0x57606a);
+    private static final Color BORDER_COLOUR = new Color(0x8c959f);
+    private static final Color FILL_COLOUR = new Color(0xf6f8fa);
     private static final Color HIGHLIGHT = new Color(0x0969da);
     private static final Color HIGHLIGHT_FILL = new Color(0xddf4ff);
 
@@ -40,35 +40,35 @@ final class StateDrawing implements Drawing {
     @Override
     public void on(Pen pen) {
         var takenEdges = path.taken();
-        var visited = path.visited();
-        diagram.starts().forEach(line -> start(pen, line));
+        var visitedNodes = path.visited();
+        diagram.starts().forEach(line -> drawInitialMarker(pen, line));
         for (int i = 0; i < diagram.lines().size(); i++) {
             if (!takenEdges.contains(i)) {
-                line(pen, diagram.lines().get(i), false);
+                drawEdge(pen, diagram.lines().get(i), false);
             }
         }
-        takenEdges.forEach(i -> line(pen, diagram.lines().get(i), true));
+        takenEdges.forEach(i -> drawEdge(pen, diagram.lines().get(i), true));
         for (int i = 0; i < diagram.boxes().size(); i++) {
-            box(pen, diagram.boxes().get(i), visited.contains(i));
+            drawNode(pen, diagram.boxes().get(i), visitedNodes.contains(i));
         }
         for (int i = 0; i < diagram.lines().size(); i++) {
             var line = diagram.lines().get(i);
             double y = line.labelAt().y() + StateDiagram.LINE / 2;
-            text(
+            drawLines(
                     pen,
                     line.label(),
-                    middle(line.labelAt()),
+                    centreX(line.labelAt()),
                     y,
                     takenEdges.contains(i) ? HIGHLIGHT : TEXT_COLOUR);
         }
     }
 
-    private static double middle(Pen.Bounds at) {
+    private static double centreX(Pen.Bounds at) {
         return at.x() + at.width() / 2;
     }
 
-    private static void start(Pen pen, Line line) {
-        line(pen, line, false);
+    private static void drawInitialMarker(Pen pen, Line line) {
+        drawEdge(pen, line, false);
         var from = line.points().getFirst();
         double radius = 6;
         pen.shape(
@@ -79,11 +79,11 @@ final class StateDrawing implements Drawing {
                                         from.getX() + radius * Math.cos(angle),
                                         from.getY() - radius + radius * Math.sin(angle)))
                         .toList(),
-                MUTED);
+                MUTED_COLOUR);
     }
 
-    private static void line(Pen pen, Line line, boolean highlighted) {
-        var colour = highlighted ? HIGHLIGHT : FRAME;
+    private static void drawEdge(Pen pen, Line line, boolean highlighted) {
+        var colour = highlighted ? HIGHLIGHT : BORDER_COLOUR;
         double width = highlighted ? 2.2 : 1.2;
         var points = line.points();
         for (int i = 1; i < points.size(); i++) {
@@ -92,22 +92,26 @@ final class StateDrawing implements Drawing {
         pen.shape(line.head(), colour);
     }
 
-    private static void box(Pen pen, Box box, boolean highlighted) {
+    private static void drawNode(Pen pen, Box box, boolean highlighted) {
         var bounds = box.at();
-        pen.box(bounds, highlighted ? HIGHLIGHT_FILL : FILL, highlighted ? HIGHLIGHT : FRAME);
+        pen.box(
+                bounds,
+                highlighted ? HIGHLIGHT_FILL : FILL_COLOUR,
+                highlighted ? HIGHLIGHT : BORDER_COLOUR);
         double y = bounds.y() + 0.7 * StateDiagram.PADDING + StateDiagram.LINE / 2;
         for (var line : box.title()) {
             pen.text(
                     line,
-                    new Point2D.Double(middle(bounds), y),
+                    new Point2D.Double(centreX(bounds), y),
                     new Pen.Type(StateDiagram.TEXT, true, 0.5, TEXT_COLOUR),
                     line);
             y += StateDiagram.LINE;
         }
-        text(pen, box.staying(), middle(bounds), y + 0.8 * StateDiagram.PADDING, MUTED);
+        drawLines(
+                pen, box.staying(), centreX(bounds), y + 0.8 * StateDiagram.PADDING, MUTED_COLOUR);
     }
 
-    private static void text(Pen pen, List<String> lines, double x, double top, Color colour) {
+    private static void drawLines(Pen pen, List<String> lines, double x, double top, Color colour) {
         double y = top;
         for (var line : lines) {
             pen.text(

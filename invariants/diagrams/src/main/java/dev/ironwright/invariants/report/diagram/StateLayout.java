@@ -44,7 +44,7 @@ final class StateLayout {
     private final ElkNode graph = ElkGraphUtil.createGraph();
     private final List<ElkNode> nodes = new ArrayList<>();
     private final List<ElkEdge> edges = new ArrayList<>();
-    private final List<ElkEdge> starts = new ArrayList<>();
+    private final List<ElkEdge> initialEdges = new ArrayList<>();
 
     /// @param extraLine an extra line for which each node leaves room; empty for none
     StateLayout(StateMachine machine, String extraLine) {
@@ -69,21 +69,21 @@ final class StateLayout {
     }
 
     StateDiagram diagram() {
-        var dots =
+        var initialMarkers =
                 machine.nodes().stream()
                         .filter(Node::initial)
                         .map(_ -> ElkGraphUtil.createNode(graph))
                         .toList();
-        dots.forEach(dot -> dot.setDimensions(START_DOT_SIZE, START_DOT_SIZE));
+        initialMarkers.forEach(dot -> dot.setDimensions(START_DOT_SIZE, START_DOT_SIZE));
         machine.nodes().forEach(node -> nodes.add(node(node)));
-        for (int i = 0; i < dots.size(); i++) { // the initial nodes are the first ones
-            starts.add(ElkGraphUtil.createSimpleEdge(dots.get(i), nodes.get(i)));
+        for (int i = 0; i < initialMarkers.size(); i++) { // the initial nodes are the first ones
+            initialEdges.add(ElkGraphUtil.createSimpleEdge(initialMarkers.get(i), nodes.get(i)));
         }
         for (var each : machine.edges()) {
             var edge = ElkGraphUtil.createSimpleEdge(nodes.get(each.from()), nodes.get(each.to()));
             var lines = lines(each.steps());
             var label = ElkGraphUtil.createLabel(String.join("\n", lines), edge);
-            label.setDimensions(widest(lines) + 6, lines.size() * StateDiagram.LINE);
+            label.setDimensions(maxTextWidth(lines) + 6, lines.size() * StateDiagram.LINE);
             label.setProperty(CoreOptions.EDGE_LABELS_PLACEMENT, EdgeLabelPlacement.CENTER);
             edges.add(edge);
         }
@@ -94,7 +94,7 @@ final class StateLayout {
                 graph.getHeight(),
                 Stream.iterate(0, i -> i < nodes.size(), i -> i + 1).map(this::box).toList(),
                 edges.stream().map(StateLayout::line).toList(),
-                starts.stream().map(StateLayout::line).toList());
+                initialEdges.stream().map(StateLayout::line).toList());
     }
 
     private ElkNode node(Node node) {
@@ -103,7 +103,9 @@ final class StateLayout {
         var elkNode = ElkGraphUtil.createNode(graph);
         int lines = title.size() + selfLoops.size() + extraLine.size();
         elkNode.setDimensions(
-                Math.max(widest(title) * 1.08, Math.max(widest(selfLoops), widest(extraLine)))
+                Math.max(
+                                maxTextWidth(title) * 1.08,
+                                Math.max(maxTextWidth(selfLoops), maxTextWidth(extraLine)))
                         + 2 * StateDiagram.PADDING,
                 lines * StateDiagram.LINE
                         + (selfLoops.isEmpty() ? 1.4 : 2.2) * StateDiagram.PADDING);
@@ -148,7 +150,7 @@ final class StateLayout {
                         .toList();
     }
 
-    private static double widest(List<String> lines) {
+    private static double maxTextWidth(List<String> lines) {
         return lines.stream()
                 .mapToDouble(line -> TextWidth.of(line, StateDiagram.TEXT))
                 .max()

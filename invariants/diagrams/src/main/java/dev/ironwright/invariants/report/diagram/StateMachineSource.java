@@ -42,13 +42,13 @@ final class StateMachineSource {
             }
         }
         for (int i = 0; i < machine.nodes().size(); i++) {
-            transition(i, i, machine.nodes().get(i).staying());
+            appendTransition(i, i, machine.nodes().get(i).staying());
         }
-        machine.edges().forEach(edge -> transition(edge.from(), edge.to(), edge.steps()));
+        machine.edges().forEach(edge -> appendTransition(edge.from(), edge.to(), edge.steps()));
         return source.toString();
     }
 
-    private void transition(int from, int to, Collection<TransitionLabel> labels) {
+    private void appendTransition(int from, int to, Collection<TransitionLabel> labels) {
         if (!labels.isEmpty()) {
             var texts = labels.stream().map(TransitionLabel::text).toList();
             source.append("s%d --> s%d : %s\n".formatted(from, to, joined(texts, "\\n")));

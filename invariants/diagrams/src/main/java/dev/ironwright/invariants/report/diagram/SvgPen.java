@@ -17,17 +17,17 @@ final class SvgPen implements Pen {
     static String svg(Drawing drawing) {
         var pen = new SvgPen();
         drawing.on(pen);
-        return pen.file(drawing.width(), drawing.height());
+        return pen.svgDocument(drawing.width(), drawing.height());
     }
 
-    private String file(double width, double height) {
+    private String svgDocument(double width, double height) {
         return """
         <svg xmlns="http://www.w3.org/2000/svg" width="%1$s" height="%2$s" viewBox="0 0 %1$s %2$s" \
         font-family="Inter, Roboto, 'Segoe UI', 'Helvetica Neue', Arial, sans-serif">
         <rect width="100%%" height="100%%" fill="#ffffff"/>
         %3$s</svg>
         """
-                .formatted(number(width), number(height), content);
+                .formatted(formatNumber(width), formatNumber(height), content);
     }
 
     @Override
@@ -35,12 +35,12 @@ final class SvgPen implements Pen {
         add(
                 "<line x1=\"%s\" y1=\"%s\" x2=\"%s\" y2=\"%s\" stroke=\"%s\" stroke-width=\"%s\"%s/>"
                         .formatted(
-                                number(from.getX()),
-                                number(from.getY()),
-                                number(to.getX()),
-                                number(to.getY()),
+                                formatNumber(from.getX()),
+                                formatNumber(from.getY()),
+                                formatNumber(to.getX()),
+                                formatNumber(to.getY()),
                                 hexColour(colour),
-                                number(width),
+                                formatNumber(width),
                                 dashed ? " stroke-dasharray=\"5 4\"" : ""));
     }
 
@@ -48,7 +48,7 @@ final class SvgPen implements Pen {
     public void path(List<Point2D> points, double width, Color colour) {
         add(
                 "<polyline points=\"%s\" fill=\"none\" stroke=\"%s\" stroke-width=\"%s\"/>"
-                        .formatted(points(points), hexColour(colour), number(width)));
+                        .formatted(points(points), hexColour(colour), formatNumber(width)));
     }
 
     @Override
@@ -58,49 +58,51 @@ final class SvgPen implements Pen {
 
     private static String points(List<Point2D> points) {
         return points.stream()
-                .map(each -> number(each.getX()) + "," + number(each.getY()))
+                .map(each -> formatNumber(each.getX()) + "," + formatNumber(each.getY()))
                 .collect(Collectors.joining(" "));
     }
 
     @Override
-    public void oval(Bounds at, Color fill, Color border) {
+    public void oval(Bounds bounds, Color fill, Color border) {
         add(
                 "<ellipse cx=\"%s\" cy=\"%s\" rx=\"%s\" ry=\"%s\" fill=\"%s\" stroke=\"%s\"/>"
                         .formatted(
-                                number(at.x() + at.width() / 2),
-                                number(at.y() + at.height() / 2),
-                                number(at.width() / 2),
-                                number(at.height() / 2),
+                                formatNumber(bounds.x() + bounds.width() / 2),
+                                formatNumber(bounds.y() + bounds.height() / 2),
+                                formatNumber(bounds.width() / 2),
+                                formatNumber(bounds.height() / 2),
                                 hexColour(fill),
                                 hexColour(border)));
     }
 
     @Override
-    public void box(Bounds at, Color fill, Color border) {
+    public void box(Bounds bounds, Color fill, Color border) {
         add(
                 "<rect x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\" rx=\"4\" fill=\"%s\" stroke=\"%s\"/>"
                         .formatted(
-                                number(at.x()),
-                                number(at.y()),
-                                number(at.width()),
-                                number(at.height()),
+                                formatNumber(bounds.x()),
+                                formatNumber(bounds.y()),
+                                formatNumber(bounds.width()),
+                                formatNumber(bounds.height()),
                                 hexColour(fill),
                                 hexColour(border)));
     }
 
     @Override
-    public void text(String text, Point2D at, Type type, String whole) {
-        var anchor = type.anchor() == 0 ? "start" : type.anchor() == 1 ? "end" : "middle";
+    public void text(String text, Point2D position, Type textStyle, String fullText) {
+        var anchor = textStyle.anchor() == 0 ? "start" : textStyle.anchor() == 1 ? "end" : "middle";
         add(
                 "<text x=\"%s\" y=\"%s\" font-size=\"%s\"%s text-anchor=\"%s\" fill=\"%s\">%s%s</text>"
                         .formatted(
-                                number(at.getX()),
-                                number(at.getY() + type.size() * 0.35),
-                                number(type.size()),
-                                type.bold() ? " font-weight=\"600\"" : "",
+                                formatNumber(position.getX()),
+                                formatNumber(position.getY() + textStyle.size() * 0.35),
+                                formatNumber(textStyle.size()),
+                                textStyle.bold() ? " font-weight=\"600\"" : "",
                                 anchor,
-                                hexColour(type.colour()),
-                                text.equals(whole) ? "" : "<title>" + escaped(whole) + "</title>",
+                                hexColour(textStyle.colour()),
+                                text.equals(fullText)
+                                        ? ""
+                                        : "<title>" + escaped(fullText) + "</title>",
                                 escaped(text)));
     }
 
@@ -109,7 +111,7 @@ final class SvgPen implements Pen {
     }
 
     /// Formats a number with one decimal, independently of the locale.
-    private static String number(double value) {
+    private static String formatNumber(double value) {
         return String.valueOf(Math.round(value * 10) / 10.0);
     }
 

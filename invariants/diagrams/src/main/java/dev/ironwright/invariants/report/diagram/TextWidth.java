@@ -5,11 +5,11 @@ import java.util.stream.IntStream;
 /// Estimates an upper bound for the width of text, without knowing the font.
 final class TextWidth {
 
-    private static final String NARROW = "iljtfrI.,:;|'()[] ";
-    private static final String WIDE = "mwMW@—→…%⏎";
+    private static final String NARROW_CHARACTERS = "iljtfrI.,:;|'()[] ";
+    private static final String WIDE_CHARACTERS = "mwMW@—→…%⏎";
     private static final String OPERATORS = "=+#<>~&×−";
 
-    private static final double[] ASCII =
+    private static final double[] ASCII_WIDTHS =
             IntStream.range(0, 128).mapToDouble(TextWidth::estimate).toArray();
 
     private TextWidth() {}
@@ -25,11 +25,11 @@ final class TextWidth {
 
     /// Returns the width of a character as a multiple of the font size.
     static double of(int codePoint) {
-        return codePoint < ASCII.length ? ASCII[codePoint] : estimate(codePoint);
+        return codePoint < ASCII_WIDTHS.length ? ASCII_WIDTHS[codePoint] : estimate(codePoint);
     }
 
     private static double estimate(int codePoint) {
-        if (NARROW.indexOf(codePoint) >= 0) {
+        if (NARROW_CHARACTERS.indexOf(codePoint) >= 0) {
             return 0.38;
         }
         if (Character.isIdeographic(codePoint) || isFullWidth(codePoint)) {
@@ -41,7 +41,9 @@ final class TextWidth {
         if (Character.isDigit(codePoint)) {
             return 0.64;
         }
-        return WIDE.indexOf(codePoint) >= 0 ? 0.95 : Character.isUpperCase(codePoint) ? 0.74 : 0.61;
+        return WIDE_CHARACTERS.indexOf(codePoint) >= 0
+                ? 0.95
+                : Character.isUpperCase(codePoint) ? 0.74 : 0.61;
     }
 
     /// Returns whether a character is as wide as an ideograph, as are kana, Hangul,

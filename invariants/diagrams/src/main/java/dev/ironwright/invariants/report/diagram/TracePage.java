@@ -48,27 +48,28 @@ final class TracePage {
     /// Fills in the page template in a single pass, so that text from the model is never
     /// treated as a placeholder.
     private String render() {
-        var parts =
+        var htmlByPlaceholder =
                 Map.of(
                         "title",
                         escaped(execution.title()),
                         "about",
-                        about(),
+                        descriptionHtml(),
                         "steps",
-                        steps(),
+                        stepsHtml(),
                         "diagram",
                         SvgPen.svg(SequenceDrawing.whole(layout)),
                         "states",
-                        states(),
+                        statesHtml(),
                         "pictures",
-                        pictures(),
+                        picturesHtml(),
                         "header",
                         SvgPen.svg(SequenceDrawing.header(layout)),
                         "notes",
-                        notes());
+                        notesHtml());
         return PLACEHOLDER
                 .matcher(template())
-                .replaceAll(match -> Matcher.quoteReplacement(parts.get(match.group(1))));
+                .replaceAll(
+                        match -> Matcher.quoteReplacement(htmlByPlaceholder.get(match.group(1))));
     }
 
     private static String template() {
@@ -81,22 +82,23 @@ final class TracePage {
         }
     }
 
-    private String about() {
+    private String descriptionHtml() {
         return execution.about().stream()
                 .map(line -> "<p>" + escaped(line) + "</p>\n")
                 .collect(Collectors.joining());
     }
 
-    private String steps() {
+    private String stepsHtml() {
         var annotated =
                 execution.notes().stream().map(TraceNote::state).collect(Collectors.toSet());
         return execution.sequence().rows().stream()
-                .map(row -> step(row, annotated.contains(row.index())))
+                .map(row -> stepHtml(row, annotated.contains(row.index())))
                 .collect(Collectors.joining());
     }
 
-    /// Returns a list item with the position of the step's row in the diagram.
-    private String step(Sequence.Row row, boolean annotated) {
+    /// Returns the HTML list item for a step. Its attributes locate the step in the sequence
+    /// diagram.
+    private String stepHtml(Sequence.Row row, boolean annotated) {
         var band = layout.bands().get(execution.visible().near(row.index()));
         var host = row.lane() < 0 ? "" : execution.sequence().lanes().get(row.lane()).name();
         return "<li data-x=\"%s\" data-top=\"%s\" data-height=\"%s\"%s><b>%s</b> %s</li>\n"
@@ -109,7 +111,7 @@ final class TracePage {
                         escaped(row.title()));
     }
 
-    private String notes() {
+    private String notesHtml() {
         var html = new StringBuilder();
         for (var note : execution.notes()) {
             for (var paragraph : Splitter.onPattern("\\R\\s*\\R").split(note.text())) {
@@ -121,16 +123,16 @@ final class TracePage {
         return html.toString();
     }
 
-    private String pictures() {
+    private String picturesHtml() {
         return execution.pictures().stream()
                 .map(picture -> SvgPen.svg(new PictureDrawing(picture, PictureColours.LIGHT)))
                 .collect(Collectors.joining());
     }
 
-    private String states() {
+    private String statesHtml() {
         return IntStream.range(0, execution.states().length())
                 .mapToObj(index ->
-                        state(
+                        stateHtml(
                                 index == 0
                                         ? Optional.empty()
                                         : Optional.of(execution.states().before(index - 1)),
@@ -138,58 +140,65 @@ final class TracePage {
                 .collect(Collectors.joining());
     }
 
-    private static String state(Optional<Snapshot> before, Snapshot current) {
+    private static String stateHtml(Optional<Snapshot> before, Snapshot current) {
         var text = new StringBuilder("<section hidden>\n");
-        var oldParts = before.map(TracePage::parts).orElseGet(() -> parts(current));
-        parts(current).forEach((name, value) -> part(name, oldParts.get(name), value, text));
+        var oldVariables =
+                before.map(TracePage::variablesByName).orElseGet(() -> variablesByName(current));
+        variablesByName(current)
+                .forEach((name, value) ->
+                        appendVariableTable(name, oldVariables.get(name), value, text));
         text.append("<h3>network</h3>\n<ul>\n");
         var packets = current.packets();
         var earlierPackets = new ArrayList<>(before.map(Snapshot::packets).orElse(packets));
         for (var packet : packets) {
-            var start = earlierPackets.remove(packet) ? "<li>" : "<li class=\"new\">";
-            for (var letter : Envelope.letters(List.of(packet))) {
-                text.append(start).append(escaped(letter.toString())).append("</li>\n");
+            var openingTag = earlierPackets.remove(packet) ? "<li>" : "<li class=\"new\">";
+            for (var packetGroup : Envelope.letters(List.of(packet))) {
+                text.append(openingTag).append(escaped(packetGroup.toString())).append("</li>\n");
             }
         }
         return text.append("</ul>\n</section>\n").toString();
     }
 
-    private static void part(String name, @Nullable Tree before, Tree current, StringBuilder text) {
+    private static void appendVariableTable(
+            String name, @Nullable Tree before, Tree current, StringBuilder text) {
         text.append("<h3>").append(escaped(name)).append("</h3>\n<table>\n");
         Map<String, Tree> oldFields = before == null ? Map.of() : fields(before);
         fields(current)
-                .forEach((field, value) -> text.append(row(field, oldFields.get(field), value)));
+                .forEach((field, value) ->
+                        text.append(fieldRowHtml(field, oldFields.get(field), value)));
         text.append("</table>\n");
     }
 
-    private static String row(String field, @Nullable Tree before, Tree current) {
+    private static String fieldRowHtml(String field, @Nullable Tree before, Tree current) {
         var name = escaped(field);
-        var shown = escaped(ValueText.shown(current));
+        var valueHtml = escaped(ValueText.shown(current));
         if (current.equals(before)) {
-            return "<tr><th>%s</th><td>%s</td></tr>\n".formatted(name, shown);
+            return "<tr><th>%s</th><td>%s</td></tr>\n".formatted(name, valueHtml);
         }
         var oldValue =
                 before == null ? "" : "<del>%s</del> ".formatted(escaped(ValueText.shown(before)));
-        return "<tr class=\"new\"><th>%s</th><td>%s%s</td></tr>\n".formatted(name, oldValue, shown);
+        return "<tr class=\"new\"><th>%s</th><td>%s%s</td></tr>\n"
+                .formatted(name, oldValue, valueHtml);
     }
 
-    /// Returns the hosts' states and the variables of a state, by display name.
-    private static Map<String, Tree> parts(Snapshot state) {
-        var parts = new LinkedHashMap<>(state.hosts());
-        state.shared().ifPresent(it -> parts.put("shared variables", it));
-        state.ghost().ifPresent(it -> parts.put("ghost variables", it));
-        state.environment().ifPresent(it -> parts.put("environment", it));
-        return parts;
+    /// Returns each host's state, and the shared, ghost and environment variables, keyed by
+    /// display name.
+    private static Map<String, Tree> variablesByName(Snapshot state) {
+        var variables = new LinkedHashMap<>(state.hosts());
+        state.shared().ifPresent(it -> variables.put("shared variables", it));
+        state.ghost().ifPresent(it -> variables.put("ghost variables", it));
+        state.environment().ifPresent(it -> variables.put("environment", it));
+        return variables;
     }
 
     private static Map<String, Tree> fields(Tree value) {
         return switch (value) {
             case Tree.Fields(var fields, var _) -> fields;
             case Tree.Variant(var tag, Tree.Fields(var fields, var _)) when !fields.isEmpty() -> {
-                var tagged = new LinkedHashMap<String, Tree>();
-                tagged.put("", new Tree.Text(tag));
-                tagged.putAll(fields);
-                yield tagged;
+                var fieldsWithTag = new LinkedHashMap<String, Tree>();
+                fieldsWithTag.put("", new Tree.Text(tag));
+                fieldsWithTag.putAll(fields);
+                yield fieldsWithTag;
             }
             default -> Map.of("", value);
         };

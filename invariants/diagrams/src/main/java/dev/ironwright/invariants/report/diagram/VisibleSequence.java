@@ -15,9 +15,11 @@ import java.util.stream.IntStream;
 public record VisibleSequence(Sequence sequence, ImmutableIntArray steps, boolean failing) {
 
     /// Returns a diagram in which every step is visible.
-    public static VisibleSequence of(Sequence whole) {
+    public static VisibleSequence of(Sequence fullSequence) {
         return new VisibleSequence(
-                whole, ImmutableIntArray.copyOf(IntStream.range(0, whole.rows().size())), false);
+                fullSequence,
+                ImmutableIntArray.copyOf(IntStream.range(0, fullSequence.rows().size())),
+                false);
     }
 
     public VisibleSequence withFailing(boolean endsInError) {
@@ -46,8 +48,8 @@ public record VisibleSequence(Sequence sequence, ImmutableIntArray steps, boolea
 
     /// Returns the row that shows a step, or -1 if the step is hidden.
     public int row(int step) {
-        int near = near(step);
-        return near < steps.length() && steps.get(near) == step ? near : -1;
+        int nearestRow = near(step);
+        return nearestRow < steps.length() && steps.get(nearestRow) == step ? nearestRow : -1;
     }
 
     /// Returns the number that is printed next to a row.

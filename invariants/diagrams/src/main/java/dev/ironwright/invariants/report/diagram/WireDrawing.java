@@ -12,10 +12,10 @@ import java.util.List;
 /// @param background the colour inside a ring
 record WireDrawing(Pen pen, Color colour, Color background, double width) {
 
-    private static final double RADIUS = 6;
+    private static final double CORNER_RADIUS = 6;
 
     void line(List<Point2D> corners, boolean dashed) {
-        var points = rounded(corners);
+        var points = withRoundedCorners(corners);
         if (!dashed) {
             pen.path(points, width, colour);
             return;
@@ -46,12 +46,12 @@ record WireDrawing(Pen pen, Color colour, Color background, double width) {
         }
     }
 
-    private static List<Point2D> rounded(List<Point2D> corners) {
+    private static List<Point2D> withRoundedCorners(List<Point2D> corners) {
         var points = new ArrayList<>(List.of(corners.getFirst()));
         for (int i = 1; i < corners.size() - 1; i++) {
             var corner = corners.get(i);
-            var before = towards(corner, corners.get(i - 1));
-            var after = towards(corner, corners.get(i + 1));
+            var before = roundingPoint(corner, corners.get(i - 1));
+            var after = roundingPoint(corner, corners.get(i + 1));
             points.add(before);
             points.add(
                     point(
@@ -63,11 +63,11 @@ record WireDrawing(Pen pen, Color colour, Color background, double width) {
         return points;
     }
 
-    private static Point2D towards(Point2D corner, Point2D other) {
-        double fraction = Math.min(0.5, RADIUS / corner.distance(other));
+    private static Point2D roundingPoint(Point2D corner, Point2D neighbour) {
+        double fraction = Math.min(0.5, CORNER_RADIUS / corner.distance(neighbour));
         return point(
-                corner.getX() + (other.getX() - corner.getX()) * fraction,
-                corner.getY() + (other.getY() - corner.getY()) * fraction);
+                corner.getX() + (neighbour.getX() - corner.getX()) * fraction,
+                corner.getY() + (neighbour.getY() - corner.getY()) * fraction);
     }
 
     private static Point2D point(double x, double y) {

@@ -33,29 +33,31 @@ final class FieldChoice {
     }
 
     List<String> best() {
-        var changing = fields.stream().filter(this::changes).toList();
-        if (countNodes(changing, MAX_NODES_FOR_ALL_FIELDS) <= MAX_NODES_FOR_ALL_FIELDS) {
-            return changing;
+        var changingFields = fields.stream().filter(this::isChangedByAnyStep).toList();
+        if (countNodes(changingFields, MAX_NODES_FOR_ALL_FIELDS) <= MAX_NODES_FOR_ALL_FIELDS) {
+            return changingFields;
         }
-        var chosen = new ArrayList<String>();
+        var chosenFields = new ArrayList<String>();
         var candidates =
-                changing.stream()
+                changingFields.stream()
                         .sorted(
-                                Comparator.comparingInt(this::rank)
+                                Comparator.comparingInt(this::preferenceRank)
                                         .thenComparingInt(field -> values(field).size()))
                         .toList();
         for (var field : candidates) {
-            boolean hasBestRank = chosen.isEmpty() || rank(field) == rank(chosen.getFirst());
-            var extended = new ArrayList<>(chosen);
-            extended.add(field);
-            if (hasBestRank && countNodes(extended, PREFERRED_NODES) <= PREFERRED_NODES) {
-                chosen.add(field);
+            boolean hasBestRank =
+                    chosenFields.isEmpty()
+                            || preferenceRank(field) == preferenceRank(chosenFields.getFirst());
+            var extendedFields = new ArrayList<>(chosenFields);
+            extendedFields.add(field);
+            if (hasBestRank && countNodes(extendedFields, PREFERRED_NODES) <= PREFERRED_NODES) {
+                chosenFields.add(field);
             }
         }
-        return fields.stream().filter(chosen::contains).toList();
+        return fields.stream().filter(chosenFields::contains).toList();
     }
 
-    private boolean changes(String field) {
+    private boolean isChangedByAnyStep(String field) {
         return steps.stream()
                 .anyMatch(step ->
                         !Objects.equals(
@@ -63,7 +65,7 @@ final class FieldChoice {
                                 states.get(step.to()).get(field)));
     }
 
-    private int rank(String field) {
+    private int preferenceRank(String field) {
         var values = values(field);
         if (values.stream().allMatch(each -> each instanceof Tree.Text)) {
             return 0;
@@ -82,14 +84,14 @@ final class FieldChoice {
 
     /// Counts the distinct projections of the states onto the chosen fields, stopping at
     /// `limit + 1`.
-    private int countNodes(List<String> chosen, int limit) {
-        var distinct = new HashSet<Map<String, Tree>>();
+    private int countNodes(List<String> chosenFields, int limit) {
+        var distinctProjections = new HashSet<Map<String, Tree>>();
         for (var state : states) {
-            distinct.add(Machines.chosen(state, chosen));
-            if (distinct.size() > limit) {
+            distinctProjections.add(Machines.selectFields(state, chosenFields));
+            if (distinctProjections.size() > limit) {
                 break;
             }
         }
-        return distinct.size();
+        return distinctProjections.size();
     }
 }

@@ -17,7 +17,7 @@ final class LocalSteps {
     private final Map<Object, Integer> ids = new HashMap<>();
     private final List<Map<String, Tree>> states = new ArrayList<>();
     private final Set<LocalStep> steps = new LinkedHashSet<>();
-    private final Set<Start> starts = new LinkedHashSet<>();
+    private final Set<Start> initialStates = new LinkedHashSet<>();
 
     /// A transition between two local states of a host.
     ///
@@ -28,7 +28,7 @@ final class LocalSteps {
     record Start(int host, int state) {}
 
     void start(int host, Object state) {
-        starts.add(new Start(host, id(state)));
+        initialStates.add(new Start(host, id(state)));
     }
 
     void step(int host, Object from, Object to, TransitionLabel label) {
@@ -36,9 +36,9 @@ final class LocalSteps {
     }
 
     private int id(Object state) {
-        var existing = ids.get(state);
-        if (existing != null) {
-            return existing;
+        var existingId = ids.get(state);
+        if (existingId != null) {
+            return existingId;
         }
         ids.put(state, states.size());
         states.add(StateFields.of(state));
@@ -58,7 +58,7 @@ final class LocalSteps {
     /// Returns the initial states of one host, or of all hosts.
     Set<Integer> starts(Optional<Integer> host) {
         var initial = new LinkedHashSet<Integer>();
-        starts.stream()
+        initialStates.stream()
                 .filter(each -> host.isEmpty() || host.get() == each.host)
                 .forEach(each -> initial.add(each.state));
         return initial;

@@ -42,22 +42,22 @@ public final class Machines {
     /// Whether the whole system has few enough states to display.
     private final boolean isSystemSmall;
 
-    private final Map<String, LocalSteps> byRole = new LinkedHashMap<>();
-    private final Map<Class<?>, ActionType> types = new HashMap<>();
+    private final Map<String, LocalSteps> stepsByRole = new LinkedHashMap<>();
+    private final Map<Class<?>, ActionType> actionTypes = new HashMap<>();
 
     private Machines(Report report) {
         this.report = report;
         instance = report.instance();
         isSystemSmall = SystemSteps.isSmall(report);
-        instance.model().actions().forEach(type -> types.put(type.record(), type));
-        instance.hosts().forEach(host -> byRole.putIfAbsent(host.role(), new LocalSteps()));
+        instance.model().actions().forEach(type -> actionTypes.put(type.record(), type));
+        instance.hosts().forEach(host -> stepsByRole.putIfAbsent(host.role(), new LocalSteps()));
     }
 
     /// Collects the hosts' transitions from the tables of a search. May be slow.
     public static Machines of(Report report) {
         var machines = new Machines(report);
         for (var state : new Stepper(report.instance()).initial()) {
-            state.hosts().forEach(machines::start);
+            state.hosts().forEach(machines::addInitialState);
             state.shared().ifPresent(it -> machines.steps(SHARED).start(0, it));
         }
         report.cells().forEach(machines::add);
@@ -66,10 +66,10 @@ public final class Machines {
     }
 
     private LocalSteps steps(String role) {
-        return byRole.computeIfAbsent(role, _ -> new LocalSteps());
+        return stepsByRole.computeIfAbsent(role, _ -> new LocalSteps());
     }
 
-    private void start(At<?> host) {
+    private void addInitialState(At<?> host) {
         steps(host.id().role()).start(host.id().index(), host.state());
     }
 
@@ -83,7 +83,7 @@ public final class Machines {
     }
 
     private void add(Cell cell, Move<?> move) {
-        var type = types.get(cell.action().getClass());
+        var type = actionTypes.get(cell.action().getClass());
         var message =
                 Optional.ofNullable(type).flatMap(ActionType::message).map(Class::getSimpleName);
         var label =
@@ -117,14 +117,14 @@ public final class Machines {
     /// such as `server0`.
     public List<String> subjects() {
         var names = new ArrayList<String>();
-        byRole.keySet().stream()
+        stepsByRole.keySet().stream()
                 .filter(role -> !isSystem(role))
                 .forEach(role -> {
                     names.add(role);
                     var hosts = instance.hosts().stream().filter(it -> it.role().equals(role));
-                    var each = hosts.map(HostId::toString).toList();
-                    if (each.size() > 1) {
-                        names.addAll(each);
+                    var element = hosts.map(HostId::toString).toList();
+                    if (element.size() > 1) {
+                        names.addAll(element);
                     }
                 });
         if (isSystemSmall && !names.contains(SYSTEM)) {
@@ -161,9 +161,9 @@ public final class Machines {
         var transitions = localSteps(subject);
         var host = host(subject).map(HostId::index);
         var steps = transitions.steps(host);
-        var starts = transitions.starts(host);
+        var initialStates = transitions.starts(host);
         var nodes = new StateProjection(transitions, fields);
-        starts.forEach(state -> nodes.of(state).initial = true);
+        initialStates.forEach(state -> nodes.of(state).initial = true);
         var edges = new LinkedHashMap<List<Integer>, TreeSet<TransitionLabel>>();
         for (var step : steps) {
             var from = nodes.of(step.from());
@@ -175,20 +175,20 @@ public final class Machines {
                         .add(step.label());
             }
         }
-        var found =
+        var unorderedEdges =
                 edges.entrySet().stream()
-                        .map(each ->
+                        .map(element ->
                                 new Edge(
-                                        each.getKey().getFirst(),
-                                        each.getKey().getLast(),
-                                        each.getValue()))
+                                        element.getKey().getFirst(),
+                                        element.getKey().getLast(),
+                                        element.getValue()))
                         .toList();
-        var order = new NodeOrder(nodes.all(), found).places();
+        var order = new NodeOrder(nodes.all(), unorderedEdges).sortedIndices();
         return new StateMachine(
                 subject,
                 fields,
                 order.stream().map(nodes.all()::get).toList(),
-                found.stream()
+                unorderedEdges.stream()
                         .map(it ->
                                 new Edge(
                                         order.indexOf(it.from()),
@@ -204,14 +204,14 @@ public final class Machines {
                 && instance.hosts().stream().noneMatch(host -> host.role().equals(SYSTEM));
     }
 
-    /// Returns the transitions of a subject. Those of the whole system are computed on first
-    /// use.
+    /// Returns the transitions of the named role or host, or of the whole system. The whole
+    /// system's transitions are computed on first use.
     private LocalSteps localSteps(String subject) {
         if (isSystem(subject)) {
-            return byRole.computeIfAbsent(SYSTEM, _ -> SystemSteps.of(report));
+            return stepsByRole.computeIfAbsent(SYSTEM, _ -> SystemSteps.of(report));
         }
         var role = host(subject).map(HostId::role).orElse(subject);
-        return Optional.ofNullable(byRole.get(role))
+        return Optional.ofNullable(stepsByRole.get(role))
                 .orElseThrow(
                         () -> new IllegalArgumentException("unknown host or role: " + subject));
     }
@@ -220,14 +220,14 @@ public final class Machines {
         return instance.hosts().stream().filter(it -> it.toString().equals(subject)).findFirst();
     }
 
-    static Map<String, Tree> chosen(Map<String, Tree> values, List<String> fields) {
-        var chosen = new LinkedHashMap<String, Tree>();
+    static Map<String, Tree> selectFields(Map<String, Tree> values, List<String> fields) {
+        var selectedValues = new LinkedHashMap<String, Tree>();
         for (var field : fields) {
             var value = values.get(field);
             if (value != null) {
-                chosen.put(field, value);
+                selectedValues.put(field, value);
             }
         }
-        return chosen;
+        return selectedValues;
     }
 }

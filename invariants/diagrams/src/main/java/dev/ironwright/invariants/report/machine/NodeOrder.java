@@ -23,28 +23,31 @@ final class NodeOrder {
     }
 
     /// Returns the indices of the nodes in canonical order.
-    List<Integer> places() {
+    List<Integer> sortedIndices() {
         var byName = Comparator.comparing((Integer index) -> nodes.get(index).lines().toString());
-        var found =
+        var visitedNodes =
                 new LinkedHashSet<>(
-                        all().filter(index -> nodes.get(index).initial()).sorted(byName).toList());
-        var next = new ArrayList<>(found);
-        while (!next.isEmpty()) {
-            var from = next.removeFirst();
+                        nodeIndices()
+                                .filter(index -> nodes.get(index).initial())
+                                .sorted(byName)
+                                .toList());
+        var queue = new ArrayList<>(visitedNodes);
+        while (!queue.isEmpty()) {
+            var from = queue.removeFirst();
             edges.stream()
                     .filter(edge -> edge.from() == from)
                     .sorted(
                             Comparator.comparing((Edge edge) -> edge.steps().first())
                                     .thenComparing(Edge::to, byName))
                     .map(Edge::to)
-                    .filter(found::add)
-                    .forEach(next::add);
+                    .filter(visitedNodes::add)
+                    .forEach(queue::add);
         }
-        all().sorted(byName).forEach(found::add);
-        return List.copyOf(found);
+        nodeIndices().sorted(byName).forEach(visitedNodes::add);
+        return List.copyOf(visitedNodes);
     }
 
-    private Stream<Integer> all() {
+    private Stream<Integer> nodeIndices() {
         return IntStream.range(0, nodes.size()).boxed();
     }
 }

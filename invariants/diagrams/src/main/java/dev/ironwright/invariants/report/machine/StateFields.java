@@ -21,23 +21,27 @@ final class StateFields {
     private StateFields() {}
 
     static Map<String, Tree> of(Object state) {
-        var flattened = new LinkedHashMap<String, Tree>();
-        if (state instanceof GlobalState whole) {
-            whole.hosts().forEach(at -> flattened.put(at.id().toString(), Trees.of(at.state())));
-            whole.shared().ifPresent(it -> flattened.put("shared", Trees.of(it)));
-            flattened.put("network", packets(whole));
-            whole.environment().ifPresent(it -> flattened.put("environment", Trees.of(it)));
-            whole.ghost().ifPresent(it -> flattened.put("ghost", Trees.of(it)));
-            return flattened;
+        var valuesByPath = new LinkedHashMap<String, Tree>();
+        if (state instanceof GlobalState globalState) {
+            globalState
+                    .hosts()
+                    .forEach(at -> valuesByPath.put(at.id().toString(), Trees.of(at.state())));
+            globalState.shared().ifPresent(it -> valuesByPath.put("shared", Trees.of(it)));
+            valuesByPath.put("network", packets(globalState));
+            globalState
+                    .environment()
+                    .ifPresent(it -> valuesByPath.put("environment", Trees.of(it)));
+            globalState.ghost().ifPresent(it -> valuesByPath.put("ghost", Trees.of(it)));
+            return valuesByPath;
         }
         var tree = Trees.of(state);
         if (tree instanceof Tree.Fields(var fields, var _)) {
             // The fields are used even if the record has a custom `toString`.
-            fields.forEach((name, value) -> add(name, value, flattened));
+            fields.forEach((name, value) -> add(name, value, valuesByPath));
         } else {
-            add("", tree, flattened);
+            add("", tree, valuesByPath);
         }
-        return flattened;
+        return valuesByPath;
     }
 
     /// Returns the packets of a state as text, one element per copy, in the order of the
@@ -58,12 +62,12 @@ final class StateFields {
     private static void add(String name, Tree value, Map<String, Tree> values) {
         var prefix = name.isEmpty() ? "" : name + ".";
         switch (value) {
-            case Tree.Fields(var fields, Optional<String> words)
-                    when words.isEmpty() && !fields.isEmpty() ->
-                    fields.forEach((each, part) -> add(prefix + each, part, values));
+            case Tree.Fields(var fields, Optional<String> customText)
+                    when customText.isEmpty() && !fields.isEmpty() ->
+                    fields.forEach((each, fieldValue) -> add(prefix + each, fieldValue, values));
             case Tree.Variant(var tag, Tree.Fields(var fields, var _)) when !tag.equals("Some") -> {
                 values.put(prefix + KIND, new Tree.Text(tag));
-                fields.forEach((each, part) -> add(prefix + each, part, values));
+                fields.forEach((each, fieldValue) -> add(prefix + each, fieldValue, values));
             }
             default -> values.put(name.isEmpty() ? VALUE : name, value);
         }

@@ -23,7 +23,7 @@ public record StateMachine(
 
     private static final int MAX_EDGES = 120;
 
-    private static final int LONG_LINE = 60;
+    private static final int MAX_LINE_LENGTH = 60;
 
     /// A state machine node: all states of a host that agree on the selected fields.
     ///
@@ -49,7 +49,7 @@ public record StateMachine(
         /// line per element.
         private List<String> lines(String name, Tree value) {
             var line = line(name, value, values.size() == 1);
-            if (line.length() <= LONG_LINE
+            if (line.length() <= MAX_LINE_LENGTH
                     || !(value instanceof Tree.Sequence(var elements))
                     || elements.isEmpty()) {
                 return List.of(line);
@@ -86,7 +86,7 @@ public record StateMachine(
     /// Returns the index of the node that represents a host state, or -1 if the search found
     /// no such state.
     public int nodeOf(Object state) {
-        var values = Machines.chosen(StateFields.of(state), fields);
+        var values = Machines.selectFields(StateFields.of(state), fields);
         for (int i = 0; i < nodes.size(); i++) {
             if (nodes.get(i).values.equals(values)) {
                 return i;

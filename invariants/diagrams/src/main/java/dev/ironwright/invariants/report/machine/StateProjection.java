@@ -40,7 +40,7 @@ final class StateProjection {
         return byState.computeIfAbsent(
                 state,
                 _ -> {
-                    var values = Machines.chosen(steps.states().get(state), fields);
+                    var values = Machines.selectFields(steps.states().get(state), fields);
                     var node =
                             byValues.computeIfAbsent(values, _ -> new NodeBuilder(byValues.size()));
                     node.states++;

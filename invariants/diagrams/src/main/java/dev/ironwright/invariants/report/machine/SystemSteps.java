@@ -33,9 +33,9 @@ final class SystemSteps {
                 report.exploredAll()
                         && !report.symmetry().reduced()
                         && !report.partialOrder().reduced();
-        var counted = isExactCount ? report : recount(report);
-        return counted.census().distinct() <= MAX_STATES
-                && !(counted.verdict() instanceof Verdict.Failed);
+        var countingReport = isExactCount ? report : recount(report);
+        return countingReport.census().distinct() <= MAX_STATES
+                && !(countingReport.verdict() instanceof Verdict.Failed);
     }
 
     /// Counts the states again without claims, so that no violation ends the search early.
@@ -108,7 +108,7 @@ final class SystemSteps {
 
     private static long countNodes(LocalSteps steps, List<String> fields) {
         return steps.states().stream()
-                .map(state -> Machines.chosen(state, fields))
+                .map(state -> Machines.selectFields(state, fields))
                 .distinct()
                 .count();
     }

@@ -30,28 +30,30 @@ public record TracePath(List<Position> positions) {
 
     public static TracePath of(StateMachine machine, Trace trace) {
         var positions = new ArrayList<Position>();
-        var before = Map.<String, Object>of();
-        var places = Map.<String, Integer>of();
+        var previousStates = Map.<String, Object>of();
+        var nodeByHost = Map.<String, Integer>of();
         for (var state : trace.states()) {
-            var current = parts(machine.subject(), state);
-            var next = new LinkedHashMap<String, Integer>();
-            var taken = new TreeSet<Integer>();
-            for (var part : current.entrySet()) {
-                var name = part.getKey();
-                boolean unchanged = part.getValue().equals(before.get(name));
+            var currentStates = statesByHost(machine.subject(), state);
+            var nextNodeByHost = new LinkedHashMap<String, Integer>();
+            var takenEdges = new TreeSet<Integer>();
+            for (var hostState : currentStates.entrySet()) {
+                var name = hostState.getKey();
+                boolean unchanged = hostState.getValue().equals(previousStates.get(name));
                 int node =
-                        unchanged ? places.getOrDefault(name, -1) : machine.nodeOf(part.getValue());
-                int edge = edge(machine, places.getOrDefault(name, -1), node);
+                        unchanged
+                                ? nodeByHost.getOrDefault(name, -1)
+                                : machine.nodeOf(hostState.getValue());
+                int edge = edgeIndex(machine, nodeByHost.getOrDefault(name, -1), node);
                 if (edge >= 0) {
-                    taken.add(edge);
+                    takenEdges.add(edge);
                 }
                 if (node >= 0) {
-                    next.put(name, node);
+                    nextNodeByHost.put(name, node);
                 }
             }
-            positions.add(new Position(next, taken));
-            before = current;
-            places = next;
+            positions.add(new Position(nextNodeByHost, takenEdges));
+            previousStates = currentStates;
+            nodeByHost = nextNodeByHost;
         }
         return new TracePath(positions);
     }
@@ -70,27 +72,27 @@ public record TracePath(List<Position> positions) {
         return nodes;
     }
 
-    private static Map<String, Object> parts(String subject, GlobalState state) {
-        var parts = new LinkedHashMap<String, Object>();
+    private static Map<String, Object> statesByHost(String subject, GlobalState state) {
+        var states = new LinkedHashMap<String, Object>();
         for (var host : state.hosts()) {
-            if (covers(subject, host.id())) {
-                parts.put(host.id().toString(), host.state());
+            if (includesHost(subject, host.id())) {
+                states.put(host.id().toString(), host.state());
             }
         }
-        if (subject.equals(Machines.SYSTEM) && parts.isEmpty()) {
-            parts.put(subject, state);
+        if (subject.equals(Machines.SYSTEM) && states.isEmpty()) {
+            states.put(subject, state);
         }
         if (subject.equals(Machines.SHARED)) {
-            state.shared().ifPresent(it -> parts.put(subject, it));
+            state.shared().ifPresent(it -> states.put(subject, it));
         }
-        return parts;
+        return states;
     }
 
-    private static boolean covers(String subject, HostId host) {
+    private static boolean includesHost(String subject, HostId host) {
         return subject.equals(host.role()) || subject.equals(host.toString());
     }
 
-    private static int edge(StateMachine machine, int from, int to) {
+    private static int edgeIndex(StateMachine machine, int from, int to) {
         for (int i = 0; i < machine.edges().size(); i++) {
             var edge = machine.edges().get(i);
             if (edge.from() == from && edge.to() == to) {

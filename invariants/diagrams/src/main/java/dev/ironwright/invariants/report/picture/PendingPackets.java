@@ -34,35 +34,35 @@ final class PendingPackets {
     private final Instance instance;
     private final Tables tables;
     private final Values values;
-    private final Row[] rows;
-    private final Set<Packet<?>> unread = new HashSet<>();
-    private @Nullable Set<Packet<?>> previous;
+    private final Row[] transitionRows;
+    private final Set<Packet<?>> unreadPackets = new HashSet<>();
+    private @Nullable Set<Packet<?>> previousNetwork;
 
     PendingPackets(Instance instance) {
         this.instance = instance;
         tables = new Tables(instance);
         values = new Values(tables);
-        rows = new Row[tables.rowsAtMost()];
+        transitionRows = new Row[tables.rowsAtMost()];
     }
 
     /// Returns the pending packets of the next state of a trace. Packets of the first state count
     /// as read, since their history is unknown.
     Set<Packet<?>> next(GlobalState state) {
         var network = Set.copyOf(state.network());
-        if (previous != null) {
-            Sets.difference(network, previous).stream()
+        if (previousNetwork != null) {
+            Sets.difference(network, previousNetwork).stream()
                     .filter(this::staysInInbox)
-                    .forEach(unread::add);
+                    .forEach(unreadPackets::add);
         }
-        previous = network;
+        previousNetwork = network;
         var deliverable = of(state);
-        unread.retainAll(network);
-        unread.removeAll(deliverable);
-        return Sets.union(deliverable, unread).immutableCopy();
+        unreadPackets.retainAll(network);
+        unreadPackets.removeAll(deliverable);
+        return Sets.union(deliverable, unreadPackets).immutableCopy();
     }
 
-    /// Returns whether no `Receive` action handles the packet, as for a vote that waits for a
-    /// quorum or a reply that only claims read.
+    /// Returns whether no `Receive` action handles the packet's message type. Examples are
+    /// votes that are read together from an inbox, and replies that only invariants inspect.
     private boolean staysInInbox(Packet<?> packet) {
         return instance.model().actions().stream()
                 .filter(action -> Receive.class.isAssignableFrom(action.record()))
@@ -83,8 +83,8 @@ final class PendingPackets {
         }
     }
 
-    /// Returns the state without crashes and partitions, because a packet stays pending while
-    /// its receiver is down or cut off.
+    /// Returns the state with all hosts up and no partition, so that packets to a crashed or
+    /// unreachable host still count as deliverable.
     private static GlobalState withoutFaults(GlobalState state) {
         return new GlobalState(
                 state.hosts(),
@@ -96,18 +96,18 @@ final class PendingPackets {
     }
 
     private Set<Packet<?>> deliverablePackets(GlobalState state) {
-        var ids = values.idsOf(state);
+        var stateVector = values.idsOf(state);
         var after = new Arrival(tables.width());
         var pending = new HashSet<Packet<?>>();
-        int rowCount = tables.rowsOf(ids, rows);
+        int rowCount = tables.rowsOf(stateVector, transitionRows);
         for (int r = 0; r < rowCount; r++) {
-            for (int i = 0; i < rows[r].moving(); i++) {
-                int transition = rows[r].moving(i);
-                if (rows[r].event(transition).step()
+            for (int i = 0; i < transitionRows[r].moving(); i++) {
+                int transition = transitionRows[r].moving(i);
+                if (transitionRows[r].event(transition).step()
                         instanceof Step.Taken(var host, var action, var received, var _)) {
-                    tables.apply(ids, rows[r], transition, after);
-                    if (changesRealState(after)) {
-                        pending.addAll(packets(host, action, received, state));
+                    tables.apply(stateVector, transitionRows[r], transition, after);
+                    if (changesNonGhostState(after)) {
+                        pending.addAll(packetsReadBy(host, action, received, state));
                     }
                 }
             }
@@ -116,14 +116,14 @@ final class PendingPackets {
     }
 
     /// Returns whether a step changes anything other than the ghost variables.
-    private boolean changesRealState(Arrival after) {
+    private boolean changesNonGhostState(Arrival after) {
         return IntStream.range(0, after.changes())
                 .map(after::changed)
                 .anyMatch(slot -> slot != tables.ghostSlot());
     }
 
     /// Returns the packets that a step reads: the one it receives, or its whole inbox.
-    private List<Packet<?>> packets(
+    private List<Packet<?>> packetsReadBy(
             HostId host, Action<?> action, Optional<Packet<?>> received, GlobalState state) {
         return action instanceof ReadInbox<?, ?>
                 ? state.network().stream()

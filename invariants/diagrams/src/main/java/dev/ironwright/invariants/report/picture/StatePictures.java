@@ -44,14 +44,14 @@ public final class StatePictures {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /// The shape of a host without a picture, of which only the name is shown.
-    private static final Shape EMPTY = Shape.of(Shape.Form.TEXT, "", List.of());
+    private static final Shape EMPTY_SHAPE = Shape.of(Shape.Form.TEXT, "", List.of());
 
     private final Instance instance;
-    private final PendingPackets pending;
+    private final PendingPackets pendingPackets;
     private final List<String> roles;
 
     /// The pending packets of the state that is being drawn.
-    private Set<Packet<?>> inFlight = Set.of();
+    private Set<Packet<?>> packetsToDraw = Set.of();
 
     /// Whether any picture draws packets. Their arrows need every host, even one without a
     /// picture.
@@ -59,7 +59,7 @@ public final class StatePictures {
 
     private StatePictures(Instance instance) {
         this.instance = instance;
-        pending = new PendingPackets(instance);
+        pendingPackets = new PendingPackets(instance);
         roles = instance.hosts().stream().map(HostId::role).distinct().toList();
         drawsPackets = instance.model().pictures().stream().anyMatch(StatePictures::drawsPacket);
     }
@@ -117,7 +117,7 @@ public final class StatePictures {
         }
         var labels = new HashMap<Packet<?>, Shape>();
         for (var packet : packets) {
-            inFlight = Set.of(packet);
+            packetsToDraw = Set.of(packet);
             instance.model().pictures().stream()
                     .filter(StatePictures::drawsPacket)
                     .flatMap(type -> items(type, state).stream())
@@ -133,12 +133,13 @@ public final class StatePictures {
                 && type.components().getFirst() instanceof Component.Packets;
     }
 
-    /// Draws on a separate thread. After the timeout, passes an error box to `timedOut` instead.
+    /// Runs `drawing` on a separate thread and returns its result. If it times out, returns
+    /// the result of applying `onTimeout` to a shape that shows an error message.
     private static <T> T drawOrElse(
-            Duration timeout, Callable<T> drawing, Function<Shape, T> timedOut) {
+            Duration timeout, Callable<T> drawing, Function<Shape, T> onTimeout) {
         try {
             return Watchdog.callWithTimeout("pictures", timeout, drawing)
-                    .orElseGet(() -> timedOut.apply(timeoutBox(timeout)));
+                    .orElseGet(() -> onTimeout.apply(timeoutBox(timeout)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while drawing the state pictures", e);
@@ -158,49 +159,49 @@ public final class StatePictures {
         if (instance.model().pictures().stream()
                 .flatMap(type -> type.components().stream())
                 .anyMatch(Component.Packets.class::isInstance)) {
-            inFlight = pending.next(state);
+            packetsToDraw = pendingPackets.next(state);
         }
         if (drawsPackets) {
-            instance.hosts().forEach(host -> items.add(new Item(subject(host), EMPTY)));
+            instance.hosts().forEach(host -> items.add(new Item(subject(host), EMPTY_SHAPE)));
         }
         instance.model().pictures().forEach(type -> items.addAll(items(type, state)));
-        items.sort(Comparator.comparingInt(this::rank));
+        items.sort(Comparator.comparingInt(this::drawingOrder));
         return new StatePicture(mergeHostShapes(items));
     }
 
-    private int rank(Item item) {
+    private int drawingOrder(Item item) {
         return item.subject() instanceof Subject.Host(var id, var _)
                 ? instance.indexOf(id)
                 : instance.hosts().size();
     }
 
-    /// Stacks the shapes that several records draw for the same host into one column.
+    /// Merges all shapes that depict the same host into one vertical stack.
     private List<Item> mergeHostShapes(List<Item> items) {
         var hosts = new LinkedHashMap<Subject, Item>();
-        var others = new ArrayList<Item>();
+        var nonHostItems = new ArrayList<Item>();
         for (var item : items) {
             if (item.subject() instanceof Subject.Host) {
                 hosts.merge(item.subject(), item, StatePictures::stack);
             } else {
-                others.add(item);
+                nonHostItems.add(item);
             }
         }
         // A duplicating network holds each packet once, so equal shapes are merged.
         boolean countsCopies = instance.setup().network().consumes();
         return Stream.concat(
                         hosts.values().stream(),
-                        countsCopies ? others.stream() : others.stream().distinct())
+                        countsCopies ? nonHostItems.stream() : nonHostItems.stream().distinct())
                 .toList();
     }
 
     private static Item stack(Item one, Item other) {
-        if (one.shape().equals(EMPTY) || one.shape().form() == Shape.Form.NOTHING) {
+        if (one.shape().equals(EMPTY_SHAPE) || one.shape().form() == Shape.Form.NOTHING) {
             return other;
         }
         if (other.shape().form() == Shape.Form.NOTHING) {
             return one;
         }
-        var both =
+        var stackedShape =
                 new Shape(
                         Shape.Form.COLUMN,
                         "",
@@ -208,15 +209,15 @@ public final class StatePictures {
                         Optional.empty(),
                         false,
                         one.shape().place().or(() -> other.shape().place()));
-        return new Item(one.subject(), both);
+        return new Item(one.subject(), stackedShape);
     }
 
     private List<Item> items(PictureType type, GlobalState state) {
         var items = new ArrayList<Item>();
         try {
             var values = type.components().stream().map(c -> values(type, c, state)).toList();
-            for (var tuple : Lists.cartesianProduct(values)) {
-                items.add(new Item(subject(type, tuple, items.size()), shape(type, tuple)));
+            for (var arguments : Lists.cartesianProduct(values)) {
+                items.add(new Item(subject(type, arguments, items.size()), shape(type, arguments)));
             }
         } catch (RuntimeException e) {
             var subject = new Subject.Value(type.name(), 0);
@@ -225,8 +226,8 @@ public final class StatePictures {
         return items;
     }
 
-    private Subject subject(PictureType type, List<Object> tuple, int number) {
-        return switch (tuple.isEmpty() ? "" : tuple.getFirst()) {
+    private Subject subject(PictureType type, List<Object> arguments, int number) {
+        return switch (arguments.isEmpty() ? "" : arguments.getFirst()) {
             case At<?>(var id, var _) -> subject(id);
             case Packet<?> packet -> new Subject.Packet(packet.source(), packet.destination());
             default -> new Subject.Value(type.name(), number);
@@ -237,9 +238,9 @@ public final class StatePictures {
         return new Subject.Host(host, roles.indexOf(host.role()));
     }
 
-    private static Shape shape(PictureType type, List<Object> tuple) {
+    private static Shape shape(PictureType type, List<Object> arguments) {
         try {
-            Picture picture = Records.construct(type.record(), tuple.toArray());
+            Picture picture = Records.construct(type.record(), arguments.toArray());
             var shape = picture.shape();
             return shape == null
                     ? errorBox(type.name() + " returned null from shape(). Return a Shape.")
@@ -261,7 +262,7 @@ public final class StatePictures {
         return switch (component) {
             case Component.Hosts(var role) -> (List) hosts(role, state);
             case Component.AllHosts(var role) -> List.of(new Hosts(hosts(role, state)));
-            case Component.Packets(var message) -> (List) pending(message, state);
+            case Component.Packets(var message) -> (List) pendingPacketsOfType(message, state);
             case Component.AllCopies(var message) ->
                     List.of(new PacketCopies(packets(message, state)));
             case Component.AllPackets(var message) ->
@@ -291,9 +292,9 @@ public final class StatePictures {
         return state.hosts().stream().filter(at -> role.isInstance(at.state())).toList();
     }
 
-    private List<Packet<?>> pending(Class<?> message, GlobalState state) {
+    private List<Packet<?>> pendingPacketsOfType(Class<?> message, GlobalState state) {
 
-        return packets(message, state).stream().filter(inFlight::contains).toList();
+        return packets(message, state).stream().filter(packetsToDraw::contains).toList();
     }
 
     private static List<Packet<?>> packets(Class<?> message, GlobalState state) {

@@ -22,7 +22,7 @@ public final class HangGuard {
     private final Watchdog watchdog = new Watchdog();
     private final Duration callTimeout;
     private final TimeBudget budget;
-    private int latePolls;
+    private int pollsPastDeadline;
 
     private HangGuard(Duration callTimeout, TimeBudget budget) {
         this.callTimeout = callTimeout;
@@ -66,14 +66,14 @@ public final class HangGuard {
         if (site.isPresent()) {
             throw hangError(site.get()).asException();
         }
-        latePolls += budget.isOver() ? 1 : 0;
-        return latePolls < GRACE_POLLS;
+        pollsPastDeadline += budget.isOver() ? 1 : 0;
+        return pollsPastDeadline < GRACE_POLLS;
     }
 
     /// Runs a task with a part of the budget. Returns false if that part ran out first.
-    public static boolean within(TimeBudget part, Runnable work) {
+    public static boolean within(TimeBudget partialBudget, Runnable work) {
         try {
-            ScopedValue.where(BUDGET, part).run(work);
+            ScopedValue.where(BUDGET, partialBudget).run(work);
             return true;
         } catch (TimeOver _) {
             checkDeadline();

@@ -26,8 +26,8 @@ public final class TimeBudget {
 
     /// Returns a shorter budget that starts now and ends no later than this one.
     public TimeBudget part(Duration maxDuration) {
-        var until = elapsed().plus(maxDuration);
-        return new TimeBudget(control, start, until.compareTo(end) < 0 ? until : end);
+        var deadline = elapsed().plus(maxDuration);
+        return new TimeBudget(control, start, deadline.compareTo(end) < 0 ? deadline : end);
     }
 
     public Duration elapsed() {
@@ -49,8 +49,8 @@ public final class TimeBudget {
 
     /// Returns the remaining time, but at least a millisecond.
     public Duration left() {
-        var left = end.minus(elapsed());
-        return left.compareTo(MIN_REMAINING) < 0 ? MIN_REMAINING : left;
+        var remainingTime = end.minus(elapsed());
+        return remainingTime.compareTo(MIN_REMAINING) < 0 ? MIN_REMAINING : remainingTime;
     }
 
     /// Returns the reason to report for an undecided obligation.

@@ -26,19 +26,21 @@ public final class CounterexampleReplayer {
         claims = new StateClaims(space.instance());
     }
 
-    public GlobalState before(FactStep found) {
-        return states.of(found.before(), found.move().map(it -> it.label().received()).orElse(-1));
+    public GlobalState before(FactStep solverStep) {
+        return states.of(
+                solverStep.before(), solverStep.move().map(it -> it.label().received()).orElse(-1));
     }
 
     /// Returns a step as the solver sees it, without executing it.
-    public Trace trace(FactStep found) {
+    public Trace trace(FactStep solverStep) {
         var step =
-                found.after()
+                solverStep
+                        .after()
                         .map(after ->
                                 new Trace.Transition(
-                                        found.move().orElseThrow().label().step(),
+                                        solverStep.move().orElseThrow().label().step(),
                                         states.of(after, -1)));
-        return new Trace(before(found), step.stream().toList());
+        return new Trace(before(solverStep), step.stream().toList());
     }
 
     /// Returns the claims among `names` that are false in a state. If some claim throws, any of
@@ -58,11 +60,11 @@ public final class CounterexampleReplayer {
 
     /// Returns the counterexample to a claim, or nothing if the model cannot take the step, because
     /// of a channel's capacity for example.
-    public Optional<Counterexample> of(FactStep found, String claim) {
-        var before = before(found);
-        if (found.escape().isPresent()) {
-            var step = describe(found.move().orElseThrow().label().step());
-            var explanation = step + ": " + found.escape().get().description();
+    public Optional<Counterexample> of(FactStep solverStep, String claim) {
+        var before = before(solverStep);
+        if (solverStep.escape().isPresent()) {
+            var step = describe(solverStep.move().orElseThrow().label().step());
+            var explanation = step + ": " + solverStep.escape().get().description();
             return Optional.of(
                     Counterexample.of(
                             new Trace(before, List.of()),
@@ -71,7 +73,8 @@ public final class CounterexampleReplayer {
         }
         try {
             var candidates =
-                    found.move()
+                    solverStep
+                            .move()
                             .map(move ->
                                     stepper.successors(before).stream()
                                             .filter(next ->
@@ -81,7 +84,7 @@ public final class CounterexampleReplayer {
             return candidates.flatMap(trace -> violating(trace, claim).stream()).findFirst();
         } catch (MistakeException e) {
             var explanation = Optional.of(e.mistake().what());
-            return Optional.of(Counterexample.of(trace(found), Optional.empty(), explanation));
+            return Optional.of(Counterexample.of(trace(solverStep), Optional.empty(), explanation));
         }
     }
 

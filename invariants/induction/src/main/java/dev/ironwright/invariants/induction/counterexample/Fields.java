@@ -18,16 +18,16 @@ public final class Fields {
     /// Returns the paths of all leaf components.
     public static List<String> paths(Object value) {
         var paths = new ArrayList<String>();
-        collect("", value, paths);
+        collectPaths("", value, paths);
         return paths;
     }
 
-    private static void collect(String prefix, Object value, List<String> paths) {
+    private static void collectPaths(String prefix, Object value, List<String> paths) {
         for (var component : Records.components(value.getClass())) {
             var path = prefix + component.getName();
-            var inner = Records.get(component, value);
-            if (component.getType() == inner.getClass() && isExpandable(inner)) {
-                collect(path + ".", inner, paths);
+            var componentValue = Records.get(component, value);
+            if (component.getType() == componentValue.getClass() && isExpandable(componentValue)) {
+                collectPaths(path + ".", componentValue, paths);
             } else {
                 paths.add(path);
             }
@@ -66,7 +66,7 @@ public final class Fields {
     }
 
     /// Returns whether two values have the same type and differ only in the given components.
-    static boolean alike(Object one, Object other, Set<String> ignoredPaths) {
+    static boolean equalExcept(Object one, Object other, Set<String> ignoredPaths) {
         return one.getClass() == other.getClass()
                 && paths(one).stream()
                         .filter(path -> !ignoredPaths.contains(path))

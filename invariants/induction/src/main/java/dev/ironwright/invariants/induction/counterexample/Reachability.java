@@ -37,7 +37,7 @@ public record Reachability(Instance instance, Plan plan, TimeBudget budget) {
                                     .formatted(
                                             limit.name().toLowerCase(Locale.ROOT), states, depth));
             case Verdict.Violated violated -> new Reach.Reachable(violated.trace());
-            case Verdict.Failed(var mistake, var _) -> new Reach.Unknown(mistake.what());
+            case Verdict.Failed(var error, var _) -> new Reach.Unknown(error.what());
             case Verdict.NotLive _, Verdict.BrokenLink _, Verdict.Deadlock _ ->
                     throw new IllegalStateException(
                             "a search for violations returned " + report.verdict().label());
@@ -46,17 +46,17 @@ public record Reachability(Instance instance, Plan plan, TimeBudget budget) {
 
     /// Runs the model checker on some claims, without reductions.
     public Report check(List<String> claims) {
-        var remaining = budget.left();
-        var limited =
+        var remainingTime = budget.left();
+        var limitedPlan =
                 plan.withMaxTime(
-                                remaining.compareTo(plan.maxTime()) < 0
-                                        ? remaining
+                                remainingTime.compareTo(plan.maxTime()) < 0
+                                        ? remainingTime
                                         : plan.maxTime())
                         .withDeadlock(false)
                         .withSymmetry(Plan.Symmetry.OFF)
                         .withPartialOrder(Plan.PartialOrder.OFF);
         return Checker.check(
-                instance.claiming(claims), limited, budget.control(), Progress.Listener.SILENT);
+                instance.claiming(claims), limitedPlan, budget.control(), Progress.Listener.SILENT);
     }
 
     /// Searches for a state that contains a fact.
@@ -65,12 +65,12 @@ public record Reachability(Instance instance, Plan plan, TimeBudget budget) {
         var visited = new HashSet<Long>();
         var queue = new ArrayDeque<>(walker.initial());
         queue.removeIf(state -> !visited.add(walker.fingerprint(state)));
-        int examined = 0;
+        int examinedFacts = 0;
         while (!queue.isEmpty()) {
             var state = queue.remove();
             walker.factsOf(state);
-            for (; examined < walker.size(); examined++) {
-                if (isTarget.test(walker.fact(examined))) {
+            for (; examinedFacts < walker.size(); examinedFacts++) {
+                if (isTarget.test(walker.fact(examinedFacts))) {
                     return new Reach.Reachable(walker.trace(state));
                 }
             }

@@ -27,15 +27,15 @@ public final class Relevance {
     private static final int MAX_VARIANTS = 2_000;
 
     private final StateSpace space;
-    private final TransitionSet moves;
+    private final TransitionSet transitions;
     private final FactStep step;
     private final Query query;
     private final BitSet state;
-    private final Map<Integer, List<Integer>> variants = new LinkedHashMap<>();
+    private final Map<Integer, List<Integer>> acceptedReplacements = new LinkedHashMap<>();
 
     private Relevance(InductionProblem problem, Query query, FactStep step) {
         space = problem.space();
-        moves = problem.moves();
+        transitions = problem.moves();
         this.step = step;
         this.query = step.action().map(action -> query.by(Set.of(action))).orElse(query);
         state = step.before();
@@ -49,49 +49,56 @@ public final class Relevance {
         var essential = problem.solver().essentialFacts(step);
         var parts = new ArrayList<RelevantPart>();
         step.before().stream()
-                .forEach(fact -> relevance.part(fact, essential.get(fact)).ifPresent(parts::add));
-        long candidates = relevance.space.packets().filter(relevance::wouldPrevent).count();
-        if (candidates > 0) {
-            parts.add(new RelevantPart.Missing(candidates));
+                .forEach(fact ->
+                        relevance.relevantPart(fact, essential.get(fact)).ifPresent(parts::add));
+        long preventingPackets =
+                relevance.space.packets().filter(relevance::packetPreventsViolation).count();
+        if (preventingPackets > 0) {
+            parts.add(new RelevantPart.Missing(preventingPackets));
         }
         return parts;
     }
 
-    /// Returns true if the invariants allow an additional packet with which the goal is not met.
-    private boolean wouldPrevent(int packet) {
+    /// Returns whether adding a packet to the counterexample's state would prevent the
+    /// violation while the invariants still hold.
+    private boolean packetPreventsViolation(int packet) {
         HangGuard.checkDeadline();
-        var variant = (BitSet) state.clone();
-        variant.set(packet);
-        return !state.get(packet) && prevents(variant);
+        var modifiedState = (BitSet) state.clone();
+        modifiedState.set(packet);
+        return !state.get(packet) && preventsViolation(modifiedState);
     }
 
-    /// Returns true if the invariants allow a state in which the same host cannot meet the goal.
-    private boolean prevents(BitSet variant) {
+    /// Returns whether a modified state still satisfies the invariants but no longer leads to
+    /// the violation. Only steps that access the same state variables as the counterexample's
+    /// step are considered.
+    private boolean preventsViolation(BitSet modifiedState) {
         var slots = step.move().map(move -> move.label().slots());
-        return query.admits(variant)
-                && moves.stepsOrState(variant, query.actions())
+        return query.admits(modifiedState)
+                && transitions
+                        .stepsOrState(modifiedState, query.actions())
                         .noneMatch(it ->
                                 it.move().map(move -> move.label().slots()).equals(slots)
                                         && it.satisfies(query.goal()));
     }
 
-    private Optional<RelevantPart> part(int fact, boolean essential) {
+    private Optional<RelevantPart> relevantPart(int fact, boolean essential) {
         int slot = space.slotOf(fact);
         if (space.fact(fact) instanceof SecondCopy(var packet)) {
             return Optional.of(new RelevantPart.Present(packet, Set.of()));
         }
         if (slot >= 0 && !essential && tryReplacing(fact, space.factsOf(slot).boxed().toList())) {
-            variants.remove(fact);
+            acceptedReplacements.remove(fact);
             return Optional.empty();
         }
         var irrelevantFields = new TreeSet<String>();
-        if (Fields.isExpandable(content(fact))) {
-            for (var path : Fields.paths(content(fact))) {
+        if (Fields.isExpandable(valueOrMessage(fact))) {
+            for (var path : Fields.paths(valueOrMessage(fact))) {
                 irrelevantFields.add(path);
-                var peers = slot >= 0 ? space.factsOf(slot) : space.packets();
+                var alternatives = slot >= 0 ? space.factsOf(slot) : space.packets();
                 if (!tryReplacing(
                         fact,
-                        peers.filter(it -> differsOnlyIn(fact, it, irrelevantFields))
+                        alternatives
+                                .filter(it -> differsOnlyIn(fact, it, irrelevantFields))
                                 .boxed()
                                 .toList())) {
                     irrelevantFields.remove(path);
@@ -105,7 +112,7 @@ public final class Relevance {
                                 space.name(slot), space.fact(fact), irrelevantFields));
     }
 
-    private Object content(int fact) {
+    private Object valueOrMessage(int fact) {
         return space.fact(fact) instanceof Packet<?> packet ? packet.message() : space.value(fact);
     }
 
@@ -115,29 +122,31 @@ public final class Relevance {
                                 && space.packet(fact)
                                         .destination()
                                         .equals(space.packet(other).destination()))
-                && Fields.alike(content(fact), content(other), ignoredPaths);
+                && Fields.equalExcept(valueOrMessage(fact), valueOrMessage(other), ignoredPaths);
     }
 
-    /// Returns whether the counterexample persists when a fact is replaced by each
-    /// alternative, in combination with the replacements accepted so far. If so, accepts
-    /// these too.
+    /// Returns whether the counterexample survives every replacement of one value or packet
+    /// (`fact`) by one of `replacements`. Replacements that were accepted earlier are tried in
+    /// combination. On success, these replacements are accepted too.
     private boolean tryReplacing(int fact, List<Integer> replacements) {
-        var tried = new LinkedHashMap<>(variants);
-        tried.put(fact, replacements);
-        if (tried.values().stream().mapToDouble(List::size).reduce(1, (a, b) -> a * b)
+        var combinedReplacements = new LinkedHashMap<>(acceptedReplacements);
+        combinedReplacements.put(fact, replacements);
+        if (combinedReplacements.values().stream()
+                        .mapToDouble(List::size)
+                        .reduce(1, (a, b) -> a * b)
                 > MAX_VARIANTS) {
             return false;
         }
-        for (var chosen : Lists.cartesianProduct(List.copyOf(tried.values()))) {
+        for (var combination : Lists.cartesianProduct(List.copyOf(combinedReplacements.values()))) {
             HangGuard.checkDeadline();
-            var variant = (BitSet) state.clone();
-            tried.keySet().forEach(variant::clear);
-            chosen.forEach(variant::set);
-            if (prevents(variant)) {
+            var modifiedState = (BitSet) state.clone();
+            combinedReplacements.keySet().forEach(modifiedState::clear);
+            combination.forEach(modifiedState::set);
+            if (preventsViolation(modifiedState)) {
                 return false;
             }
         }
-        variants.put(fact, replacements);
+        acceptedReplacements.put(fact, replacements);
         return true;
     }
 }

@@ -19,15 +19,15 @@ import java.util.Set;
 /// `limit` values.
 record Containers(int limit) {
 
-    Optional<List<Object>> sets(List<Object> elements, int largest) {
+    Optional<List<Object>> sets(List<Object> elements, int maxSize) {
         var sets = new ArrayList<Set<Object>>(List.of(Set.of()));
         for (var element : elements) {
-            for (var smaller : List.copyOf(sets)) {
-                if (smaller.size() < largest) {
-                    var larger = ImmutableSet.builder().addAll(smaller).add(element).build();
-                    sets.add(ImmutableSet.copyOf(StableSet.copyOf(larger)));
+            for (var subset : List.copyOf(sets)) {
+                if (subset.size() < maxSize) {
+                    var extendedSet = ImmutableSet.builder().addAll(subset).add(element).build();
+                    sets.add(ImmutableSet.copyOf(StableSet.copyOf(extendedSet)));
                 }
-                if (exceeds(sets.size())) {
+                if (exceedsLimit(sets.size())) {
                     return Optional.empty();
                 }
             }
@@ -36,10 +36,10 @@ record Containers(int limit) {
         return Optional.of(List.copyOf(sets));
     }
 
-    Optional<List<Object>> lists(List<Object> elements, int shortest, int longest) {
+    Optional<List<Object>> lists(List<Object> elements, int minLength, int maxLength) {
         var lists = new ArrayList<Object>();
-        for (int length = shortest; length <= longest; length++) {
-            if (exceeds(lists.size() + Math.pow(elements.size(), length))) {
+        for (int length = minLength; length <= maxLength; length++) {
+            if (exceedsLimit(lists.size() + Math.pow(elements.size(), length))) {
                 return Optional.empty();
             }
             Lists.cartesianProduct(Collections.nCopies(length, elements))
@@ -48,27 +48,28 @@ record Containers(int limit) {
         return Optional.of(lists);
     }
 
-    /// @param total whether every map has all the keys
-    Optional<List<Object>> maps(List<Object> keys, List<Object> values, boolean total) {
+    /// @param requiresAllKeys whether every map has all the keys
+    Optional<List<Object>> maps(List<Object> keys, List<Object> values, boolean requiresAllKeys) {
         var choices =
-                new ArrayList<Optional<Object>>(total ? List.of() : List.of(Optional.empty()));
+                new ArrayList<Optional<Object>>(
+                        requiresAllKeys ? List.of() : List.of(Optional.empty()));
         values.forEach(value -> choices.add(Optional.of(value)));
-        if (exceeds(Math.pow(choices.size(), keys.size()))) {
+        if (exceedsLimit(Math.pow(choices.size(), keys.size()))) {
             return Optional.empty();
         }
         var maps = new ArrayList<Object>();
-        for (var chosen : Lists.cartesianProduct(Collections.nCopies(keys.size(), choices))) {
+        for (var chosenValues : Lists.cartesianProduct(Collections.nCopies(keys.size(), choices))) {
             var map = ImmutableMap.builder();
             for (int i = 0; i < keys.size(); i++) {
                 var key = keys.get(i);
-                chosen.get(i).ifPresent(value -> map.put(key, value));
+                chosenValues.get(i).ifPresent(value -> map.put(key, value));
             }
             maps.add(ImmutableMap.copyOf(StableMap.ordered(map.buildOrThrow())));
         }
         return Optional.of(maps);
     }
 
-    private boolean exceeds(double count) {
+    private boolean exceedsLimit(double count) {
         HangGuard.checkDeadline();
         return count > limit;
     }

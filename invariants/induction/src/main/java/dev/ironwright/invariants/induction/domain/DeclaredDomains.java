@@ -23,16 +23,17 @@ record DeclaredDomains(Domains domains) {
 
     /// Returns the values of the collection in the bounds that a site refers to, if they have the
     /// given type. Booleans, enums and host ids have values by default.
-    Optional<List<Object>> listed(Site site, Class<?> type) {
+    Optional<List<Object>> valuesFromBounds(Site site, Class<?> type) {
         if (site.name().isEmpty()) {
             return Optional.empty();
         }
         var domainName = site.annotation(In.class).map(In::value);
         var boxedType = Primitives.wrap(type);
         return domains.find(new Parameter(site.name(), type, domainName))
-                .map(all -> all.stream().map(each -> convert(boxedType, each)).distinct().toList())
-                .filter(all -> all.stream().allMatch(boxedType::isInstance))
-                .filter(all -> !all.isEmpty() || !isContainer(type));
+                .map(values ->
+                        values.stream().map(each -> convert(boxedType, each)).distinct().toList())
+                .filter(values -> values.stream().allMatch(boxedType::isInstance))
+                .filter(values -> !values.isEmpty() || !isContainer(type));
     }
 
     private static boolean isContainer(Class<?> type) {
@@ -50,8 +51,8 @@ record DeclaredDomains(Domains domains) {
     }
 
     /// Returns the values that an explicit [In] annotation allows.
-    Optional<List<Object>> in(Site site, Class<?> type) {
-        return site.annotation(In.class).flatMap(_ -> listed(site, type));
+    Optional<List<Object>> valuesFromInAnnotation(Site site, Class<?> type) {
+        return site.annotation(In.class).flatMap(_ -> valuesFromBounds(site, type));
     }
 
     Optional<Range> range(Site site, Class<?> type) {
@@ -62,10 +63,12 @@ record DeclaredDomains(Domains domains) {
     }
 
     Optional<Integer> atMost(Site site) {
-        return site.annotation(AtMost.class).map(AtMost::value).map(text -> number(site, text));
+        return site.annotation(AtMost.class)
+                .map(AtMost::value)
+                .map(text -> resolveNumber(site, text));
     }
 
-    private int number(Site site, String text) {
+    private int resolveNumber(Site site, String text) {
         if (text.matches("\\d{1,6}")) {
             return Integer.parseInt(text);
         }
@@ -80,17 +83,17 @@ record DeclaredDomains(Domains domains) {
     }
 
     /// Returns whether a state or message satisfies all annotations of its record.
-    boolean allow(Object value) {
-        return allow(Site.of(value.getClass()), value);
+    boolean satisfiesAnnotations(Object value) {
+        return satisfiesAnnotations(Site.of(value.getClass()), value);
     }
 
-    boolean allow(Site site, @Nullable Object value) {
+    boolean satisfiesAnnotations(Site site, @Nullable Object value) {
         if (value == null || value.getClass() == domains.bounds().getClass()) {
             return true;
         }
-        var listed = in(site, value.getClass());
-        if (listed.isPresent()) {
-            return listed.get().contains(value);
+        var allowedValues = valuesFromInAnnotation(site, value.getClass());
+        if (allowedValues.isPresent()) {
+            return allowedValues.get().contains(value);
         }
         return switch (value) {
             case Number number ->
@@ -100,14 +103,18 @@ record DeclaredDomains(Domains domains) {
                                             && number.longValue() <= it.max());
             case Record _ ->
                     Records.components(value.getClass()).stream()
-                            .allMatch(each -> allow(Site.of(each), Records.get(each, value)));
-            case Optional<?> optional -> allow(site.content(), optional.orElse(null));
-            case Collection<?> all ->
-                    all.size() <= atMost(site).orElse(all.size())
-                            && all.stream().allMatch(each -> allow(site.elements(), each));
+                            .allMatch(each ->
+                                    satisfiesAnnotations(Site.of(each), Records.get(each, value)));
+            case Optional<?> optional ->
+                    satisfiesAnnotations(site.content(), optional.orElse(null));
+            case Collection<?> values ->
+                    values.size() <= atMost(site).orElse(values.size())
+                            && values.stream()
+                                    .allMatch(each -> satisfiesAnnotations(site.elements(), each));
             case Map<?, ?> map ->
-                    map.keySet().stream().allMatch(key -> allow(site.keys(), key))
-                            && map.values().stream().allMatch(it -> allow(site.content(), it));
+                    map.keySet().stream().allMatch(key -> satisfiesAnnotations(site.keys(), key))
+                            && map.values().stream()
+                                    .allMatch(it -> satisfiesAnnotations(site.content(), it));
             default -> true;
         };
     }

@@ -16,8 +16,8 @@ public record GlobalStates(StateSpace space) {
 
     /// Returns the state with these facts.
     ///
-    /// @param first the fact of a packet to put at the head of its queue, or -1
-    public GlobalState of(BitSet facts, int first) {
+    /// @param headPacketFact the fact of a packet to put at the head of its queue, or -1
+    public GlobalState of(BitSet facts, int headPacketFact) {
         var hosts = new ArrayList<At<?>>();
         var network = new ArrayList<Packet<?>>();
         facts.stream()
@@ -31,8 +31,8 @@ public record GlobalStates(StateSpace space) {
                     }
                 });
         network.sort(Comparator.comparing(Packet::toString));
-        if (first >= 0 && network.remove(space.packet(first))) {
-            network.addFirst(space.packet(first));
+        if (headPacketFact >= 0 && network.remove(space.packet(headPacketFact))) {
+            network.addFirst(space.packet(headPacketFact));
         }
         return new GlobalState(
                 hosts,
@@ -50,21 +50,21 @@ public record GlobalStates(StateSpace space) {
 
     /// Returns the facts of a state, or nothing if it is outside the domains.
     public Optional<BitSet> facts(GlobalState state) {
-        var ids = new ArrayList<Integer>();
+        var factIds = new ArrayList<Integer>();
         for (int host = 0; host < space.hosts(); host++) {
-            ids.add(space.id(host, state.hosts().get(host).state()));
+            factIds.add(space.id(host, state.hosts().get(host).state()));
         }
-        state.shared().ifPresent(value -> ids.add(space.id(space.sharedSlot(), value)));
-        state.ghost().ifPresent(value -> ids.add(space.id(space.ghostSlot(), value)));
+        state.shared().ifPresent(value -> factIds.add(space.id(space.sharedSlot(), value)));
+        state.ghost().ifPresent(value -> factIds.add(space.id(space.ghostSlot(), value)));
         if (space.environmentSlot() >= 0) {
-            ids.add(space.id(space.environmentSlot(), state.environment().orElseThrow()));
+            factIds.add(space.id(space.environmentSlot(), state.environment().orElseThrow()));
         }
         for (var packet : state.network()) {
             int id = space.id(packet);
-            ids.add(id >= 0 && ids.contains(id) ? id + 1 : id);
+            factIds.add(id >= 0 && factIds.contains(id) ? id + 1 : id);
         }
-        return ids.contains(-1)
+        return factIds.contains(-1)
                 ? Optional.empty()
-                : Optional.of(ids.stream().collect(BitSet::new, BitSet::set, BitSet::or));
+                : Optional.of(factIds.stream().collect(BitSet::new, BitSet::set, BitSet::or));
     }
 }

@@ -26,10 +26,10 @@ import java.util.stream.IntStream;
 /// domains under the steps. The instance is explored when a value is first needed.
 public final class ObservedValues {
     private final Supplier<Sample> sample;
-    private final Map<Site, Set<Object>> bySite = new HashMap<>();
+    private final Map<Site, Set<Object>> valuesByField = new HashMap<>();
     private final Set<Packet<?>> packets = new HashSet<>();
-    private final List<Object> added = new ArrayList<>();
-    private boolean explored;
+    private final List<Object> addedValues = new ArrayList<>();
+    private boolean isExplored;
 
     public ObservedValues(Supplier<Sample> sample) {
         this.sample = sample;
@@ -37,18 +37,18 @@ public final class ObservedValues {
 
     /// Adds a packet, or the value of a state variable, that a step produces.
     public void widen(Object value) {
-        added.add(value instanceof Packet<?> packet ? packet.message() : value);
+        addedValues.add(value instanceof Packet<?> packet ? packet.message() : value);
         observe(value);
     }
 
     /// Returns the values of a type that were added by [#widen].
     List<Object> added(Class<?> type) {
-        return added.stream().filter(type::isInstance).toList();
+        return addedValues.stream().filter(type::isInstance).toList();
     }
 
     Set<Object> at(Site site) {
         explore();
-        return bySite.getOrDefault(site, Set.of());
+        return valuesByField.getOrDefault(site, Set.of());
     }
 
     boolean contains(Packet<?> packet) {
@@ -57,10 +57,10 @@ public final class ObservedValues {
     }
 
     private void explore() {
-        if (!explored) {
+        if (!isExplored) {
             var facts = sample.get();
             IntStream.range(0, facts.size()).mapToObj(facts::fact).forEach(this::observe);
-            explored = true;
+            isExplored = true;
         }
     }
 
@@ -77,7 +77,8 @@ public final class ObservedValues {
     }
 
     private void observe(Site site, @Nullable Object value) {
-        if (value == null || !bySite.computeIfAbsent(site, _ -> new LinkedHashSet<>()).add(value)) {
+        if (value == null
+                || !valuesByField.computeIfAbsent(site, _ -> new LinkedHashSet<>()).add(value)) {
             return;
         }
         switch (value) {
@@ -87,7 +88,8 @@ public final class ObservedValues {
                             .forEach(each -> observe(Site.of(each), Records.get(each, value)));
             case Record _ -> observe(Site.of(value.getClass()), value);
             case Optional<?> optional -> observe(site.content(), optional.orElse(null));
-            case Collection<?> all -> all.forEach(each -> observe(site.elements(), each));
+            case Collection<?> collection ->
+                    collection.forEach(each -> observe(site.elements(), each));
             case Map<?, ?> map ->
                     map.forEach((key, each) -> {
                         observe(site.keys(), key);

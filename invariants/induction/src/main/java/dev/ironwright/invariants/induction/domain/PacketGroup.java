@@ -54,24 +54,24 @@ public record PacketGroup(StateSpace space, Optional<HostId> host, ImmutableIntA
 
     /// Returns the [Packets] or [Inbox] of a state.
     ///
-    /// @param present tests whether the packet with a given fact is in flight
+    /// @param isInFlight tests whether the packet with a given fact is in flight
     /// @param reversed whether to reverse the order of the packets
     @SuppressWarnings({"unchecked", "rawtypes"})
-    public Object among(IntPredicate present, boolean reversed) {
-        var members = new ArrayList<Packet<?>>();
+    public Object among(IntPredicate isInFlight, boolean reversed) {
+        var presentPackets = new ArrayList<Packet<?>>();
         for (int i = 0; i < packets.length(); i++) {
-            if (present.test(packets.get(i))) {
-                members.add(space.packet(packets.get(i)));
+            if (isInFlight.test(packets.get(i))) {
+                presentPackets.add(space.packet(packets.get(i)));
             }
         }
-        List ordered = reversed ? members.reversed() : members;
+        List orderedPackets = reversed ? presentPackets.reversed() : presentPackets;
         return host.isPresent()
-                ? new Inbox<Message>(host.get(), ordered)
-                : new Packets<Message>(ordered);
+                ? new Inbox<Message>(host.get(), orderedPackets)
+                : new Packets<Message>(orderedPackets);
     }
 
     /// Returns the membership test of a subset, in which bit `i` stands for `packets[i]`.
-    public static IntPredicate subset(ImmutableIntArray packets, int bits) {
-        return fact -> (bits >>> packets.indexOf(fact) & 1) != 0;
+    public static IntPredicate subset(ImmutableIntArray packets, int subsetMask) {
+        return fact -> (subsetMask >>> packets.indexOf(fact) & 1) != 0;
     }
 }

@@ -38,17 +38,17 @@ import java.util.stream.Stream;
 /// be forged, so packets are limited to the routes on which some step sends.
 public final class StateSpace implements Facts {
     private final Instance instance;
-    private final ObservedValues observed;
+    private final ObservedValues observedValues;
     private final boolean observedOnly;
-    private final TypeValues types;
+    private final TypeValues typeValues;
     private final StateEquivalence equivalence;
     private final List<Object> facts = new ArrayList<>();
     private final List<Integer> slotOfFact = new ArrayList<>();
-    private final List<Integer> firstFacts = new ArrayList<>(List.of(0));
-    private final List<Map<Object, Integer>> ids = new ArrayList<>();
+    private final List<Integer> firstFactOfSlot = new ArrayList<>(List.of(0));
+    private final List<Map<Object, Integer>> factIdsBySlot = new ArrayList<>();
     private final Map<Object, Integer> packetIds = new HashMap<>();
     private final Map<Class<?>, List<Object>> valuesByType = new HashMap<>();
-    private final Set<Class<?>> kinds = new LinkedHashSet<>();
+    private final Set<Class<?>> messageClasses = new LinkedHashSet<>();
     private final Set<Route> routes = new HashSet<>();
     private final List<GlobalState> initial;
     private final int sharedSlot;
@@ -59,11 +59,11 @@ public final class StateSpace implements Facts {
 
     /// @param limit the size above which a domain is restricted to its observed values; 0 also
     ///     restricts the packets to the observed ones
-    public StateSpace(Instance instance, ObservedValues observed, int limit) {
+    public StateSpace(Instance instance, ObservedValues observedValues, int limit) {
         this.instance = instance;
-        this.observed = observed;
+        this.observedValues = observedValues;
         observedOnly = limit == 0;
-        types = new TypeValues(instance.domains(), observed, limit);
+        typeValues = new TypeValues(instance.domains(), observedValues, limit);
         equivalence = StateEquivalence.of(instance.model());
         initial = new Stepper(instance).initial();
         for (int host = 0; host < hosts(); host++) {
@@ -88,7 +88,8 @@ public final class StateSpace implements Facts {
 
     private Stream<Class<?>> sharedTypes() {
         return Stream.concat(
-                        instance.setup().shared().stream(), observed.added(Object.class).stream())
+                        instance.setup().shared().stream(),
+                        observedValues.added(Object.class).stream())
                 .<Class<?>>map(Object::getClass)
                 .filter(type ->
                         instance.setup().shared().stream().anyMatch(type::isInstance)
@@ -98,11 +99,11 @@ public final class StateSpace implements Facts {
                 .distinct();
     }
 
-    private int addSlot(Stream<Class<?>> classes, Function<GlobalState, Object> start) {
+    private int addSlot(Stream<Class<?>> classes, Function<GlobalState, Object> initialValueOf) {
         var domain = new ArrayList<>();
         classes.forEach(type -> domain.addAll(valuesOf(type)));
         for (var state : initial) {
-            domain.add(checkDeclared(start.apply(state)));
+            domain.add(checkDeclared(initialValueOf.apply(state)));
         }
         return addSlot(domain);
     }
@@ -118,11 +119,11 @@ public final class StateSpace implements Facts {
     }
 
     private List<Object> valuesOf(Class<?> type) {
-        return valuesByType.computeIfAbsent(type, types::of);
+        return valuesByType.computeIfAbsent(type, typeValues::of);
     }
 
     private int addSlot(Collection<?> domain) {
-        int slot = ids.size();
+        int slot = factIdsBySlot.size();
         var byValue = new HashMap<Object, Integer>();
         for (var value : domain) {
             if (byValue.putIfAbsent(equivalence.wrap(value), facts.size()) == null) {
@@ -130,15 +131,15 @@ public final class StateSpace implements Facts {
                 slotOfFact.add(slot);
             }
         }
-        ids.add(byValue);
-        firstFacts.add(facts.size());
+        factIdsBySlot.add(byValue);
+        firstFactOfSlot.add(facts.size());
         return slot;
     }
 
-    /// Enumerates the reachable environments. The result is exact, because the environment
-    /// changes independently of the hosts.
+    /// Enumerates the reachable states of the environment, that is, of the faults and clocks.
+    /// The result is exact, because the environment changes independently of the hosts.
     private Collection<Environment> environments() {
-        var rules = new Environments(instance);
+        var environmentRules = new Environments(instance);
         var reachable = new LinkedHashSet<Environment>();
         var queue = new ArrayDeque<>(List.of(Environments.calm(instance)));
         while (!queue.isEmpty()) {
@@ -151,7 +152,7 @@ public final class StateSpace implements Facts {
                 throw new InductionException(
                         "the faults and clocks have too many states. Lower their budgets.");
             }
-            rules.after(environment).forEach(next -> queue.add(next.after()));
+            environmentRules.after(environment).forEach(next -> queue.add(next.after()));
             instance.hosts().stream()
                     .filter(host -> mayCrash(environment, host))
                     .forEach(host -> queue.add(Environments.crashed(environment, host)));
@@ -173,39 +174,43 @@ public final class StateSpace implements Facts {
     /// Adds every packet that has the same source, destination and message class as the given one.
     ///
     /// @return the facts of the new packets
-    public List<Integer> open(Packet<?> example) {
-        var type = example.message().getClass();
-        var added = new ArrayList<Integer>();
-        if (instance.indexOf(example.destination()) >= 0
-                && routes.add(new Route(example.source(), example.destination(), type))) {
-            kinds.add(type);
+    public List<Integer> open(Packet<?> examplePacket) {
+        var type = examplePacket.message().getClass();
+        var addedFacts = new ArrayList<Integer>();
+        if (instance.indexOf(examplePacket.destination()) >= 0
+                && routes.add(
+                        new Route(examplePacket.source(), examplePacket.destination(), type))) {
+            messageClasses.add(type);
             for (var message : valuesOf(type)) {
                 var packet =
-                        new Packet<>(example.source(), example.destination(), (Message) message);
-                if (!observedOnly || observed.contains(packet)) {
-                    addPacket(packet, added);
+                        new Packet<>(
+                                examplePacket.source(),
+                                examplePacket.destination(),
+                                (Message) message);
+                if (!observedOnly || observedValues.contains(packet)) {
+                    addPacket(packet, addedFacts);
                 }
             }
         }
-        return added;
+        return addedFacts;
     }
 
     /// Adds the packets of the initial states and their routes, and returns their facts.
     public List<Integer> openInitial() {
-        var added = new ArrayList<Integer>();
+        var addedFacts = new ArrayList<Integer>();
         for (var state : initial) {
             for (var packet : state.network()) {
                 checkDeclared(packet);
-                added.addAll(open(packet));
-                addPacket(packet, added);
+                addedFacts.addAll(open(packet));
+                addPacket(packet, addedFacts);
             }
         }
-        return added;
+        return addedFacts;
     }
 
-    private void addPacket(Packet<?> packet, List<Integer> added) {
+    private void addPacket(Packet<?> packet, List<Integer> addedFacts) {
         if (packetIds.putIfAbsent(equivalence.wrap(packet), facts.size()) == null) {
-            added.add(facts.size());
+            addedFacts.add(facts.size());
             facts.add(packet);
             facts.add(new SecondCopy(packet));
         }
@@ -214,7 +219,7 @@ public final class StateSpace implements Facts {
     /// Returns whether a packet, or the value of a slot, satisfies the model's annotations.
     public boolean isDeclared(Object value) {
         return new DeclaredDomains(instance.domains())
-                .allow(value instanceof Packet<?> packet ? packet.message() : value);
+                .satisfiesAnnotations(value instanceof Packet<?> packet ? packet.message() : value);
     }
 
     @Override
@@ -256,12 +261,12 @@ public final class StateSpace implements Facts {
     }
 
     public int slots() {
-        return ids.size();
+        return factIdsBySlot.size();
     }
 
     /// Returns the first fact of a slot; for [#slots()], the first fact of a packet.
     public int first(int slot) {
-        return firstFacts.get(slot);
+        return firstFactOfSlot.get(slot);
     }
 
     public int size(int slot) {
@@ -284,7 +289,7 @@ public final class StateSpace implements Facts {
 
     /// Returns the fact that a slot has a value, or -1 if the value is outside the domain.
     public int id(int slot, Object value) {
-        return ids.get(slot).getOrDefault(equivalence.wrap(value), -1);
+        return factIdsBySlot.get(slot).getOrDefault(equivalence.wrap(value), -1);
     }
 
     /// Returns the fact that a packet is in flight, or -1 if it is outside the domain. The fact of
@@ -304,7 +309,7 @@ public final class StateSpace implements Facts {
 
     /// Returns the classes of the messages that can be in the network.
     public Set<Class<?>> kinds() {
-        return kinds;
+        return messageClasses;
     }
 
     /// Returns the name of a slot in reports.
@@ -321,7 +326,7 @@ public final class StateSpace implements Facts {
         for (int slot = 0; slot < slots(); slot++) {
             sizes.add(new Size(name(slot), size(slot)));
         }
-        for (var type : kinds) {
+        for (var type : messageClasses) {
             long count = packets().filter(id -> type.isInstance(packet(id).message())).count();
             sizes.add(new Size(type.getSimpleName() + " packets", (int) count));
         }
@@ -338,7 +343,7 @@ public final class StateSpace implements Facts {
 
     /// Returns the domains that were derived from exploration or restricted.
     public List<FieldDomain> derived() {
-        return types.derived();
+        return typeValues.derived();
     }
 
     /// Returns whether the state is a single variable that was restricted to its reachable values.
@@ -349,11 +354,11 @@ public final class StateSpace implements Facts {
                 && derived().stream().anyMatch(FieldDomain::restricted)
                 && factsOf(0)
                         .mapToObj(this::value)
-                        .allMatch(it -> observed.at(Site.of(it.getClass())).contains(it));
+                        .allMatch(it -> observedValues.at(Site.of(it.getClass())).contains(it));
     }
 
     /// Names the largest domain and the bounds to lower.
     public String advice() {
-        return types.advice();
+        return typeValues.advice();
     }
 }

@@ -46,16 +46,16 @@ final class TypeValues {
 
     private final Domains domains;
     private final DeclaredDomains declarations;
-    private final ObservedValues observed;
+    private final ObservedValues observedValues;
     private final int limit;
-    private final Map<Site, FieldDomain> derived = new LinkedHashMap<>();
-    private final Map<Site, Integer> sizes = new LinkedHashMap<>();
-    private final Set<Class<?>> enclosing = new HashSet<>();
+    private final Map<Site, FieldDomain> derivedDomains = new LinkedHashMap<>();
+    private final Map<Site, Integer> domainSizes = new LinkedHashMap<>();
+    private final Set<Class<?>> enclosingRecords = new HashSet<>();
 
     /// @param limit 0 restricts every type to its observed values
-    TypeValues(Domains domains, ObservedValues observed, int limit) {
+    TypeValues(Domains domains, ObservedValues observedValues, int limit) {
         this.domains = domains;
-        this.observed = observed;
+        this.observedValues = observedValues;
         this.limit = limit;
         declarations = new DeclaredDomains(domains);
     }
@@ -65,18 +65,20 @@ final class TypeValues {
         var site = Site.of(type);
         var domain =
                 new ArrayList<>(limit == 0 ? restrictedDomain(site, type) : values(site, type));
-        observed.added(type).stream().filter(declarations::allow).forEach(domain::add);
-        sizes.putIfAbsent(site, domain.size());
+        observedValues.added(type).stream()
+                .filter(declarations::satisfiesAnnotations)
+                .forEach(domain::add);
+        domainSizes.putIfAbsent(site, domain.size());
         return domain;
     }
 
     List<FieldDomain> derived() {
-        return List.copyOf(derived.values());
+        return List.copyOf(derivedDomains.values());
     }
 
     /// Names the field with the most values, and the bounds that probably determine their number.
     String advice() {
-        return sizes.entrySet().stream()
+        return domainSizes.entrySet().stream()
                 .max(
                         Comparator.<Map.Entry<Site, Integer>, Boolean>comparing(
                                         it -> !it.getKey().name().isEmpty() && it.getValue() > 2)
@@ -96,7 +98,7 @@ final class TypeValues {
                             name, value instanceof Number number ? number.longValue() : size);
                 });
         boundSizes.values().removeIf(size -> size <= 1);
-        var named =
+        var namedBound =
                 site.annotation(AtMost.class)
                         .map(AtMost::value)
                         .or(() -> site.annotation(In.class).map(In::value))
@@ -110,51 +112,55 @@ final class TypeValues {
         return boundSizes.isEmpty()
                 ? "Choose smaller bounds."
                 : "Choose smaller bounds: lower %s."
-                        .formatted(named.orElse(candidates.collect(Collectors.joining(" or "))));
+                        .formatted(
+                                namedBound.orElse(candidates.collect(Collectors.joining(" or "))));
     }
 
     private List<Object> values(Site site, Type type) {
-        var raw = TypeToken.of(type).getRawType();
-        if (raw == domains.bounds().getClass()) {
+        var rawType = TypeToken.of(type).getRawType();
+        if (rawType == domains.bounds().getClass()) {
             return List.of(domains.bounds());
         }
-        var domain = declarations.in(site, raw).orElseGet(() -> undeclared(site, type, raw));
-        sizes.put(site, domain.size());
+        var domain =
+                declarations
+                        .valuesFromInAnnotation(site, rawType)
+                        .orElseGet(() -> domainWithoutInAnnotation(site, type, rawType));
+        domainSizes.put(site, domain.size());
         return domain;
     }
 
-    private List<Object> undeclared(Site site, Type type, Class<?> raw) {
-        var range = declarations.range(site, raw);
+    private List<Object> domainWithoutInAnnotation(Site site, Type type, Class<?> rawType) {
+        var range = declarations.range(site, rawType);
         if (range.isPresent()) {
-            return range(site, raw, range.get());
+            return range(site, rawType, range.get());
         }
-        if (raw == HostId.class) {
-            return hosts(site);
+        if (rawType == HostId.class) {
+            return hostIdDomain(site);
         }
-        if (Primitives.wrap(raw) == Boolean.class) {
+        if (Primitives.wrap(rawType) == Boolean.class) {
             return List.of(false, true);
         }
-        if (raw.isEnum()) {
-            return List.copyOf(Arrays.asList(raw.getEnumConstants()));
+        if (rawType.isEnum()) {
+            return List.copyOf(Arrays.asList(rawType.getEnumConstants()));
         }
-        var suggested = declarations.listed(site, raw);
-        if (suggested.isPresent()) {
-            var domain = new LinkedHashSet<>(suggested.get());
-            return domain.addAll(observedValues(site, raw))
+        var suggestedValues = declarations.valuesFromBounds(site, rawType);
+        if (suggestedValues.isPresent()) {
+            var domain = new LinkedHashSet<>(suggestedValues.get());
+            return domain.addAll(observedValues(site, rawType))
                     ? derivedDomain(site, domain)
-                    : suggested.get();
+                    : suggestedValues.get();
         }
-        if (raw.isRecord() && !enclosing.contains(raw)) {
-            return records(TypeToken.of(type));
+        if (rawType.isRecord() && !enclosingRecords.contains(rawType)) {
+            return recordDomain(TypeToken.of(type));
         }
-        if (raw.isSealed() && !raw.isRecord()) {
-            return Arrays.stream(raw.getPermittedSubclasses())
-                    .flatMap(part -> values(Site.of(part), part).stream())
+        if (rawType.isSealed() && !rawType.isRecord()) {
+            return Arrays.stream(rawType.getPermittedSubclasses())
+                    .flatMap(subclass -> values(Site.of(subclass), subclass).stream())
                     .toList();
         }
         return type instanceof ParameterizedType generic
-                ? containers(site, raw, generic.getActualTypeArguments())
-                : derivedDomain(site, observedValues(site, raw));
+                ? containerDomain(site, rawType, generic.getActualTypeArguments())
+                : derivedDomain(site, observedValues(site, rawType));
     }
 
     private List<Object> range(Site site, Class<?> type, Range range) {
@@ -166,111 +172,118 @@ final class TypeValues {
                 .toList();
     }
 
-    /// Returns the domain of a host id: the hosts of every role that the field was observed
-    /// to contain.
-    private List<Object> hosts(Site site) {
-        var observedAtSite = observedValues(site, HostId.class);
+    /// Returns the possible values of a `HostId` field. If the field was seen to hold a host
+    /// of some role, all hosts of that role are included.
+    private List<Object> hostIdDomain(Site site) {
+        var observedFieldValues = observedValues(site, HostId.class);
         var roles =
-                observedAtSite.stream().map(id -> ((HostId) id).role()).collect(Collectors.toSet());
+                observedFieldValues.stream()
+                        .map(id -> ((HostId) id).role())
+                        .collect(Collectors.toSet());
         var domain = new LinkedHashSet<Object>();
         domains.hosts().stream().filter(id -> roles.contains(id.role())).forEach(domain::add);
         declarations
-                .listed(site, HostId.class)
-                .filter(named ->
-                        domains.setup().roles().size() == 1 || !named.equals(domains.hosts()))
+                .valuesFromBounds(site, HostId.class)
+                .filter(namedBound ->
+                        domains.setup().roles().size() == 1 || !namedBound.equals(domains.hosts()))
                 .ifPresent(domain::addAll);
-        domain.addAll(observedAtSite);
+        domain.addAll(observedFieldValues);
         return domain.equals(Set.copyOf(domains.hosts()))
                 ? List.copyOf(domain)
                 : derivedDomain(site, domain);
     }
 
-    private List<Object> containers(Site site, Class<?> raw, Type[] arguments) {
+    private List<Object> containerDomain(Site site, Class<?> rawType, Type[] arguments) {
         var containers = new Containers(limit);
-        Optional<List<Object>> all;
-        if (raw == Optional.class) {
+        Optional<List<Object>> containerValues;
+        if (rawType == Optional.class) {
             var optionals = new ArrayList<Object>(List.of(Optional.empty()));
             values(site.content(), arguments[0]).forEach(each -> optionals.add(Optional.of(each)));
-            all = Optional.of(optionals);
-        } else if (raw == Set.class || raw == ImmutableSet.class) {
+            containerValues = Optional.of(optionals);
+        } else if (rawType == Set.class || rawType == ImmutableSet.class) {
             var elements = values(site.elements(), arguments[0]);
-            all = containers.sets(elements, declarations.atMost(site).orElse(elements.size()));
-        } else if (raw == List.class || raw == ImmutableList.class) {
-            all = lists(site, values(site.elements(), arguments[0]));
-        } else if (raw == Map.class || raw == ImmutableMap.class) {
-            all =
+            containerValues =
+                    containers.sets(elements, declarations.atMost(site).orElse(elements.size()));
+        } else if (rawType == List.class || rawType == ImmutableList.class) {
+            containerValues = lists(site, values(site.elements(), arguments[0]));
+        } else if (rawType == Map.class || rawType == ImmutableMap.class) {
+            containerValues =
                     maps(
                             site,
                             values(site.keys(), arguments[0]),
                             values(site.content(), arguments[1]));
         } else {
-            return derivedDomain(site, observedValues(site, raw));
+            return derivedDomain(site, observedValues(site, rawType));
         }
-        return all.orElseGet(() -> restrictedDomain(site, raw));
+        return containerValues.orElseGet(() -> restrictedDomain(site, rawType));
     }
 
     private Optional<List<Object>> lists(Site site, List<Object> elements) {
-        var declared = declarations.atMost(site);
-        if (declared.isPresent()) {
-            return new Containers(limit).lists(elements, 0, declared.get());
+        var declaredMaxLength = declarations.atMost(site);
+        if (declaredMaxLength.isPresent()) {
+            return new Containers(limit).lists(elements, 0, declaredMaxLength.get());
         }
         var lengths =
                 observedValues(site, List.class).stream()
                         .mapToInt(list -> ((List<?>) list).size())
                         .summaryStatistics();
-        int longest = Math.max(0, lengths.getMax());
-        int shortest = Math.min(longest, lengths.getMin());
-        var text = shortest == longest ? "" + longest : shortest + ".." + longest;
-        derived.put(site, new FieldDomain(site.toString(), "lists of length " + text, false));
-        return new Containers(limit).lists(elements, shortest, longest);
+        int maxLength = Math.max(0, lengths.getMax());
+        int minLength = Math.min(maxLength, lengths.getMin());
+        var text = minLength == maxLength ? "" + maxLength : minLength + ".." + maxLength;
+        derivedDomains.put(
+                site, new FieldDomain(site.toString(), "lists of length " + text, false));
+        return new Containers(limit).lists(elements, minLength, maxLength);
     }
 
     private Optional<List<Object>> maps(Site site, List<Object> keys, List<Object> values) {
-        var observedAtSite = observedValues(site, Map.class);
-        boolean total =
-                !observedAtSite.isEmpty()
-                        && observedAtSite.stream()
+        var observedFieldValues = observedValues(site, Map.class);
+        boolean hasAllKeys =
+                !observedFieldValues.isEmpty()
+                        && observedFieldValues.stream()
                                 .allMatch(map -> ((Map<?, ?>) map).size() == keys.size());
-        if (total) {
-            derived.put(site, new FieldDomain(site.toString(), "maps with every key", false));
+        if (hasAllKeys) {
+            derivedDomains.put(
+                    site, new FieldDomain(site.toString(), "maps with every key", false));
         }
-        return new Containers(limit).maps(keys, values, total);
+        return new Containers(limit).maps(keys, values, hasAllKeys);
     }
 
-    private List<Object> records(TypeToken<?> type) {
-        var raw = type.getRawType();
-        var components = Records.components(raw);
-        var columns = new ArrayList<List<Object>>();
-        enclosing.add(raw);
+    private List<Object> recordDomain(TypeToken<?> type) {
+        var rawType = type.getRawType();
+        var components = Records.components(rawType);
+        var componentDomains = new ArrayList<List<Object>>();
+        enclosingRecords.add(rawType);
         for (var each : components) {
-            columns.add(values(Site.of(each), type.resolveType(each.getGenericType()).getType()));
+            componentDomains.add(
+                    values(Site.of(each), type.resolveType(each.getGenericType()).getType()));
         }
-        enclosing.remove(raw);
+        enclosingRecords.remove(rawType);
         var largestFirst =
-                IntStream.range(0, columns.size())
+                IntStream.range(0, componentDomains.size())
                         .boxed()
-                        .sorted(Comparator.comparingInt(i -> -columns.get(i).size()))
+                        .sorted(Comparator.comparingInt(i -> -componentDomains.get(i).size()))
                         .toList();
         for (int i : largestFirst) {
             var site = Site.of(components.get(i));
-            var column = components.get(i).getType();
-            if (product(columns) > limit
-                    && observedValues(site, column).size() < columns.get(i).size()) {
-                columns.set(i, restrictedDomain(site, column));
+            var componentType = components.get(i).getType();
+            if (combinationCount(componentDomains) > limit
+                    && observedValues(site, componentType).size()
+                            < componentDomains.get(i).size()) {
+                componentDomains.set(i, restrictedDomain(site, componentType));
             }
         }
-        if (product(columns) > limit) {
-            derived.keySet().removeIf(site -> site.owner() == raw);
-            return restrictedDomain(Site.of(raw), raw);
+        if (combinationCount(componentDomains) > limit) {
+            derivedDomains.keySet().removeIf(site -> site.owner() == rawType);
+            return restrictedDomain(Site.of(rawType), rawType);
         }
-        return Lists.cartesianProduct(columns).stream()
-                .flatMap(tuple -> construct(raw, tuple))
+        return Lists.cartesianProduct(componentDomains).stream()
+                .flatMap(componentValues -> construct(rawType, componentValues))
                 .distinct()
                 .toList();
     }
 
-    private static double product(List<List<Object>> columns) {
-        return columns.stream().mapToDouble(List::size).reduce(1, (a, b) -> a * b);
+    private static double combinationCount(List<List<Object>> componentDomains) {
+        return componentDomains.stream().mapToDouble(List::size).reduce(1, (a, b) -> a * b);
     }
 
     private static Stream<Object> construct(Class<?> record, List<Object> components) {
@@ -285,16 +298,16 @@ final class TypeValues {
     }
 
     private List<Object> observedValues(Site site, Class<?> type) {
-        return observed.at(site).stream()
+        return observedValues.at(site).stream()
                 .filter(Primitives.wrap(type)::isInstance)
-                .filter(value -> declarations.allow(site, value))
+                .filter(value -> declarations.satisfiesAnnotations(site, value))
                 .toList();
     }
 
     private List<Object> restrictedDomain(Site site, Class<?> type) {
         var domain = observedValues(site, type);
         var text = "only the %,d observed values. %s".formatted(domain.size(), boundsAdvice(site));
-        derived.put(site, new FieldDomain(site.toString(), text, true));
+        derivedDomains.put(site, new FieldDomain(site.toString(), text, true));
         return domain;
     }
 
@@ -308,7 +321,7 @@ final class TypeValues {
                     ((Number) domain.getLast()).longValue()
                             - ((Number) domain.getFirst()).longValue();
             if (span > 0 && span == domain.size() - 1) {
-                derived.put(
+                derivedDomains.put(
                         site,
                         new FieldDomain(
                                 site.toString(),
@@ -324,7 +337,7 @@ final class TypeValues {
                             .collect(Collectors.joining(", ", "{", "}"))
                             .replaceAll("\\R", " ");
         }
-        derived.put(site, new FieldDomain(site.toString(), text, false));
+        derivedDomains.put(site, new FieldDomain(site.toString(), text, false));
         return domain;
     }
 }

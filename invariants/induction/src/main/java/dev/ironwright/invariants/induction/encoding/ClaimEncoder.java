@@ -46,7 +46,8 @@ public final class ClaimEncoder {
         values = new Object[header.axes().size()];
         factOfSlot = new int[space.slots()];
         Arrays.fill(factOfSlot, -1);
-        double cost = header.tuples() * witnesses.map(Axis::size).orElse(1) * subsets();
+        double cost =
+                header.countAssignments() * witnesses.map(Axis::size).orElse(1) * subsetCost();
         if (cost > limit) {
             throw new InductionException(
                     ("claim %s has %,.0f combinations of values, but induction supports at most"
@@ -55,25 +56,25 @@ public final class ClaimEncoder {
         }
     }
 
-    private double subsets() {
+    private double subsetCost() {
         if (header.groups().isEmpty()) {
             return 1;
         }
         var choices = header.groups().stream().map(i -> header.axes().get(i).values()).toList();
-        int largest =
+        int maxPacketCount =
                 Lists.cartesianProduct(choices).stream()
                         .mapToInt(groups -> union(groups).length())
                         .max()
                         .orElse(0);
-        if (largest > PacketGroup.MAX_PACKETS) {
+        if (maxPacketCount > PacketGroup.MAX_PACKETS) {
             throw new InductionException(
                     ("claim %s reads a set of %d possible packets, but induction can enumerate the"
                                     + " subsets of at most %d. Choose smaller bounds, reject"
                                     + " impossible messages in their constructors, or use one"
                                     + " Packet<…> component for each member of a quorum.")
-                            .formatted(type.name(), largest, PacketGroup.MAX_PACKETS));
+                            .formatted(type.name(), maxPacketCount, PacketGroup.MAX_PACKETS));
         }
-        return Math.scalb((double) COST_OF_A_SUBSET, largest);
+        return Math.scalb((double) COST_OF_A_SUBSET, maxPacketCount);
     }
 
     private static ImmutableIntArray union(List<Object> groups) {
@@ -90,28 +91,28 @@ public final class ClaimEncoder {
     private Formula violation(int depth) {
         if (depth == values.length) {
             if (witnesses.isPresent()) {
-                return withoutWitness(witnesses.get());
+                return noWitnessCondition(witnesses.get());
             }
             return header.groups().isEmpty() ? Formula.of(!holds(values)) : violatingSubsets();
         }
         var axis = header.axes().get(depth);
-        var cases = new LinkedHashMap<Formula, BitSet>();
+        var valuesByCondition = new LinkedHashMap<Formula, BitSet>();
         for (int index = 0; index < axis.size(); index++) {
             int fact = axis.fact(index);
             int slot = fact < 0 ? -1 : space.slotOf(fact);
-            int bound = slot < 0 ? -1 : factOfSlot[slot];
-            if (bound >= 0 && bound != fact) {
+            int boundFact = slot < 0 ? -1 : factOfSlot[slot];
+            if (boundFact >= 0 && boundFact != fact) {
                 continue; // A variable cannot have two values at once.
             }
             values[depth] = axis.values().get(index);
             bind(slot, fact);
             var remainingCondition = violation(depth + 1);
-            bind(slot, bound);
+            bind(slot, boundFact);
             if (!remainingCondition.isFalse()) {
-                cases.computeIfAbsent(remainingCondition, _ -> new BitSet()).set(index);
+                valuesByCondition.computeIfAbsent(remainingCondition, _ -> new BitSet()).set(index);
             }
         }
-        return cases.isEmpty() ? Formula.FALSE : axis.exists(cases);
+        return valuesByCondition.isEmpty() ? Formula.FALSE : axis.exists(valuesByCondition);
     }
 
     private void bind(int slot, int fact) {
@@ -120,10 +121,10 @@ public final class ClaimEncoder {
         }
     }
 
-    private boolean holds(Object[] tuple) {
+    private boolean holds(Object[] assignment) {
         return header.evaluate(
                 () -> {
-                    var claim = header.claim(tuple);
+                    var claim = header.claim(assignment);
                     return claim instanceof Constraint constraint
                             ? constraint.holds()
                             : ((Invariant) claim).holds();
@@ -133,56 +134,60 @@ public final class ClaimEncoder {
 
     private Formula violatingSubsets() {
         var packets = union(header.groups().stream().map(i -> values[i]).toList());
-        boolean ordered = space.instance().setup().network().ordered();
-        var rows = new BitSet();
-        for (int bits = 0; bits < 1 << packets.length(); bits++) {
-            var present = PacketGroup.subset(packets, bits);
-            boolean holds = holds(withSubset(present, false));
-            if (ordered && holds != holds(withSubset(present, true))) {
+        boolean isOrderedNetwork = space.instance().setup().network().ordered();
+        var violatingSubsets = new BitSet();
+        for (int subsetMask = 0; subsetMask < 1 << packets.length(); subsetMask++) {
+            var isInFlight = PacketGroup.subset(packets, subsetMask);
+            boolean holds = holds(withSubset(isInFlight, false));
+            if (isOrderedNetwork && holds != holds(withSubset(isInFlight, true))) {
                 throw header.unsupported(
                         "depends on the order of packets", "Verify the claim with check");
             }
-            rows.set(bits, !holds);
+            violatingSubsets.set(subsetMask, !holds);
         }
-        return Formula.table(packets, rows);
+        return Formula.table(packets, violatingSubsets);
     }
 
-    private Object[] withSubset(IntPredicate present, boolean reversed) {
-        var tuple = values.clone();
-        header.groups().forEach(i -> tuple[i] = ((PacketGroup) values[i]).among(present, reversed));
-        return tuple;
+    private Object[] withSubset(IntPredicate isInFlight, boolean reversed) {
+        var assignment = values.clone();
+        header.groups()
+                .forEach(
+                        i -> assignment[i] = ((PacketGroup) values[i]).among(isInFlight, reversed));
+        return assignment;
     }
 
-    private Formula withoutWitness(Axis candidates) {
-        if (header.evaluate(() -> chosen(List.of()).isPresent(), true)) {
+    private Formula noWitnessCondition(Axis candidates) {
+        if (header.evaluate(() -> chooseWitness(List.of()).isPresent(), true)) {
             throw header.unsupported(
                     "fails or returns a witness when there is no candidate",
                     "Return Optional.empty() in that case");
         }
-        var accepted = new BitSet();
+        var acceptedWitnesses = new BitSet();
         for (int index = 0; index < candidates.size(); index++) {
             var candidate = candidates.values().get(index);
-            var chosen = header.evaluate(() -> chosen(List.of(candidate)), Optional.empty());
-            if (chosen.isPresent() && !(chosen.get().equals(candidate) && accepts(candidate))) {
+            var chosenWitness =
+                    header.evaluate(() -> chooseWitness(List.of(candidate)), Optional.empty());
+            if (chosenWitness.isPresent()
+                    && !(chosenWitness.get().equals(candidate) && accepts(candidate))) {
                 throw header.unsupported(
                         "can choose a witness that it does not accept",
                         "Return only candidates that satisfy accepts()");
             }
-            accepted.set(index, chosen.isPresent());
+            acceptedWitnesses.set(index, chosenWitness.isPresent());
         }
-        return Formula.not(candidates.any(accepted));
+        return Formula.not(candidates.any(acceptedWitnesses));
     }
 
     @SuppressWarnings("unchecked")
-    private Witnessed<Object> witnessed() {
+    private Witnessed<Object> witnessedClaim() {
         return (Witnessed<Object>) header.claim(values);
     }
 
-    private Optional<Object> chosen(List<Object> candidates) {
-        return witnessed().witness(candidates);
+    private Optional<Object> chooseWitness(List<Object> candidates) {
+        return witnessedClaim().witness(candidates);
     }
 
     private boolean accepts(Object candidate) {
-        return header.evaluate(() -> witnessed().accepts(candidate), false);
+        return header.evaluate(() -> witnessedClaim().accepts(candidate), false);
     }
 }

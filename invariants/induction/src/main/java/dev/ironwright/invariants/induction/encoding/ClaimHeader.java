@@ -37,34 +37,36 @@ final class ClaimHeader {
     private final ClaimType type;
     private final Constructor<? extends Claim> constructor;
     private final List<Axis> axes = new ArrayList<>();
-    private final List<Function<Object[], Object>> parts = new ArrayList<>();
-    private final List<Integer> groups = new ArrayList<>();
+    private final List<Function<Object[], Object>> componentReaders = new ArrayList<>();
+    private final List<Integer> packetGroupAxes = new ArrayList<>();
 
     ClaimHeader(StateSpace space, ClaimType type) {
         this.space = space;
         this.type = type;
         constructor = Records.constructor(type.record());
-        type.components().forEach(component -> parts.add(part(component)));
+        type.components().forEach(component -> componentReaders.add(componentReader(component)));
     }
 
-    private Function<Object[], Object> part(Component component) {
+    private Function<Object[], Object> componentReader(Component component) {
         var instance = space.instance();
         return switch (component) {
-            case Component.Hosts _, Component.Packets _ -> variable(axis(space, component));
-            case Component.SharedVariables _ -> slot(space.sharedSlot());
-            case Component.GhostVariables _ -> slot(space.ghostSlot());
+            case Component.Hosts _, Component.Packets _ ->
+                    addQuantifiedVariable(axis(space, component));
+            case Component.SharedVariables _ -> stateVariableReader(space.sharedSlot());
+            case Component.GhostVariables _ -> stateVariableReader(space.ghostSlot());
             case Component.AllHosts(var state) -> allHosts(state);
             case Component.Abstraction(var _, var refinement) -> abstraction(refinement);
             case Component.TheEnvironment _ ->
                     space.environmentSlot() < 0
                             ? _ -> Environments.calm(instance)
-                            : slot(space.environmentSlot());
+                            : stateVariableReader(space.environmentSlot());
             case Component.TheBounds _ -> _ -> instance.bounds();
             case Component.Values(var parameter) ->
-                    variable(Axis.constants(instance.domains().of(type.record(), parameter)));
+                    addQuantifiedVariable(
+                            Axis.constants(instance.domains().of(type.record(), parameter)));
             case Component.AllPackets(var message) ->
-                    group(List.of(PacketGroup.of(space, message)));
-            case Component.Inboxes(var message) -> group(inboxes(message));
+                    packetGroupReader(List.of(PacketGroup.of(space, message)));
+            case Component.Inboxes(var message) -> packetGroupReader(inboxes(message));
             case Component.AllCopies _ ->
                     throw unsupported(
                             "counts copies of packets",
@@ -95,21 +97,22 @@ final class ClaimHeader {
                 });
     }
 
-    private Function<Object[], Object> variable(Axis axis) {
+    private Function<Object[], Object> addQuantifiedVariable(Axis axis) {
         int index = axes.size();
         axes.add(axis);
         return values -> values[index];
     }
 
-    private Function<Object[], Object> slot(int slot) {
-        return variable(
+    private Function<Object[], Object> stateVariableReader(int slot) {
+        return addQuantifiedVariable(
                 new Axis(
                         space.factsOf(slot).mapToObj(space::fact).toList(),
                         ImmutableIntArray.copyOf(space.factsOf(slot))));
     }
 
-    /// Returns the possible packets of each host's inbox. A non-duplicating network is
-    /// rejected, because its inboxes count copies, which a set of facts cannot represent.
+    /// Returns, for each host, the packets that can be in its inbox. Throws for a
+    /// non-duplicating network, whose inboxes count copies, because the encoding treats an
+    /// inbox as a set.
     private List<PacketGroup> inboxes(Class<?> message) {
         var network = space.instance().setup().network();
         if (network.consumes()) {
@@ -123,13 +126,13 @@ final class ClaimHeader {
                 .toList();
     }
 
-    private Function<Object[], Object> group(List<PacketGroup> choices) {
+    private Function<Object[], Object> packetGroupReader(List<PacketGroup> packetGroups) {
         if (type.witness().isPresent()) {
             throw unsupported(
                     "has a witness and also reads a set of packets", "Split it into two claims");
         }
-        groups.add(axes.size());
-        return variable(Axis.constants(choices));
+        packetGroupAxes.add(axes.size());
+        return addQuantifiedVariable(Axis.constants(packetGroups));
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
@@ -137,15 +140,15 @@ final class ClaimHeader {
         var hosts =
                 IntStream.range(0, space.hosts())
                         .filter(host -> state.isAssignableFrom(space.instance().role(host).state()))
-                        .mapToObj(this::slot)
+                        .mapToObj(this::stateVariableReader)
                         .toList();
         return values -> new Hosts((List) hosts.stream().map(it -> it.apply(values)).toList());
     }
 
     private Function<Object[], Object> abstraction(ClaimType refinement) {
-        var inner = refinement.components().stream().map(this::part).toList();
+        var innerReaders = refinement.components().stream().map(this::componentReader).toList();
         return values -> {
-            var components = inner.stream().map(part -> part.apply(values)).toArray();
+            var components = innerReaders.stream().map(reader -> reader.apply(values)).toArray();
             return ((Refinement<?>) Records.construct(refinement.record(), components))
                     .abstraction();
         };
@@ -158,11 +161,11 @@ final class ClaimHeader {
     /// Returns the indices of the axes whose values are [PacketGroup]s. The caller replaces each
     /// group by a subset before it instantiates the claim.
     List<Integer> groups() {
-        return groups;
+        return packetGroupAxes;
     }
 
     /// Returns the number of combinations of the axes' values that can occur in one state.
-    double tuples() {
+    double countAssignments() {
         var sizes = new ArrayList<Multiset<Integer>>();
         for (var axis : axes) {
             var bySlot = HashMultiset.<Integer>create();
@@ -171,47 +174,47 @@ final class ClaimHeader {
                     .forEach(fact -> bySlot.add(fact < 0 ? -1 : space.slotOf(fact)));
             sizes.add(bySlot);
         }
-        double choices =
+        double slotChoiceCount =
                 sizes.stream().mapToDouble(it -> it.elementSet().size()).reduce(1, (a, b) -> a * b);
-        return choices > MAX_SLOT_CHOICES
+        return slotChoiceCount > MAX_SLOT_CHOICES
                 ? axes.stream().mapToDouble(Axis::size).reduce(1, (a, b) -> a * b)
-                : tuples(sizes, new BitSet());
+                : countAssignments(sizes, new BitSet());
     }
 
-    /// Counts the value combinations of the remaining axes. A state variable that an earlier
-    /// axis has bound contributes only one value.
-    private static double tuples(List<Multiset<Integer>> sizes, BitSet bound) {
+    /// Counts the assignments to a claim's remaining quantified variables. A state variable
+    /// that is already in `boundSlots` has a fixed value, so it does not multiply the count.
+    private static double countAssignments(List<Multiset<Integer>> sizes, BitSet boundSlots) {
         if (sizes.isEmpty()) {
             return 1;
         }
         double total = 0;
         for (var each : sizes.getFirst().entrySet()) {
             int slot = each.getElement();
-            var next = (BitSet) bound.clone();
+            var next = (BitSet) boundSlots.clone();
             if (slot >= 0) {
                 next.set(slot);
             }
             total +=
-                    (slot >= 0 && bound.get(slot) ? 1 : each.getCount())
-                            * tuples(sizes.subList(1, sizes.size()), next);
+                    (slot >= 0 && boundSlots.get(slot) ? 1 : each.getCount())
+                            * countAssignments(sizes.subList(1, sizes.size()), next);
         }
         return total;
     }
 
     Claim claim(Object[] values) {
-        var components = new Object[parts.size()];
+        var components = new Object[componentReaders.size()];
         for (int i = 0; i < components.length; i++) {
-            components[i] = parts.get(i).apply(values);
+            components[i] = componentReaders.get(i).apply(values);
         }
         return Records.construct(constructor, components);
     }
 
-    /// Runs model code, and returns `otherwise` if it throws.
-    <T> T evaluate(Supplier<T> code, T otherwise) {
+    /// Runs model code, and returns `fallback` if it throws.
+    <T> T evaluate(Supplier<T> code, T fallback) {
         try {
             return HangGuard.invoke(() -> Mistake.Site.of(type.record(), "holds"), code);
         } catch (RuntimeException | StackOverflowError | AssertionError _) {
-            return otherwise;
+            return fallback;
         }
     }
 }

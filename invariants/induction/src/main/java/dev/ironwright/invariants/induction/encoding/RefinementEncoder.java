@@ -28,30 +28,32 @@ import java.util.stream.IntStream;
 /// Encodes the condition that a step violates a refinement: the specification cannot get from the
 /// abstraction of the first state to that of the second.
 public final class RefinementEncoder {
-    private static final int MAX_TUPLES = 100_000;
+    private static final int MAX_ASSIGNMENTS = 100_000;
 
     private final ClaimHeader header;
     private final Map<Object, List<Formula>> statesByAbstraction = new LinkedHashMap<>();
     private final Map<Object, Refinement<?>> claims = new HashMap<>();
     private final Map<Object, Set<Object>> successors = new HashMap<>();
-    private final Map<Record, Stepper> specifications = new HashMap<>();
+    private final Map<Record, Stepper> specificationSteppers = new HashMap<>();
 
     private RefinementEncoder(StateSpace space, ClaimType type) {
         header = new ClaimHeader(space, type);
         if (!header.groups().isEmpty()) {
             throw header.unsupported("abstracts from a set of packets", "Verify it with check");
         }
-        double tuples = header.axes().stream().mapToDouble(Axis::size).reduce(1, (a, b) -> a * b);
-        if (tuples > MAX_TUPLES) {
+        double assignmentCount =
+                header.axes().stream().mapToDouble(Axis::size).reduce(1, (a, b) -> a * b);
+        if (assignmentCount > MAX_ASSIGNMENTS) {
             throw new InductionException(
                     "refinement %s reads %,.0f combinations of values, but the limit is %,d. %s"
-                            .formatted(type.name(), tuples, MAX_TUPLES, space.advice()));
+                            .formatted(
+                                    type.name(), assignmentCount, MAX_ASSIGNMENTS, space.advice()));
         }
         for (var axis : header.axes()) {
-            long slots = axis.facts().stream().map(space::slotOf).distinct().count();
+            long slotCount = axis.facts().stream().map(space::slotOf).distinct().count();
             if (axis.facts().isEmpty()
                     ? axis.size() != 1
-                    : slots != 1 || space.slotOf(axis.fact(0)) < 0) {
+                    : slotCount != 1 || space.slotOf(axis.fact(0)) < 0) {
                 throw header.unsupported(
                         "has several abstractions for one state", "Use Hosts<…> as its component");
             }
@@ -70,21 +72,23 @@ public final class RefinementEncoder {
                 header.axes().stream()
                         .map(axis -> IntStream.range(0, axis.size()).boxed().toList())
                         .toList();
-        Lists.cartesianProduct(ranges).forEach(this::add);
+        Lists.cartesianProduct(ranges).forEach(this::addAssignment);
         var states = new LinkedHashMap<Object, Formula>();
-        statesByAbstraction.forEach((value, all) -> states.put(value, Formula.or(all)));
+        statesByAbstraction.forEach(
+                (value, concreteStates) -> states.put(value, Formula.or(concreteStates)));
         var violations = new ArrayList<Formula>();
         states.forEach((value, before) -> {
-            var allowed =
+            var allowedNextStates =
                     reachable(value).stream()
                             .map(next -> states.getOrDefault(next, Formula.FALSE))
                             .toList();
-            violations.add(Formula.and(before, Formula.next(Formula.not(Formula.or(allowed)))));
+            violations.add(
+                    Formula.and(before, Formula.next(Formula.not(Formula.or(allowedNextStates)))));
         });
         return Formula.or(violations);
     }
 
-    private void add(List<Integer> indices) {
+    private void addAssignment(List<Integer> indices) {
         var values = new Object[indices.size()];
         var facts = new ArrayList<Formula>();
         for (int i = 0; i < values.length; i++) {
@@ -111,24 +115,24 @@ public final class RefinementEncoder {
         if (claim == null) {
             return Set.of();
         }
-        var reached = new LinkedHashSet<>(List.of(from));
+        var reachedStates = new LinkedHashSet<>(List.of(from));
         for (int step = 0; step < claim.steps(); step++) {
-            for (var value : List.copyOf(reached)) {
-                reached.addAll(
+            for (var value : List.copyOf(reachedStates)) {
+                reachedStates.addAll(
                         successors.computeIfAbsent(
                                 value,
                                 _ -> header.evaluate(() -> successors(value, claim), Set.of())));
             }
         }
-        return reached;
+        return reachedStates;
     }
 
     private Set<Object> successors(Object value, Refinement<?> claim) {
-        var specified = claim.specification();
-        var protocol = specified.specification();
+        var boundedSpecification = claim.specification();
+        var protocol = boundedSpecification.specification();
         var stepper =
-                specifications.computeIfAbsent(
-                        specified.bounds(),
+                specificationSteppers.computeIfAbsent(
+                        boundedSpecification.bounds(),
                         bounds ->
                                 new Stepper(
                                         Model.of(protocol.getClass())

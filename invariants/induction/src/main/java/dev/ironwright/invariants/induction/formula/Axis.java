@@ -30,17 +30,18 @@ public record Axis(List<Object> values, ImmutableIntArray facts) {
         if (facts.isEmpty()) {
             return Formula.of(!indices.isEmpty());
         }
-        var chosen = new BitSet();
-        indices.stream().forEach(index -> chosen.set(facts.get(index)));
-        return Formula.any(chosen);
+        var selectedFacts = new BitSet();
+        indices.stream().forEach(index -> selectedFacts.set(facts.get(index)));
+        return Formula.any(selectedFacts);
     }
 
     /// Quantifies existentially over this axis.
     ///
-    /// @param cases the indices of the values, grouped by the condition that remains for them
-    public Formula exists(Map<Formula, BitSet> cases) {
+    /// @param indicesByCondition the indices of the values, grouped by the condition that
+    ///   remains for them
+    public Formula exists(Map<Formula, BitSet> indicesByCondition) {
         var disjuncts = new ArrayList<Formula>();
-        cases.forEach((remainingCondition, indices) ->
+        indicesByCondition.forEach((remainingCondition, indices) ->
                 disjuncts.add(Formula.and(any(indices), remainingCondition)));
         return Formula.or(disjuncts);
     }

@@ -95,34 +95,41 @@ public final class Formula {
     }
 
     private static Formula combine(
-            Operator operator, List<Formula> operands, Formula neutral, Formula absorbing) {
-        var kept = new LinkedHashSet<>(operands);
-        if (kept.contains(absorbing)) {
-            return absorbing;
+            Operator operator,
+            List<Formula> operands,
+            Formula identityElement,
+            Formula absorbingElement) {
+        var remainingOperands = new LinkedHashSet<>(operands);
+        if (remainingOperands.contains(absorbingElement)) {
+            return absorbingElement;
         }
-        kept.remove(neutral);
-        return kept.size() == 1 ? kept.getFirst() : make(operator, List.copyOf(kept));
+        remainingOperands.remove(identityElement);
+        return remainingOperands.size() == 1
+                ? remainingOperands.getFirst()
+                : make(operator, List.copyOf(remainingOperands));
     }
 
     /// Converts a truth table to a decision diagram.
     ///
-    /// @param rows the true rows; bit `i` of a row's number is the value of fact `inputs[i]`
-    public static Formula table(ImmutableIntArray inputs, BitSet rows) {
-        return table(inputs, rows, inputs.length(), 0);
+    /// @param trueRows the true rows; bit `i` of a row's number is the value of fact
+    ///   `inputs[i]`
+    public static Formula table(ImmutableIntArray inputs, BitSet trueRows) {
+        return table(inputs, trueRows, inputs.length(), 0);
     }
 
-    private static Formula table(ImmutableIntArray inputs, BitSet rows, int width, int first) {
-        int end = first + (1 << width);
-        int firstTrue = rows.nextSetBit(first);
-        if (firstTrue < 0 || firstTrue >= end || rows.nextClearBit(first) >= end) {
-            return of(firstTrue == first);
+    private static Formula table(
+            ImmutableIntArray inputs, BitSet trueRows, int inputCount, int firstRow) {
+        int end = firstRow + (1 << inputCount);
+        int firstTrue = trueRows.nextSetBit(firstRow);
+        if (firstTrue < 0 || firstTrue >= end || trueRows.nextClearBit(firstRow) >= end) {
+            return of(firstTrue == firstRow);
         }
-        var absent = table(inputs, rows, width - 1, first);
-        var present = table(inputs, rows, width - 1, first + (1 << (width - 1)));
-        var input = fact(inputs.get(width - 1));
-        return absent == present
-                ? absent
-                : or(List.of(and(input, present), and(not(input), absent)));
+        var ifFalse = table(inputs, trueRows, inputCount - 1, firstRow);
+        var ifTrue = table(inputs, trueRows, inputCount - 1, firstRow + (1 << (inputCount - 1)));
+        var input = fact(inputs.get(inputCount - 1));
+        return ifFalse == ifTrue
+                ? ifFalse
+                : or(List.of(and(input, ifTrue), and(not(input), ifFalse)));
     }
 
     public Operator operator() {

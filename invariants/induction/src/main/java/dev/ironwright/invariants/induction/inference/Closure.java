@@ -22,11 +22,11 @@ record Closure(Set<Lemma> needed, Optional<Open> open) {
     /// because it may need every other lemma.
     static Closure of(List<Prover> provers, Set<Lemma> lemmas) {
         var needed = new LinkedHashSet<Lemma>();
-        var roots = provers.getFirst().roots();
-        var goals = new ArrayDeque<>(roots.subList(0, roots.size() - 1));
-        for (boolean types = false; !goals.isEmpty() || !types; ) {
-            types |= goals.isEmpty();
-            var goal = goals.isEmpty() ? roots.getLast() : goals.remove();
+        var rootGoals = provers.getFirst().roots();
+        var goals = new ArrayDeque<>(rootGoals.subList(0, rootGoals.size() - 1));
+        for (boolean typesChecked = false; !goals.isEmpty() || !typesChecked; ) {
+            typesChecked |= goals.isEmpty();
+            var goal = goals.isEmpty() ? rootGoals.getLast() : goals.remove();
             for (var prover : provers) {
                 var step = prover.counterexample(goal, lemmas);
                 if (step.isPresent()) {

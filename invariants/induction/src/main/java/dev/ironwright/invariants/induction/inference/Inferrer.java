@@ -46,11 +46,11 @@ public final class Inferrer {
     private final Consumer<String> progress;
     private final JavaText javaText;
     private final Set<String> usedNames;
-    private final List<Sample> training = new ArrayList<>();
-    private final List<InferenceOutcome.Exploration> unsafe = new ArrayList<>();
-    private Optional<Instance> refuted = Optional.empty();
+    private final List<Sample> trainingSamples = new ArrayList<>();
+    private final List<InferenceOutcome.Exploration> unsafeInstances = new ArrayList<>();
+    private Optional<Instance> refutedInstance = Optional.empty();
     private volatile @Nullable InferenceOutcome outcome;
-    private volatile Optional<InferenceOutcome.Breach> lastBreach = Optional.empty();
+    private volatile Optional<InferenceOutcome.Breach> lastCounterexample = Optional.empty();
 
     private record Failure(Closure.Open cause, StateSpace space) {}
 
@@ -72,32 +72,33 @@ public final class Inferrer {
 
     /// Returns the best result so far. Any thread may call this.
     public InferenceOutcome outcome() {
-        var published = outcome;
-        return published != null
-                ? published
-                : new InferenceOutcome.Unknown(budget.why(), lastBreach);
+        var publishedOutcome = outcome;
+        return publishedOutcome != null
+                ? publishedOutcome
+                : new InferenceOutcome.Unknown(budget.why(), lastCounterexample);
     }
 
     public void run() {
         HangGuard.checkDeadline();
         progress.accept("searching for a violation");
-        var reach = search(Math.min(FIRST_SEARCH_STATES, request.plan().maxStates()));
+        var reachability =
+                searchForViolation(Math.min(FIRST_SEARCH_STATES, request.plan().maxStates()));
         var sample = new Sample(instance);
         if (outcome == null) {
-            sample.violation().ifPresent(this::violated);
+            sample.violation().ifPresent(this::reportViolation);
         }
         if (outcome != null) {
             return;
         }
         progress.accept("type-correct states and steps");
-        var observed = new ObservedValues(() -> sample);
-        var problem = InductionProblem.fitting(instance, observed, request.limits());
-        var prover = new Prover(problem, observed, request.limits(), request.properties());
+        var observedValues = new ObservedValues(() -> sample);
+        var problem = InductionProblem.fitting(instance, observedValues, request.limits());
+        var prover = new Prover(problem, observedValues, request.limits(), request.properties());
         progress.accept("exploring other bounds");
-        training.add(sample);
-        for (var other : new NearbyBounds(instance).training()) {
-            if (training.stream().mapToInt(Sample::states).sum() < TRAINING_STATES) {
-                safeSample(other).ifPresent(training::add);
+        trainingSamples.add(sample);
+        for (var otherInstance : new NearbyBounds(instance).training()) {
+            if (trainingSamples.stream().mapToInt(Sample::states).sum() < TRAINING_STATES) {
+                safeSample(otherInstance).ifPresent(trainingSamples::add);
             }
         }
         boolean gaveUp = false;
@@ -118,7 +119,7 @@ public final class Inferrer {
                         searches.subList(stage + 1, searches.size()));
                 return;
             }
-            var unproved = closure.open().get();
+            var unprovedGoal = closure.open().get();
             gaveUp = search.gaveUp();
             if (gaveUp) {
                 break;
@@ -128,26 +129,30 @@ public final class Inferrer {
                     || failure == null
                     || search.canExclude(failure.space, failure.cause.step())) {
                 var cause =
-                        unproved.goal() instanceof Goal.Types ? unproved : search.cause(unproved);
+                        unprovedGoal.goal() instanceof Goal.Types
+                                ? unprovedGoal
+                                : search.cause(unprovedGoal);
                 failure = new Failure(cause, prover.problem().space());
-                lastBreach = Optional.of(breach(cause));
+                lastCounterexample = Optional.of(breach(cause));
             }
         }
-        fail(reach, gaveUp);
+        reportFailure(reachability, gaveUp);
     }
 
-    private InferenceOutcome.Breach breach(Closure.Open open) {
-        return switch (open.goal()) {
+    private InferenceOutcome.Breach breach(Closure.Open unprovedStep) {
+        return switch (unprovedStep.goal()) {
             case Goal.Property(var name) ->
-                    open.prover().breach(name, Optional.empty(), open.step());
-            case Goal.Types _ -> open.prover().breach("(types)", Optional.empty(), open.step());
+                    unprovedStep.prover().breach(name, Optional.empty(), unprovedStep.step());
+            case Goal.Types _ ->
+                    unprovedStep.prover().breach("(types)", Optional.empty(), unprovedStep.step());
             case Goal.Helper(var lemma) -> {
                 var text = new LemmaText(lemma);
-                yield open.prover()
+                yield unprovedStep
+                        .prover()
                         .breach(
                                 text.name(new HashSet<>(usedNames)),
                                 Optional.of(text.comment()),
-                                open.step());
+                                unprovedStep.step());
             }
         };
     }
@@ -158,36 +163,39 @@ public final class Inferrer {
                         .formatted(
                                 language.components(),
                                 language.arithmetic() ? " with arithmetic" : "");
-        var finder = new LemmaFinder(prover.problem().space(), training, javaText, language);
+        var finder = new LemmaFinder(prover.problem().space(), trainingSamples, javaText, language);
         return new Strengthening(finder, text -> progress.accept(stage + text));
     }
 
-    private void fail(Reach first, boolean gaveUp) {
+    private void reportFailure(Reach firstResult, boolean gaveUp) {
         Function<Reach, InferenceOutcome> failure =
-                reach ->
+                reachability ->
                         gaveUp
                                 ? new InferenceOutcome.Unknown(
                                         "too many lemmas were tried. Add helper methods or"
                                             + " invariants that express the protocol's key ideas",
-                                        lastBreach)
+                                        lastCounterexample)
                                 : new InferenceOutcome.NoInvariant(
-                                        lastBreach.orElseThrow(), reach, List.copyOf(unsafe));
-        outcome = failure.apply(first);
-        if (first instanceof Reach.Unknown && request.plan().maxStates() > FIRST_SEARCH_STATES) {
+                                        lastCounterexample.orElseThrow(),
+                                        reachability,
+                                        List.copyOf(unsafeInstances));
+        outcome = failure.apply(firstResult);
+        if (firstResult instanceof Reach.Unknown
+                && request.plan().maxStates() > FIRST_SEARCH_STATES) {
             progress.accept("searching for a violation");
-            var reach = search(request.plan().maxStates());
-            if (!(reach instanceof Reach.Reachable)) {
-                outcome = failure.apply(reach);
+            var reachability = searchForViolation(request.plan().maxStates());
+            if (!(reachability instanceof Reach.Reachable)) {
+                outcome = failure.apply(reachability);
             }
         }
     }
 
-    private Reach search(long states) {
+    private Reach searchForViolation(long states) {
         var report =
                 new Reachability(instance, request.plan().withMaxStates(states), budget)
                         .check(request.properties());
-        if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
-            throw mistake.asException();
+        if (report.verdict() instanceof Verdict.Failed(var error, var _)) {
+            throw error.asException();
         }
         if (report.verdict() instanceof Verdict.Violated violated) {
             outcome =
@@ -197,21 +205,23 @@ public final class Inferrer {
         return Reachability.of(report);
     }
 
-    private void violated(Trace trace) {
+    private void reportViolation(Trace trace) {
         var violation = new StateClaims(instance).violation(trace.last()).orElseThrow();
         outcome = new InferenceOutcome.Violated(violation.property(), violation.tuple(), trace);
     }
 
-    /// Samples an instance with other bounds. Returns empty if a property fails there,
-    /// because no lemma can be learned from such an instance.
-    private Optional<Sample> safeSample(Instance other) {
-        var sample = new Sample(other);
+    /// Samples the reachable states of the model at different bounds. Returns empty if a
+    /// sampled state violates a property, because lemmas must not be learned from an unsafe
+    /// instance.
+    private Optional<Sample> safeSample(Instance otherInstance) {
+        var sample = new Sample(otherInstance);
         if (sample.violation().isEmpty()) {
             return Optional.of(sample);
         }
         try {
-            var violation = new StateClaims(other).violation(sample.violation().get().last());
-            unsafe.add(
+            var violation =
+                    new StateClaims(otherInstance).violation(sample.violation().get().last());
+            unsafeInstances.add(
                     exploration(
                             sample,
                             violation.map(StateClaims.Violation::property).stream().toList()));
@@ -228,24 +238,28 @@ public final class Inferrer {
 
     /// Extends the lemmas to larger instances, prunes them, and validates them at other
     /// bounds. Each phase publishes a valid result, so a timeout loses only improvements.
-    private void generalize(LargerInstances.Result first, List<Supplier<Strengthening>> richer) {
+    private void generalize(
+            LargerInstances.Result firstResult, List<Supplier<Strengthening>> richerSearches) {
         publish(
-                new Proof(first.provers(), first.lemmas(), javaText, usedNames),
-                first.search(),
+                new Proof(firstResult.provers(), firstResult.lemmas(), javaText, usedNames),
+                firstResult.search(),
                 List.of(),
                 false);
-        var extended =
-                new LargerInstances(training.subList(1, training.size()), request, first)
-                        .extend(richer, budget);
-        var search = extended.search();
-        var provers = extended.provers();
-        var lemmas = extended.lemmas();
-        refuted = extended.refuted();
+        var extendedResult =
+                new LargerInstances(
+                                trainingSamples.subList(1, trainingSamples.size()),
+                                request,
+                                firstResult)
+                        .extend(richerSearches, budget);
+        var search = extendedResult.search();
+        var provers = extendedResult.provers();
+        var lemmas = extendedResult.lemmas();
+        refutedInstance = extendedResult.refuted();
         var validationInstances = new NearbyBounds(instance).validation().iterator();
         for (int attempt = 0; ; attempt++) {
             progress.accept("removing lemmas that are not needed");
             var pruning = new Pruning(provers, lemmas);
-            boolean minimal =
+            boolean isMinimal =
                     HangGuard.within(budget.part(budget.left().dividedBy(2)), pruning::run);
             var proof =
                     new Proof(
@@ -253,20 +267,20 @@ public final class Inferrer {
                             Closure.of(provers, pruning.kept()).needed(),
                             javaText,
                             usedNames);
-            publish(proof, search, List.of(), minimal);
+            publish(proof, search, List.of(), isMinimal);
             progress.accept("exploring bounds that were not learned from");
             var samples = new ArrayList<Sample>();
             while (samples.size() < VALIDATION_INSTANCES && validationInstances.hasNext()) {
                 safeSample(validationInstances.next()).ifPresent(samples::add);
             }
-            var validated =
+            var validations =
                     samples.stream().map(it -> exploration(it, proof.violatedIn(it))).toList();
-            outcome = proof.outcome(evidence(proof, search, validated, minimal));
+            outcome = proof.outcome(evidence(proof, search, validations, isMinimal));
             progress.accept("dependencies between lemmas");
             HangGuard.within(budget.part(budget.left().dividedBy(2)), proof::explain);
-            outcome = proof.outcome(evidence(proof, search, validated, minimal));
+            outcome = proof.outcome(evidence(proof, search, validations, isMinimal));
             if (attempt == MAX_RETRIES
-                    || validated.stream().allMatch(it -> it.violated().isEmpty())) {
+                    || validations.stream().allMatch(it -> it.violated().isEmpty())) {
                 return;
             }
             samples.forEach(search::learn);
@@ -281,22 +295,22 @@ public final class Inferrer {
     private void publish(
             Proof proof,
             Strengthening search,
-            List<InferenceOutcome.Exploration> validated,
-            boolean minimal) {
+            List<InferenceOutcome.Exploration> validations,
+            boolean isMinimal) {
         proof.verify();
-        outcome = proof.outcome(evidence(proof, search, validated, minimal));
+        outcome = proof.outcome(evidence(proof, search, validations, isMinimal));
     }
 
     private InferenceOutcome.Evidence evidence(
             Proof proof,
             Strengthening search,
-            List<InferenceOutcome.Exploration> validated,
-            boolean minimal) {
+            List<InferenceOutcome.Exploration> validations,
+            boolean isMinimal) {
         return new InferenceOutcome.Evidence(
                 proof.provers().stream().map(it -> it.problem().space().instance()).toList(),
                 search.samples().stream().map(it -> exploration(it, List.of())).toList(),
-                Stream.concat(validated.stream(), unsafe.stream()).toList(),
-                refuted,
-                minimal);
+                Stream.concat(validations.stream(), unsafeInstances.stream()).toList(),
+                refutedInstance,
+                isMinimal);
     }
 }

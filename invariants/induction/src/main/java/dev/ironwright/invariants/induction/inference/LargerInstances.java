@@ -28,15 +28,15 @@ import java.util.function.Supplier;
 /// general. If a larger instance has none in that language, the next language is tried.
 final class LargerInstances {
     private static final int MAX_PROVERS = 12;
-    private static final int SHARE_OF_TIME_LIMIT = 40;
-    private static final int FACTOR_FOR_RICHER = 3;
+    private static final int TIME_LIMIT_DIVISOR = 40;
+    private static final int RICHER_LANGUAGE_TIME_FACTOR = 3;
     private static final int MAX_VALUES = 5_000;
-    private static final int MAX_TUPLES = 10_000_000;
+    private static final int MAX_ASSIGNMENTS = 10_000_000;
 
     private final List<Sample> samples;
     private final InferenceRequest request;
-    private final Map<Sample, Optional<Prover>> prepared = new HashMap<>();
-    private Result best;
+    private final Map<Sample, Optional<Prover>> proversBySample = new HashMap<>();
+    private Result bestResult;
 
     /// Lemmas that are inductive for several instances.
     ///
@@ -49,36 +49,36 @@ final class LargerInstances {
             Optional<Instance> refuted) {}
 
     /// @param samples the states of the larger instances
-    /// @param first the result for the requested instance
-    LargerInstances(List<Sample> samples, InferenceRequest request, Result first) {
+    /// @param initialResult the result for the requested instance
+    LargerInstances(List<Sample> samples, InferenceRequest request, Result initialResult) {
         this.samples = samples;
         this.request = request;
-        best = first;
+        bestResult = initialResult;
     }
 
     /// Returns the lemmas that cover the most instances.
     ///
-    /// @param richer the searches in the remaining languages
-    Result extend(List<Supplier<Strengthening>> richer, TimeBudget budget) {
+    /// @param richerSearches the searches in the remaining languages
+    Result extend(List<Supplier<Strengthening>> richerSearches, TimeBudget budget) {
         var time =
                 Comparators.max(
-                        request.limits().time().dividedBy(SHARE_OF_TIME_LIMIT), budget.elapsed());
-        within(time, budget, () -> extend(best.search(), best.provers()));
-        within(
-                time.multipliedBy(FACTOR_FOR_RICHER),
+                        request.limits().time().dividedBy(TIME_LIMIT_DIVISOR), budget.elapsed());
+        runWithTimeLimit(time, budget, () -> extend(bestResult.search(), bestResult.provers()));
+        runWithTimeLimit(
+                time.multipliedBy(RICHER_LANGUAGE_TIME_FACTOR),
                 budget,
                 () -> {
-                    for (var search : richer) {
-                        if (best.refuted().isPresent()) {
-                            best.provers().forEach(Prover::forgetProofs);
-                            extend(search.get(), best.provers());
+                    for (var search : richerSearches) {
+                        if (bestResult.refuted().isPresent()) {
+                            bestResult.provers().forEach(Prover::forgetProofs);
+                            extend(search.get(), bestResult.provers());
                         }
                     }
                 });
-        return best;
+        return bestResult;
     }
 
-    private static void within(Duration time, TimeBudget budget, Runnable work) {
+    private static void runWithTimeLimit(Duration time, TimeBudget budget, Runnable work) {
         HangGuard.within(budget.part(Comparators.min(time, budget.left().dividedBy(3))), work);
     }
 
@@ -87,7 +87,7 @@ final class LargerInstances {
         for (var sample : samples) {
             var prover =
                     provers.size() < MAX_PROVERS
-                            ? prepared.computeIfAbsent(sample, this::prepare)
+                            ? proversBySample.computeIfAbsent(sample, this::createProver)
                             : Optional.<Prover>empty();
             if (prover.isEmpty() || provers.contains(prover.get())) {
                 continue;
@@ -97,28 +97,35 @@ final class LargerInstances {
             if (closure.open().isPresent()) {
                 // Domains that do not close, or too many lemmas, say nothing about the instance.
                 if (closure.open().get().goal() instanceof Goal.Property && !search.gaveUp()) {
-                    best =
+                    bestResult =
                             new Result(
-                                    best.search(),
-                                    best.provers(),
-                                    best.lemmas(),
+                                    bestResult.search(),
+                                    bestResult.provers(),
+                                    bestResult.lemmas(),
                                     Optional.of(sample.instance()));
                 }
                 return;
             }
-            best = new Result(search, List.copyOf(provers), closure.needed(), Optional.empty());
+            bestResult =
+                    new Result(search, List.copyOf(provers), closure.needed(), Optional.empty());
         }
     }
 
-    private Optional<Prover> prepare(Sample sample) {
-        var given = request.limits();
-        var limits = new InductionLimits(MAX_VALUES, MAX_TUPLES, given.time(), given.problem());
-        var observed = new ObservedValues(() -> sample);
+    private Optional<Prover> createProver(Sample sample) {
+        var requestedLimits = request.limits();
+        var limits =
+                new InductionLimits(
+                        MAX_VALUES,
+                        MAX_ASSIGNMENTS,
+                        requestedLimits.time(),
+                        requestedLimits.problem());
+        var observedValues = new ObservedValues(() -> sample);
         try {
-            var problem = new InductionProblem(sample.instance(), observed, limits);
+            var problem = new InductionProblem(sample.instance(), observedValues, limits);
             return problem.space().derived().stream().anyMatch(FieldDomain::restricted)
                     ? Optional.empty()
-                    : Optional.of(new Prover(problem, observed, limits, request.properties()));
+                    : Optional.of(
+                            new Prover(problem, observedValues, limits, request.properties()));
         } catch (InductionException _) {
             return Optional.empty();
         }

@@ -23,20 +23,20 @@ final class Proof {
     private final Set<Lemma> lemmas;
     private final JavaText javaText;
     private final Map<Goal, String> names = new LinkedHashMap<>();
-    private final Map<Goal, Set<Goal>> needs = new LinkedHashMap<>();
-    private final Map<Lemma, InferenceOutcome.Breach> breaches = new HashMap<>();
+    private final Map<Goal, Set<Goal>> dependenciesByGoal = new LinkedHashMap<>();
+    private final Map<Lemma, InferenceOutcome.Breach> counterexamplesByLemma = new HashMap<>();
 
     /// @param usedNames the names that the model uses
     Proof(List<Prover> provers, Set<Lemma> lemmas, JavaText javaText, Set<String> usedNames) {
         this.provers = List.copyOf(provers);
         this.lemmas = lemmas;
         this.javaText = javaText;
-        var used = new HashSet<>(usedNames);
+        var takenNames = new HashSet<>(usedNames);
         for (var goal : provers.getFirst().roots()) {
             names.put(goal, goal instanceof Goal.Property(var name) ? name : "(types)");
         }
         for (var lemma : lemmas) {
-            names.put(new Goal.Helper(lemma), new LemmaText(lemma).name(used));
+            names.put(new Goal.Helper(lemma), new LemmaText(lemma).name(takenNames));
         }
     }
 
@@ -60,34 +60,37 @@ final class Proof {
     /// Computes the dependencies, and a counterexample that each lemma excludes.
     void explain() {
         // If the time runs out, the dependencies that the existing proofs used must suffice.
-        names.keySet().forEach(goal -> needs.put(goal, goalsUsedBy(goal)));
+        names.keySet().forEach(goal -> dependenciesByGoal.put(goal, goalsUsedBy(goal)));
         for (var goal : names.keySet()) {
             var dependencies = new LinkedHashSet<Goal>();
             for (var prover : provers) {
-                var others =
+                var otherGoals =
                         names.keySet().stream()
                                 .filter(it -> !it.equals(goal) && !(it instanceof Goal.Types))
                                 .toList();
                 var violation = prover.violation(goal);
-                var optional =
-                        others.stream()
+                var removableAssumptions =
+                        otherGoals.stream()
                                 .filter(it -> !dependencies.contains(it))
                                 .map(prover::violation)
                                 .filter(it -> !it.equals(violation))
                                 .distinct()
                                 .toList();
-                var core =
+                var unsatCore =
                         new HashSet<>(
                                 prover.problem()
                                         .solver()
-                                        .smallCore(prover.query(goal, lemmas), optional));
-                others.stream()
-                        .filter(it -> core.remove(prover.violation(it)))
+                                        .smallCore(
+                                                prover.query(goal, lemmas), removableAssumptions));
+                otherGoals.stream()
+                        .filter(it -> unsatCore.remove(prover.violation(it)))
                         .forEach(dependencies::add);
             }
-            needs.put(goal, dependencies);
+            dependenciesByGoal.put(goal, dependencies);
         }
-        lemmas.forEach(lemma -> breach(lemma).ifPresent(breach -> breaches.put(lemma, breach)));
+        lemmas.forEach(lemma ->
+                counterexampleWithout(lemma)
+                        .ifPresent(breach -> counterexamplesByLemma.put(lemma, breach)));
     }
 
     private Set<Goal> goalsUsedBy(Goal goal) {
@@ -100,13 +103,13 @@ final class Proof {
         return usedGoals;
     }
 
-    private Optional<InferenceOutcome.Breach> breach(Lemma lemma) {
-        var others = new LinkedHashSet<>(lemmas);
-        others.remove(lemma);
+    private Optional<InferenceOutcome.Breach> counterexampleWithout(Lemma lemma) {
+        var otherLemmas = new LinkedHashSet<>(lemmas);
+        otherLemmas.remove(lemma);
         for (var prover : provers) {
-            for (var each : needs.entrySet()) {
+            for (var each : dependenciesByGoal.entrySet()) {
                 if (each.getValue().contains(new Goal.Helper(lemma))) {
-                    var step = prover.counterexample(each.getKey(), others);
+                    var step = prover.counterexample(each.getKey(), otherLemmas);
                     if (step.isPresent()) {
                         return Optional.of(
                                 prover.breach(name(each.getKey()), Optional.empty(), step.get()));
@@ -130,7 +133,7 @@ final class Proof {
     }
 
     InferenceOutcome.Inductive outcome(InferenceOutcome.Evidence evidence) {
-        var inferred = new ArrayList<InferenceOutcome.InferredLemma>();
+        var inferredLemmas = new ArrayList<InferenceOutcome.InferredLemma>();
         var singleCopies = new ArrayList<String>();
         for (var lemma : lemmas) {
             if (lemma.singleCopyOf().isPresent()) {
@@ -139,18 +142,18 @@ final class Proof {
             }
             var text = new LemmaText(lemma);
             var name = name(new Goal.Helper(lemma));
-            inferred.add(
+            inferredLemmas.add(
                     new InferenceOutcome.InferredLemma(
                             name,
                             text.comment(),
                             text.record(name, javaText),
-                            Optional.ofNullable(breaches.get(lemma))));
+                            Optional.ofNullable(counterexamplesByLemma.get(lemma))));
         }
         var dependencies = new LinkedHashMap<String, List<String>>();
-        needs.forEach(
-                (goal, all) -> dependencies.put(name(goal), all.stream().map(this::name).toList()));
+        dependenciesByGoal.forEach((goal, requiredGoals) ->
+                dependencies.put(name(goal), requiredGoals.stream().map(this::name).toList()));
         return new InferenceOutcome.Inductive(
-                inferred,
+                inferredLemmas,
                 dependencies,
                 singleCopies,
                 provers.getFirst().problem().space().derived(),

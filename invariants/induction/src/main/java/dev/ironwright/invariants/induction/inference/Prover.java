@@ -28,27 +28,27 @@ import java.util.stream.Stream;
 /// Proves goals for one instance, and caches the lemmas that each proof used.
 final class Prover {
     private final Instance instance;
-    private final ObservedValues observed;
+    private final ObservedValues observedValues;
     private final InductionLimits limits;
     private final List<String> properties;
     private final Map<Goal, List<Set<Lemma>>> proofs = new HashMap<>();
     private InductionProblem problem;
-    private int widenings;
+    private int wideningCount;
 
     /// @throws InductionException if the instance is too large, or a property is unsupported
     Prover(
             InductionProblem problem,
-            ObservedValues observed,
+            ObservedValues observedValues,
             InductionLimits limits,
             List<String> properties) {
-        this.observed = observed;
+        this.observedValues = observedValues;
         this.limits = limits;
         this.properties = properties;
-        this.problem = checked(problem);
+        this.problem = requireSupportedProperties(problem);
         instance = problem.space().instance();
     }
 
-    private InductionProblem checked(InductionProblem candidate) {
+    private InductionProblem requireSupportedProperties(InductionProblem candidate) {
         for (var name : properties) {
             if (candidate.violation(name).isEmpty()) {
                 throw new InductionException(candidate.refusal(name));
@@ -77,12 +77,12 @@ final class Prover {
     }
 
     Query query(Goal goal, Collection<Lemma> lemmas) {
-        var excluded = new ArrayList<>(problem.constraints());
-        properties.forEach(name -> excluded.add(violation(new Goal.Property(name))));
-        lemmas.forEach(lemma -> excluded.add(lemma.violation(problem.space())));
+        var assumedFalse = new ArrayList<>(problem.constraints());
+        properties.forEach(name -> assumedFalse.add(violation(new Goal.Property(name))));
+        lemmas.forEach(lemma -> assumedFalse.add(lemma.violation(problem.space())));
         var violation = violation(goal);
         return problem.step(
-                excluded, goal instanceof Goal.Types ? violation : Formula.next(violation));
+                assumedFalse, goal instanceof Goal.Types ? violation : Formula.next(violation));
     }
 
     /// Returns the lemmas of a known proof that uses only the given ones.
@@ -102,11 +102,11 @@ final class Prover {
         return switch (problem.solver().solve(query)) {
             case SolverResult.Found(var step) ->
                     Optional.of(problem.solver().simplify(query, step));
-            case SolverResult.Impossible(var core) -> {
-                var formulas = new HashSet<>(core);
-                var used = new LinkedHashSet<>(lemmas);
-                used.removeIf(lemma -> !formulas.remove(lemma.violation(problem.space())));
-                proofs.computeIfAbsent(goal, _ -> new ArrayList<>()).add(used);
+            case SolverResult.Impossible(var unsatCore) -> {
+                var formulas = new HashSet<>(unsatCore);
+                var usedLemmas = new LinkedHashSet<>(lemmas);
+                usedLemmas.removeIf(lemma -> !formulas.remove(lemma.violation(problem.space())));
+                proofs.computeIfAbsent(goal, _ -> new ArrayList<>()).add(usedLemmas);
                 yield Optional.empty();
             }
         };
@@ -117,19 +117,21 @@ final class Prover {
     }
 
     int widenings() {
-        return widenings;
+        return wideningCount;
     }
 
     /// Enlarges the derived domains by the values that steps produce.
     ///
     /// @return false if there are none, or if the domains would become too large
     boolean widen(Set<Lemma> lemmas) {
-        widenings++;
+        wideningCount++;
         if (!problem.widen(query(new Goal.Types(), lemmas).excluded())) {
             return false;
         }
         try {
-            problem = checked(InductionProblem.fitting(instance, observed, limits));
+            problem =
+                    requireSupportedProperties(
+                            InductionProblem.fitting(instance, observedValues, limits));
         } catch (InductionException _) {
             return false;
         }

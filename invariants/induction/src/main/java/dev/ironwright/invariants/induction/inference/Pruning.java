@@ -22,66 +22,68 @@ import java.util.Set;
 /// finds further counterexamples.
 final class Pruning {
     private static final int MAX_ROUNDS = 15;
-    private static final int MAX_FAILS = 2_000;
+    private static final int MAX_SOLVER_FAILURES = 2_000;
     private static final int COST_OF_A_LEMMA = 400;
 
     private final List<Prover> provers;
     private final List<Lemma> candidates;
     private final List<Requirement> requirements = new ArrayList<>();
-    private Set<Lemma> kept;
+    private Set<Lemma> keptLemmas;
 
     /// Preserving the goal requires one of these lemmas.
     private record Requirement(Goal goal, List<Lemma> alternatives) {}
 
-    Pruning(List<Prover> provers, Set<Lemma> inductive) {
+    Pruning(List<Prover> provers, Set<Lemma> inductiveLemmas) {
         this.provers = provers;
-        candidates = List.copyOf(inductive);
-        kept = inductive;
+        candidates = List.copyOf(inductiveLemmas);
+        keptLemmas = inductiveLemmas;
     }
 
     Set<Lemma> kept() {
-        return kept;
+        return keptLemmas;
     }
 
     void run() {
-        dropEach();
-        for (int round = 0; round < MAX_ROUNDS && kept.size() < candidates.size(); round++) {
-            var cheaper = cheaperSubset();
-            if (cheaper.isEmpty()) {
+        dropRedundantLemmas();
+        for (int round = 0; round < MAX_ROUNDS && keptLemmas.size() < candidates.size(); round++) {
+            var cheaperLemmas = cheaperSubset();
+            if (cheaperLemmas.isEmpty()) {
                 return;
             }
-            if (isInductive(cheaper.get())) {
-                kept = cheaper.get();
-                dropEach();
+            if (isInductive(cheaperLemmas.get())) {
+                keptLemmas = cheaperLemmas.get();
+                dropRedundantLemmas();
             }
         }
     }
 
-    private void dropEach() {
-        for (var lemma : kept.stream().sorted(Comparator.comparingInt(it -> -it.cost())).toList()) {
-            var fewer = new LinkedHashSet<>(kept);
+    private void dropRedundantLemmas() {
+        for (var lemma :
+                keptLemmas.stream().sorted(Comparator.comparingInt(it -> -it.cost())).toList()) {
+            var remainingLemmas = new LinkedHashSet<>(keptLemmas);
             // A lemma that only supported the dropped one, or depended on it, may go as well.
-            for (var next = lemma; fewer.remove(next); ) {
+            for (var next = lemma; remainingLemmas.remove(next); ) {
                 // The smallest instance refutes most attempts, at a fraction of the cost.
-                var closure = Closure.of(provers.subList(0, 1), fewer);
-                closure = closure.open().isEmpty() ? Closure.of(provers, fewer) : closure;
+                var closure = Closure.of(provers.subList(0, 1), remainingLemmas);
+                closure = closure.open().isEmpty() ? Closure.of(provers, remainingLemmas) : closure;
                 if (closure.open().isEmpty()) {
-                    kept = closure.needed();
+                    keptLemmas = closure.needed();
                     break;
                 }
                 addRequirement(closure.open().get());
-                if (closure.open().get().goal() instanceof Goal.Helper(var broken)) {
-                    next = broken;
+                if (closure.open().get().goal() instanceof Goal.Helper(var brokenLemma)) {
+                    next = brokenLemma;
                 }
             }
         }
     }
 
-    private void addRequirement(Closure.Open open) {
-        var space = open.prover().problem().space();
-        var excluding =
-                candidates.stream().filter(it -> it.violation(space).holds(open.step().before()));
-        requirements.add(new Requirement(open.goal(), excluding.toList()));
+    private void addRequirement(Closure.Open unprovedGoal) {
+        var space = unprovedGoal.prover().problem().space();
+        var excludingLemmas =
+                candidates.stream()
+                        .filter(it -> it.violation(space).holds(unprovedGoal.step().before()));
+        requirements.add(new Requirement(unprovedGoal.goal(), excludingLemmas.toList()));
     }
 
     private boolean isInductive(Set<Lemma> lemmas) {
@@ -105,31 +107,35 @@ final class Pruning {
     }
 
     private Optional<Set<Lemma>> cheaperSubset() {
-        int limit = kept.stream().mapToInt(Pruning::weight).sum() - 1;
+        int limit = keptLemmas.stream().mapToInt(Pruning::weight).sum() - 1;
         if (limit < 0) {
             return Optional.empty();
         }
         var model = new Model();
-        var chosen = model.boolVarArray(candidates.size());
+        var isChosen = model.boolVarArray(candidates.size());
         for (var requirement : requirements) {
             model.addClauses(
                     requirement.alternatives.stream()
-                            .map(lemma -> chosen[candidates.indexOf(lemma)])
+                            .map(lemma -> isChosen[candidates.indexOf(lemma)])
                             .toArray(BoolVar[]::new),
                     requirement.goal instanceof Goal.Helper(var lemma)
-                            ? new BoolVar[] {chosen[candidates.indexOf(lemma)]}
+                            ? new BoolVar[] {isChosen[candidates.indexOf(lemma)]}
                             : new BoolVar[0]);
         }
-        var total = model.intVar(0, limit, true);
-        model.scalar(chosen, candidates.stream().mapToInt(Pruning::weight).toArray(), "=", total)
+        var totalWeight = model.intVar(0, limit, true);
+        model.scalar(
+                        isChosen,
+                        candidates.stream().mapToInt(Pruning::weight).toArray(),
+                        "=",
+                        totalWeight)
                 .post();
-        model.setObjective(Model.MINIMIZE, total);
+        model.setObjective(Model.MINIMIZE, totalWeight);
         var solver = model.getSolver();
-        solver.limitFail(MAX_FAILS);
+        solver.limitFail(MAX_SOLVER_FAILURES);
         Optional<Set<Lemma>> best = Optional.empty();
         while (solver.solve()) {
             var subset = new LinkedHashSet<>(candidates);
-            subset.removeIf(lemma -> chosen[candidates.indexOf(lemma)].getValue() == 0);
+            subset.removeIf(lemma -> isChosen[candidates.indexOf(lemma)].getValue() == 0);
             best = Optional.of(subset);
         }
         return best;

@@ -19,10 +19,10 @@ import java.util.function.Consumer;
 /// treated as reachable, and the lemmas that it violates are withdrawn.
 final class Strengthening {
     private static final int MAX_LEMMAS = 1_200;
-    private static final int EAGER_WIDENINGS = 2;
+    private static final int WIDENINGS_BEFORE_LEMMAS = 2;
     private static final int MAX_WIDENINGS = 8;
 
-    private final LemmaFinder finder;
+    private final LemmaFinder lemmaFinder;
     private final Consumer<String> progress;
     private final Set<Lemma> lemmas = new LinkedHashSet<>();
     private final List<Withdrawal> withdrawals = new ArrayList<>();
@@ -31,8 +31,8 @@ final class Strengthening {
     /// Lemmas that were withdrawn because no lemma excludes the first state of a step.
     private record Withdrawal(List<Lemma> lemmas, Closure.Open cause, StateSpace space) {}
 
-    Strengthening(LemmaFinder finder, Consumer<String> progress) {
-        this.finder = finder;
+    Strengthening(LemmaFinder lemmaFinder, Consumer<String> progress) {
+        this.lemmaFinder = lemmaFinder;
         this.progress = progress;
     }
 
@@ -42,12 +42,12 @@ final class Strengthening {
     }
 
     List<Sample> samples() {
-        return finder.samples();
+        return lemmaFinder.samples();
     }
 
     /// Requires all lemmas to hold in a further sample.
     void learn(Sample sample) {
-        finder.learn(sample);
+        lemmaFinder.learn(sample);
         lemmas.removeIf(lemma -> sample.find(lemma.violation(sample)).isPresent());
     }
 
@@ -59,7 +59,9 @@ final class Strengthening {
                 continue;
             }
             progress.accept("%d tried, %d in use".formatted(lemmasTried, closure.needed().size()));
-            if (closure.open().isEmpty() || gaveUp() || !repair(closure.open().get())) {
+            if (closure.open().isEmpty()
+                    || gaveUp()
+                    || !excludeCounterexample(closure.open().get())) {
                 return closure;
             }
         }
@@ -82,32 +84,32 @@ final class Strengthening {
 
     /// Returns whether some lemma excludes the first state of a counterexample.
     boolean canExclude(StateSpace space, FactStep step) {
-        return finder.excluding(space, step.before(), step.before()).isPresent();
+        return lemmaFinder.excluding(space, step.before(), step.before()).isPresent();
     }
 
-    private boolean repair(Closure.Open open) {
-        var prover = open.prover();
-        var step = open.step();
-        boolean escapes = open.goal() instanceof Goal.Types;
-        if (escapes && prover.widenings() < EAGER_WIDENINGS && prover.widen(lemmas)) {
+    private boolean excludeCounterexample(Closure.Open unprovedGoal) {
+        var prover = unprovedGoal.prover();
+        var step = unprovedGoal.step();
+        boolean leavesDomains = unprovedGoal.goal() instanceof Goal.Types;
+        if (leavesDomains && prover.widenings() < WIDENINGS_BEFORE_LEMMAS && prover.widen(lemmas)) {
             return true;
         }
         var space = prover.problem().space();
         var lemma =
-                finder.excluding(
+                lemmaFinder.excluding(
                         space, step.before(), prover.problem().solver().essentialFacts(step));
         if (lemma.isPresent()) {
             lemmasTried++;
             return lemmas.add(lemma.get());
         }
-        if (open.goal() instanceof Goal.Helper) {
+        if (unprovedGoal.goal() instanceof Goal.Helper) {
             var after = step.after().orElseThrow();
-            finder.assume(space, after);
-            var withdrawn =
+            lemmaFinder.assume(space, after);
+            var withdrawnLemmas =
                     lemmas.stream().filter(each -> each.violation(space).holds(after)).toList();
-            withdrawals.add(new Withdrawal(withdrawn, open, space));
-            return lemmas.removeAll(withdrawn);
+            withdrawals.add(new Withdrawal(withdrawnLemmas, unprovedGoal, space));
+            return lemmas.removeAll(withdrawnLemmas);
         }
-        return escapes && prover.widenings() < MAX_WIDENINGS && prover.widen(lemmas);
+        return leavesDomains && prover.widenings() < MAX_WIDENINGS && prover.widen(lemmas);
     }
 }

@@ -22,32 +22,33 @@ final class Atoms {
 
     private final Terms terms;
     private final Traits traits;
-    private final boolean arithmetic;
-    private final List<Atom> all = new ArrayList<>();
+    private final boolean allowsArithmetic;
+    private final List<Atom> generatedAtoms = new ArrayList<>();
 
-    private Atoms(Terms terms, Traits traits, boolean arithmetic) {
+    private Atoms(Terms terms, Traits traits, boolean allowsArithmetic) {
         this.terms = terms;
         this.traits = traits;
-        this.arithmetic = arithmetic;
+        this.allowsArithmetic = allowsArithmetic;
     }
 
     /// Returns the cheapest comparisons.
     static List<Atom> of(Terms terms, Traits traits, Language language) {
         var atoms = new Atoms(terms, traits, language.arithmetic());
-        var comparable = terms.all().stream().filter(it -> it.use() != Term.Use.WHOLE).toList();
-        for (int i = 0; i < comparable.size(); i++) {
-            var one = comparable.get(i);
-            atoms.addUnary(one);
-            for (var other : comparable.subList(i + 1, comparable.size())) {
+        var comparableTerms =
+                terms.all().stream().filter(it -> it.use() != Term.Use.WHOLE).toList();
+        for (int i = 0; i < comparableTerms.size(); i++) {
+            var one = comparableTerms.get(i);
+            atoms.addUnaryTests(one);
+            for (var other : comparableTerms.subList(i + 1, comparableTerms.size())) {
                 if ((one.components() | other.components()) != 0) {
-                    atoms.addSymmetric(one, other);
-                    atoms.addDirected(one, other);
-                    atoms.addDirected(other, one);
+                    atoms.addSymmetricComparisons(one, other);
+                    atoms.addAsymmetricComparisons(one, other);
+                    atoms.addAsymmetricComparisons(other, one);
                 }
             }
         }
-        atoms.addRingOrders(comparable);
-        return atoms.all.stream()
+        atoms.addRingOrders(comparableTerms);
+        return atoms.generatedAtoms.stream()
                 .sorted(Comparator.comparingInt(atom -> atom.cost(true) + atom.cost(false)))
                 .limit(MAX_ATOMS)
                 .toList();
@@ -83,9 +84,9 @@ final class Atoms {
         var operands = List.of(arguments);
         var term = new Term(boolean.class, form.yes, operands, test);
         var atom = new Atom(term, form.no.with(operands), true, form.yesCost, form.noCost);
-        all.add(atom);
+        generatedAtoms.add(atom);
         if (!term.guards().isEmpty()) {
-            all.add(atom.complement());
+            generatedAtoms.add(atom.complement());
         }
     }
 
@@ -93,8 +94,8 @@ final class Atoms {
         return ((Number) value).longValue();
     }
 
-    private void addUnary(Term term) {
-        if (term.components() == 0 && !(arithmetic && term.is(Boolean.class))) {
+    private void addUnaryTests(Term term) {
+        if (term.components() == 0 && !(allowsArithmetic && term.is(Boolean.class))) {
             return;
         }
         if (term.is(Boolean.class)) {
@@ -110,7 +111,7 @@ final class Atoms {
                     ComparisonForm.call("{0}.isEmpty()", "{0} is empty", "{0} is not empty", 2, 1);
             add(form, args -> ((Collection<?>) args[0]).isEmpty(), term);
         } else if (term.boxedType().isEnum()) {
-            if (arithmetic || !traits.isData(term.boxedType())) {
+            if (allowsArithmetic || !traits.isDataEnum(term.boxedType())) {
                 List.of(term.boxedType().getEnumConstants())
                         .forEach(it -> addEqualsConstant(term, it));
             }
@@ -121,10 +122,11 @@ final class Atoms {
         } else if (term.isNumber()) {
             addNumberConstants(term);
         } else if (term.boxedType().isSealed()) {
-            for (var part : term.boxedType().getPermittedSubclasses()) {
-                var test = "{0} instanceof " + traits.java().type(part);
-                var form = ComparisonForm.infix("{0}", "is", "is not", part.getSimpleName(), 1, 1);
-                add(form.java(test, "!(" + test + ")"), args -> part.isInstance(args[0]), term);
+            for (var subclass : term.boxedType().getPermittedSubclasses()) {
+                var test = "{0} instanceof " + traits.java().type(subclass);
+                var form =
+                        ComparisonForm.infix("{0}", "is", "is not", subclass.getSimpleName(), 1, 1);
+                add(form.java(test, "!(" + test + ")"), args -> subclass.isInstance(args[0]), term);
             }
         }
     }
@@ -153,7 +155,7 @@ final class Atoms {
                     args -> number(args[0]) > 1,
                     term);
         }
-        if (term.use() == Term.Use.PLAIN || arithmetic && term.use() == Term.Use.INDEX) {
+        if (term.use() == Term.Use.PLAIN || allowsArithmetic && term.use() == Term.Use.INDEX) {
             add(
                     ComparisonForm.infix("{0}", "==", "!=", "0", 4, 2),
                     args -> number(args[0]) == 0,
@@ -165,7 +167,7 @@ final class Atoms {
                         term);
             }
         }
-        if (arithmetic && values.size() <= MAX_CONSTANTS) {
+        if (allowsArithmetic && values.size() <= MAX_CONSTANTS) {
             for (long value : values) {
                 var text = traits.java().constant(value);
                 if (value != 0) {
@@ -184,25 +186,26 @@ final class Atoms {
         }
     }
 
-    /// Returns the extra cost of comparing two numeric terms, or -1 if the lemma language
-    /// excludes that comparison.
-    private int distance(Term one, Term other) {
+    /// Returns the extra cost of comparing two numeric terms, or -1 if lemmas may not contain
+    /// this comparison.
+    private int comparisonCost(Term one, Term other) {
         if (!one.isNumber() || !other.isNumber()) {
             return -1;
         }
-        boolean bound = one.components() == 0 || other.components() == 0;
-        if (bound
+        boolean hasConstantOperand = one.components() == 0 || other.components() == 0;
+        if (hasConstantOperand
                 ? isQuorum(one, other) || isQuorum(other, one)
                 : one.use() == other.use() && one.use() != Term.Use.INDEX) {
             return one.use() == Term.Use.PLAIN && other.use() == Term.Use.PLAIN ? 0 : 2;
         }
-        return arithmetic && (one.use() != Term.Use.INDEX || other.use() != Term.Use.INDEX)
+        return allowsArithmetic && (one.use() != Term.Use.INDEX || other.use() != Term.Use.INDEX)
                 ? 4
                 : -1;
     }
 
-    /// Returns whether a count may be compared with a bound, which must be the size of a role
-    /// or a number computed from the bounds.
+    /// Returns whether comparing `count` with `bound` looks like a quorum test: `count` is the
+    /// size of a set, and `bound` is the number of hosts in a role or is computed from the
+    /// model's parameters.
     private boolean isQuorum(Term count, Term bound) {
         return count.use() == Term.Use.COUNT
                 && bound.isNumber()
@@ -212,14 +215,14 @@ final class Atoms {
                                 .anyMatch(it -> traits.isRoleSize(number(it))));
     }
 
-    private void addSymmetric(Term one, Term other) {
-        int distance = distance(one, other);
-        if (distance >= 0) {
+    private void addSymmetricComparisons(Term one, Term other) {
+        int extraCost = comparisonCost(one, other);
+        if (extraCost >= 0) {
             var left =
                     one.type() instanceof Class<?> type && type.isPrimitive()
                             ? "{0}"
                             : "{0}.longValue()";
-            var form = ComparisonForm.infix("{0}", "==", "!=", "{1}", distance + 3, distance);
+            var form = ComparisonForm.infix("{0}", "==", "!=", "{1}", extraCost + 3, extraCost);
             add(
                     form.java(left + " == {1}", left + " != {1}"),
                     args -> number(args[0]) == number(args[1]),
@@ -254,7 +257,7 @@ final class Atoms {
     }
 
     private static boolean isSameType(Term one, Term other) {
-        return Terms.fits(one.type(), other) && Terms.fits(other.type(), one);
+        return Terms.accepts(one.type(), other) && Terms.accepts(other.type(), one);
     }
 
     /// Returns false if two terms hold hosts of different roles.
@@ -268,21 +271,23 @@ final class Atoms {
 
     private Set<String> roles(Term term) {
         return terms.range(term).stream()
-                .<Object>flatMap(
-                        it -> it instanceof Collection<?> many ? many.stream() : Stream.of(it))
+                .<Object>flatMap(it ->
+                        it instanceof Collection<?> collection
+                                ? collection.stream()
+                                : Stream.of(it))
                 .flatMap(it -> it instanceof HostId id ? Stream.of(id.role()) : Stream.empty())
                 .collect(Collectors.toSet());
     }
 
-    private void addDirected(Term one, Term other) {
-        int distance = distance(one, other);
-        if (distance >= 0) {
-            addNumeric(one, other, distance);
+    private void addAsymmetricComparisons(Term one, Term other) {
+        int extraCost = comparisonCost(one, other);
+        if (extraCost >= 0) {
+            addNumeric(one, other, extraCost);
         }
         if (one.is(Collection.class)
                 && one.components() != 0
-                && Terms.fits(one.typeArgument(Collection.class, 0), other)
-                && (other.use() == Term.Use.PLAIN && other.components() != 0 || arithmetic)
+                && Terms.accepts(one.typeArgument(Collection.class, 0), other)
+                && (other.use() == Term.Use.PLAIN && other.components() != 0 || allowsArithmetic)
                 && mayShareRole(one, other)) {
             // For an element of a sealed type, `instanceof` expresses this more clearly.
             int cost = one.components() == other.components() && !other.guards().isEmpty() ? 3 : 1;
@@ -298,9 +303,9 @@ final class Atoms {
         }
     }
 
-    private void addNumeric(Term one, Term other, int distance) {
+    private void addNumeric(Term one, Term other, int extraCost) {
         add(
-                ComparisonForm.infix("{0}", "<", ">=", "{1}", distance + 2, distance + 1),
+                ComparisonForm.infix("{0}", "<", ">=", "{1}", extraCost + 2, extraCost + 1),
                 args -> number(args[0]) < number(args[1]),
                 one,
                 other);
@@ -312,7 +317,7 @@ final class Atoms {
                     one,
                     other);
         }
-        if (arithmetic && distance == 0) {
+        if (allowsArithmetic && extraCost == 0) {
             add(
                     ComparisonForm.infix("{0} + 1", "==", "!=", "{1}", 7, 4),
                     args -> number(args[0]) + 1 == number(args[1]),
@@ -338,15 +343,16 @@ final class Atoms {
                     other);
         } else if (one.is(List.class)) {
             var form = ComparisonForm.infix("{0}", "is", "is not", "a prefix of {1}", 3, 2);
-            var search = "java.util.Collections.indexOfSubList({1}, {0})";
+            var sublistCall = "java.util.Collections.indexOfSubList({1}, {0})";
             add(
-                    form.java(search + " == 0", search + " != 0"),
+                    form.java(sublistCall + " == 0", sublistCall + " != 0"),
                     args -> Collections.indexOfSubList((List<?>) args[1], (List<?>) args[0]) == 0,
                     one,
                     other);
         } else if (one.is(Comparable.class) && !one.isNumber() && !one.is(Boolean.class)) {
             boolean isModelRecord = one.boxedType().isRecord() && !one.is(HostId.class);
-            if (isModelRecord || arithmetic && !(one.is(HostId.class) && terms.isSymmetric(one))) {
+            if (isModelRecord
+                    || allowsArithmetic && !(one.is(HostId.class) && terms.isSymmetric(one))) {
                 var form =
                         ComparisonForm.infix(
                                 "{0}",
@@ -360,11 +366,11 @@ final class Atoms {
         }
     }
 
-    /// Adds comparisons of the order of three hosts on a ring. Unsigned index differences
-    /// give each host's distance from a starting host.
-    private void addRingOrders(List<Term> comparable) {
+    /// Adds predicates of the form "host b comes before host c on the ring, starting from host
+    /// a". The distance along the ring is the unsigned difference of the hosts' indices.
+    private void addRingOrders(List<Term> comparableTerms) {
         var hosts =
-                comparable.stream()
+                comparableTerms.stream()
                         .filter(it -> it.is(HostId.class) && roles(it).size() == 1)
                         .filter(it -> roles(it).stream().allMatch(traits::isRing))
                         .toList();
@@ -386,14 +392,15 @@ final class Atoms {
                         form,
                         args ->
                                 Integer.compareUnsigned(
-                                                offset(args[0], args[1]), offset(args[0], args[2]))
+                                                indexDifference(args[0], args[1]),
+                                                indexDifference(args[0], args[2]))
                                         < 0,
                         triple.toArray(Term[]::new));
             }
         }
     }
 
-    private static int offset(Object from, Object to) {
+    private static int indexDifference(Object from, Object to) {
         return ((HostId) to).index() - ((HostId) from).index();
     }
 }

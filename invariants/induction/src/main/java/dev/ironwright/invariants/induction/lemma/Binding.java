@@ -9,15 +9,15 @@ final class Binding {
 
     private final @Nullable Object[] values = new Object[BOUNDS + 1];
     private final long[] versions = new long[1 << (BOUNDS + 1)];
-    private long clock;
+    private long changeCount;
 
     @SuppressWarnings("ReferenceEquality")
     void set(int variable, Object value) {
         if (values[variable] != value) {
             values[variable] = value;
-            clock++;
+            changeCount++;
             for (int mask = 0; mask < versions.length; mask++) {
-                versions[mask] = (mask >> variable & 1) == 0 ? versions[mask] : clock;
+                versions[mask] = (mask >> variable & 1) == 0 ? versions[mask] : changeCount;
             }
         }
     }

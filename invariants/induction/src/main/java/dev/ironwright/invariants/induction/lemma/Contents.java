@@ -33,14 +33,18 @@ record Contents(List<Method> path, Type element) {
         return collections;
     }
 
-    private static void collect(TypeToken<?> type, List<Method> path, List<Contents> all) {
+    private static void collect(
+            TypeToken<?> type, List<Method> path, List<Contents> foundCollections) {
         if (type.isSubtypeOf(Collection.class)) {
-            all.add(
+            foundCollections.add(
                     new Contents(
                             path,
                             type.resolveType(Collection.class.getTypeParameters()[0]).getType()));
         } else if (type.isSubtypeOf(Map.class)) {
-            collect(type.resolveType(Terms.resultOf(Map.class, "entrySet")), path, all);
+            collect(
+                    type.resolveType(Terms.returnType(Map.class, "entrySet")),
+                    path,
+                    foundCollections);
         } else if (type.getRawType().isRecord() && path.size() < MAX_DEPTH) {
             for (var component : Records.components(type.getRawType())) {
                 var accessor = component.getAccessor();
@@ -48,7 +52,7 @@ record Contents(List<Method> path, Type element) {
                     collect(
                             type.resolveType(component.getGenericType()),
                             Stream.concat(path.stream(), Stream.of(accessor)).toList(),
-                            all);
+                            foundCollections);
                 }
             }
         }

@@ -82,23 +82,23 @@ public final class Lemma {
                 });
     }
 
-    /// Partitions the values of a component that satisfy its single-component literals into
-    /// classes that the remaining literals cannot distinguish.
+    /// Groups the values of one quantified variable into classes that the lemma cannot tell
+    /// apart. Values are omitted if they falsify a literal that reads no other variable.
     private Collection<BitSet> equivalenceClasses(int component, Axis axis) {
         var binding = signature.binding();
-        var ownLiterals = new ArrayList<Literal>();
+        var singleVariableLiterals = new ArrayList<Literal>();
         var sharedTerms = new LinkedHashSet<Term>();
         for (var literal : literals) {
             if ((literal.components() & ~(1 << component)) == 0) {
-                ownLiterals.add(literal);
+                singleVariableLiterals.add(literal);
             } else {
-                literal.atom.test().collectReading(component, sharedTerms);
+                literal.atom.test().collectSubtermsReading(component, sharedTerms);
             }
         }
         var classes = new LinkedHashMap<List<@Nullable Object>, BitSet>();
         for (int index = 0; index < axis.size(); index++) {
             binding.set(component, axis.values().get(index));
-            if (allHold(ownLiterals)) {
+            if (allHold(singleVariableLiterals)) {
                 var key = new ArrayList<@Nullable Object>();
                 sharedTerms.forEach(term -> key.add(term.value(binding)));
                 classes.computeIfAbsent(key, _ -> new BitSet()).set(index);
@@ -109,9 +109,9 @@ public final class Lemma {
 
     /// Returns whether all literals hold. Does not short-circuit, so that a helper method
     /// that throws is detected.
-    private boolean allHold(List<Literal> selected) {
+    private boolean allHold(List<Literal> selectedLiterals) {
         boolean holds = true;
-        for (var literal : selected) {
+        for (var literal : selectedLiterals) {
             holds &= literal.holds(signature.binding());
         }
         return holds;
@@ -122,22 +122,26 @@ public final class Lemma {
             return Formula.TRUE;
         }
         HangGuard.checkDeadline();
-        var decided =
+        var fullyBoundLiterals =
                 literals.stream()
                         .filter(it ->
                                 it.components() >> depth == 1
                                         && Integer.bitCount(it.components()) > 1)
                         .toList();
-        var cases = new LinkedHashMap<Formula, BitSet>();
+        var valuesByCondition = new LinkedHashMap<Formula, BitSet>();
         for (var valueClass : classes.get(depth)) {
             signature.binding().set(depth, axes.get(depth).values().get(valueClass.nextSetBit(0)));
             var remainingCondition =
-                    allHold(decided) ? violation(axes, classes, depth + 1) : Formula.FALSE;
+                    allHold(fullyBoundLiterals)
+                            ? violation(axes, classes, depth + 1)
+                            : Formula.FALSE;
             if (!remainingCondition.isFalse()) {
-                cases.computeIfAbsent(remainingCondition, _ -> new BitSet()).or(valueClass);
+                valuesByCondition
+                        .computeIfAbsent(remainingCondition, _ -> new BitSet())
+                        .or(valueClass);
             }
         }
-        return axes.get(depth).exists(cases);
+        return axes.get(depth).exists(valuesByCondition);
     }
 
     @Override

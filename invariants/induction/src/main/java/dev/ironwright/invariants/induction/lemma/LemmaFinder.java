@@ -33,7 +33,7 @@ public final class LemmaFinder {
     private final Traits traits;
     private final Language language;
     private final List<Sample> samples;
-    private final List<State> assumed = new ArrayList<>();
+    private final List<State> assumedStates = new ArrayList<>();
     private final Map<List<Sort>, Signature> signatures = new HashMap<>();
     private final Map<Sort, List<Sort>> elementSorts = new HashMap<>();
     private final List<Sort> valueSorts;
@@ -77,7 +77,7 @@ public final class LemmaFinder {
 
     /// Requires all further lemmas to hold in a state.
     public void assume(Facts facts, BitSet state) {
-        assumed.add(new State(facts, state));
+        assumedStates.add(new State(facts, state));
     }
 
     /// Returns the simplest lemma that a state violates and no known state does.
@@ -92,18 +92,22 @@ public final class LemmaFinder {
         members.removeIf(member -> !traits.isReadable(member.sort));
         members.sort(Comparator.comparing(Member::sort, Sort.ORDER));
         for (int size = 1; size <= language.components(); size++) {
-            var byPreference = new TreeMap<Long, List<List<Member>>>();
-            for (var tuple : tuples(members, size)) {
-                long inessential = tuple.stream().filter(member -> !member.essential).count();
-                long elements =
-                        tuple.stream().filter(member -> member.sort.contents().isPresent()).count();
-                byPreference
+            var assignmentsByPreference = new TreeMap<Long, List<List<Member>>>();
+            for (var assignment : candidateAssignments(members, size)) {
+                long inessentialCount =
+                        assignment.stream().filter(member -> !member.essential).count();
+                long elementCount =
+                        assignment.stream()
+                                .filter(member -> member.sort.contents().isPresent())
+                                .count();
+                assignmentsByPreference
                         .computeIfAbsent(
-                                inessential * (size + 1) + elements, _ -> new ArrayList<>())
-                        .add(tuple);
+                                inessentialCount * (size + 1) + elementCount,
+                                _ -> new ArrayList<>())
+                        .add(assignment);
             }
-            for (var tuples : byPreference.values()) {
-                var lemma = shortest(facts, tuples);
+            for (var assignments : assignmentsByPreference.values()) {
+                var lemma = shortestLemma(facts, assignments);
                 if (lemma.isPresent()) {
                     return lemma;
                 }
@@ -123,16 +127,18 @@ public final class LemmaFinder {
         }
     }
 
-    /// Returns whether a tuple contains both a collection element and its owner. That is
-    /// redundant, because an element already gives access to its owner.
-    private static boolean repeatsAnOwner(List<Member> tuple) {
-        return tuple.stream()
+    /// Returns whether the values chosen for a lemma's variables include both an element of a
+    /// collection and the record that holds the collection. Such a choice is redundant,
+    /// because a lemma about the element can already read that record.
+    private static boolean containsElementAndOwner(List<Member> assignment) {
+        return assignment.stream()
                 .anyMatch(one ->
                         one.value instanceof Contents.Element(var owner, var _)
-                                && tuple.stream().anyMatch(other -> other.value.equals(owner)));
+                                && assignment.stream()
+                                        .anyMatch(other -> other.value.equals(owner)));
     }
 
-    private static List<List<Member>> tuples(List<Member> members, int size) {
+    private static List<List<Member>> candidateAssignments(List<Member> members, int size) {
         var candidates = new ArrayList<List<Member>>();
         if (size <= members.size()) {
             var indices =
@@ -144,18 +150,18 @@ public final class LemmaFinder {
                             candidates.add(
                                     combination.stream().sorted().map(members::get).toList()));
         }
-        candidates.removeIf(tuple ->
-                tuple.getFirst().sort.kind() == Sort.Kind.VALUE
-                        || repeatsAnOwner(tuple)
-                        || size > 1 && tuple.getLast().sort.kind() == Sort.Kind.COPY);
+        candidates.removeIf(assignment ->
+                assignment.getFirst().sort.kind() == Sort.Kind.VALUE
+                        || containsElementAndOwner(assignment)
+                        || size > 1 && assignment.getLast().sort.kind() == Sort.Kind.COPY);
         return candidates;
     }
 
-    private Optional<Lemma> shortest(Facts facts, List<List<Member>> tuples) {
+    private Optional<Lemma> shortestLemma(Facts facts, List<List<Member>> assignments) {
         Lemma best = null;
-        for (var tuple : tuples) {
-            var signature = signature(tuple.stream().map(Member::sort).toList());
-            var values = tuple.stream().map(Member::value).toList();
+        for (var assignment : assignments) {
+            var signature = signature(assignment.stream().map(Member::sort).toList());
+            var values = assignment.stream().map(Member::value).toList();
             while (true) {
                 int limit = best == null ? Integer.MAX_VALUE : best.literals().size();
                 var lemma =
@@ -172,19 +178,20 @@ public final class LemmaFinder {
         return Optional.ofNullable(best);
     }
 
-    /// Returns whether a lemma holds in all known states. If not, records the truth vectors
-    /// of a violating state, so that the lemma is not proposed again.
+    /// Returns whether a lemma holds in all sampled or assumed states. If a state violates it,
+    /// that state is recorded so that the lemma is not proposed again.
     private boolean holdsInKnownStates(Lemma lemma) {
-        for (var state : assumed) {
+        for (var state : assumedStates) {
             if (lemma.violation(state.facts).holds(state.members)) {
                 lemma.signature().observe(state.facts, state.members.stream().toArray());
                 return false;
             }
         }
         for (var sample : samples) {
-            var violating = sample.find(lemma.violation(sample));
-            if (violating.isPresent()) {
-                lemma.signature().observe(sample, sample.state(violating.getAsInt()).toArray());
+            var violatingState = sample.find(lemma.violation(sample));
+            if (violatingState.isPresent()) {
+                lemma.signature()
+                        .observe(sample, sample.state(violatingState.getAsInt()).toArray());
                 return false;
             }
         }

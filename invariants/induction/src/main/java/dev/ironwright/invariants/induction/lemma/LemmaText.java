@@ -28,40 +28,44 @@ public final class LemmaText {
     private static final Pattern TOKEN = Pattern.compile("(\\.?)([\\p{L}\\p{N}_=!<>+]+)");
 
     /// A comparison that only says which hosts and packets are meant. Names omit it.
-    private static final String SELECTION =
+    private static final String HOST_ID_COMPARISON =
             "\\w+\\.(id|source|destination) [=!]= \\w+\\.(id|source|destination)";
 
-    private static final String UNDEFINED = " (or undefined)";
+    private static final String UNDEFINED_SUFFIX = " (or undefined)";
     private static final Map<String, String> OPERATORS =
             Map.of(
                     "==", "Is", "!=", "IsNot", "<", "Below", ">=", "AtLeast", "+", "Plus", ">",
                     "Above", "<=", "AtMost");
-    private static final Set<String> FILLERS = Set.of("a", "the", "of", "size", "message");
+    private static final Set<String> FILLER_WORDS = Set.of("a", "the", "of", "size", "message");
 
     private final Signature signature;
-    private final Optional<Class<?>> singleCopy;
+    private final Optional<Class<?>> singleCopyMessage;
 
     /// The literals as premises, followed by the one whose negation is the conclusion.
     private final List<Lemma.Literal> literals;
 
     public LemmaText(Lemma lemma) {
         signature = lemma.signature();
-        singleCopy = lemma.singleCopyOf();
+        singleCopyMessage = lemma.singleCopyOf();
         literals =
-                lemma.literals().stream().sorted(Comparator.comparingInt(LemmaText::rank)).toList();
+                lemma.literals().stream()
+                        .sorted(Comparator.comparingInt(LemmaText::printOrder))
+                        .toList();
     }
 
-    /// Returns the sort key of a literal. Comparisons of hosts come first, since they only
-    /// select the components.
-    private static int rank(Lemma.Literal literal) {
+    /// Returns the sort key that orders the literals in a printed lemma. Comparisons of host
+    /// ids come first, because they only say which hosts and packets the lemma is about.
+    private static int printOrder(Lemma.Literal literal) {
         if (literal.atom().test().arguments().stream().allMatch(it -> it.is(HostId.class))) {
             return 0;
         }
         return 2 * Math.min(2, Integer.bitCount(literal.components()))
-                + (literal.value() == literal.atom().expected() && !isOrder(literal) ? 0 : 1);
+                + (literal.value() == literal.atom().expected() && !isOrderComparison(literal)
+                        ? 0
+                        : 1);
     }
 
-    private static boolean isOrder(Lemma.Literal literal) {
+    private static boolean isOrderComparison(Lemma.Literal literal) {
         return literal.atom().test().text().words().contains("<");
     }
 
@@ -71,11 +75,11 @@ public final class LemmaText {
 
     /// Returns the lemma as an English sentence.
     public String comment() {
-        if (singleCopy.isPresent()) {
+        if (singleCopyMessage.isPresent()) {
             return "No %s packet is in the network twice."
-                    .formatted(singleCopy.get().getSimpleName());
+                    .formatted(singleCopyMessage.get().getSimpleName());
         }
-        var packets = components(Sort.Kind.PACKET);
+        var packets = variableNames(Sort.Kind.PACKET);
         if (literals.isEmpty()) {
             return packets.size() == 1
                     ? "No %s is in the network.".formatted(packets.getFirst())
@@ -84,12 +88,15 @@ public final class LemmaText {
         }
         var premises = new ArrayList<String>();
         var literalText =
-                literals.stream().map(it -> words(it, true)).collect(Collectors.joining(" "));
+                literals.stream()
+                        .map(it -> describeLiteral(it, true))
+                        .collect(Collectors.joining(" "));
         packets.stream()
                 .filter(name -> !List.of(literalText.split("\\W+")).contains(name))
                 .forEach(name -> premises.add(name + " is in the network"));
-        literals.subList(0, literals.size() - 1).forEach(it -> premises.add(words(it, true)));
-        var conclusion = words(literals.getLast(), false);
+        literals.subList(0, literals.size() - 1)
+                .forEach(it -> premises.add(describeLiteral(it, true)));
+        var conclusion = describeLiteral(literals.getLast(), false);
         var sentence =
                 premises.isEmpty()
                         ? conclusion
@@ -108,16 +115,16 @@ public final class LemmaText {
         return signature.sorts().get(component).collection(signature.names().get(component));
     }
 
-    private static String words(Lemma.Literal literal, boolean satisfied) {
+    private static String describeLiteral(Lemma.Literal literal, boolean satisfied) {
         boolean value = literal.value() == satisfied;
         var text = literal.atom().text(value).words();
         if (literal.atom().test().guards().isEmpty() || value) {
             return text;
         }
-        return text + UNDEFINED;
+        return text + UNDEFINED_SUFFIX;
     }
 
-    private List<String> components(Sort.Kind kind) {
+    private List<String> variableNames(Sort.Kind kind) {
         return IntStream.range(0, signature.sorts().size())
                 .filter(i -> signature.sorts().get(i).kind() == kind)
                 .mapToObj(signature.names()::get)
@@ -126,10 +133,10 @@ public final class LemmaText {
 
     /// Chooses a name that is not taken, and adds it to the taken ones.
     public String name(Set<String> usedNames) {
-        if (singleCopy.isPresent()) {
-            return "(one copy of " + singleCopy.get().getSimpleName() + ")";
+        if (singleCopyMessage.isPresent()) {
+            return "(one copy of " + singleCopyMessage.get().getSimpleName() + ")";
         }
-        var packets = components(Sort.Kind.PACKET).stream().map(LemmaText::capitalized).toList();
+        var packets = variableNames(Sort.Kind.PACKET).stream().map(LemmaText::capitalized).toList();
         String name;
         if (literals.isEmpty()) {
             name =
@@ -137,45 +144,46 @@ public final class LemmaText {
                             ? "No" + packets.getFirst()
                             : String.join("Excludes", packets);
         } else {
-            var conclusion = words(literals.getLast(), false);
-            var mentioned = List.of(conclusion.split("\\W+"));
+            var conclusion = describeLiteral(literals.getLast(), false);
+            var mentionedNames = List.of(conclusion.split("\\W+"));
             var premise =
                     literals.subList(0, literals.size() - 1).stream()
-                            .map(it -> words(it, true))
-                            .filter(it -> !it.matches(SELECTION))
+                            .map(it -> describeLiteral(it, true))
+                            .filter(it -> !it.matches(HOST_ID_COMPARISON))
                             .findFirst()
                             .or(() ->
-                                    components(Sort.Kind.PACKET).stream()
-                                            .filter(it -> !mentioned.contains(it))
+                                    variableNames(Sort.Kind.PACKET).stream()
+                                            .filter(it -> !mentionedNames.contains(it))
                                             .findFirst());
-            var fullName = phrase(premise.map(it -> it + " implies ").orElse("") + conclusion);
-            name = fullName.length() <= MAX_NAME_LENGTH ? fullName : phrase(conclusion);
+            var fullName =
+                    toCamelCaseName(premise.map(it -> it + " implies ").orElse("") + conclusion);
+            name = fullName.length() <= MAX_NAME_LENGTH ? fullName : toCamelCaseName(conclusion);
         }
-        var start = SourceVersion.isName(name) ? name : "Lemma" + name;
-        var uniqueName = start;
+        var baseName = SourceVersion.isName(name) ? name : "Lemma" + name;
+        var uniqueName = baseName;
         for (int n = 2; !usedNames.add(uniqueName); n++) {
-            uniqueName = start + n;
+            uniqueName = baseName + n;
         }
         return uniqueName;
     }
 
-    /// Converts a sentence to a CamelCase name that mentions each host and each record of
-    /// variables only once.
-    private String phrase(String sentence) {
-        var owners = new HashSet<>(components(Sort.Kind.HOST));
-        owners.addAll(components(Sort.Kind.VARIABLES));
-        var mentioned = new HashSet<String>();
-        var words = sentence.replace(UNDEFINED, "").replace(".message", "");
+    /// Converts the English text of a lemma to a CamelCase class name. Variables that stand
+    /// for a host, or for the shared or ghost state, appear only once in the name.
+    private String toCamelCaseName(String sentence) {
+        var stateVariableNames = new HashSet<>(variableNames(Sort.Kind.HOST));
+        stateVariableNames.addAll(variableNames(Sort.Kind.VARIABLES));
+        var mentionedNames = new HashSet<String>();
+        var plainText = sentence.replace(UNDEFINED_SUFFIX, "").replace(".message", "");
         var name = new StringBuilder();
-        for (var token : TOKEN.matcher(words).results().toList()) {
+        for (var token : TOKEN.matcher(plainText).results().toList()) {
             var word = token.group(2);
             boolean variable = token.group(1).isEmpty();
-            if (word.matches("(other|third)[A-Z].*") && words.contains(word + ".")) {
+            if (word.matches("(other|third)[A-Z].*") && plainText.contains(word + ".")) {
                 name.append(capitalized(word.substring(0, "other".length())));
-            } else if (variable && owners.contains(word)) {
-                name.append(mentioned.add(word) ? capitalized(word) : "");
-            } else if (!FILLERS.contains(word)
-                    || word.equals("size") && !words.contains("majority")) {
+            } else if (variable && stateVariableNames.contains(word)) {
+                name.append(mentionedNames.add(word) ? capitalized(word) : "");
+            } else if (!FILLER_WORDS.contains(word)
+                    || word.equals("size") && !plainText.contains("majority")) {
                 boolean constant = word.equals(word.toUpperCase(Locale.ROOT));
                 name.append(
                         OPERATORS.getOrDefault(
@@ -202,18 +210,18 @@ public final class LemmaText {
             var bounds = Objects.requireNonNull(signature.binding().get(Binding.BOUNDS));
             components.add(java.type(bounds.getClass()) + " bounds");
         }
-        var list = String.join(", ", components);
-        var header = "record %s(%s)".formatted(name, list);
+        var parameterList = String.join(", ", components);
+        var header = "record %s(%s)".formatted(name, parameterList);
         if (header.length() > MAX_LINE_LENGTH) {
             header =
                     "record %s(\n        %s)"
                             .formatted(
                                     name,
-                                    list.length() + 9 > MAX_LINE_LENGTH
+                                    parameterList.length() + 9 > MAX_LINE_LENGTH
                                             ? String.join(",\n        ", components)
-                                            : list);
+                                            : parameterList);
         }
-        var implemented = "implements " + java.api(Invariant.class) + " {";
+        var implementsClause = "implements " + java.api(Invariant.class) + " {";
         return """
         /// %s
         %s%s%s
@@ -226,31 +234,31 @@ public final class LemmaText {
                 .formatted(
                         comment(),
                         header,
-                        header.length() + implemented.length() < MAX_LINE_LENGTH
+                        header.length() + implementsClause.length() < MAX_LINE_LENGTH
                                 ? " "
                                 : "\n        ",
-                        implemented,
-                        quantified(body()));
+                        implementsClause,
+                        withQuantifiers(javaExpression()));
     }
 
-    /// Wraps a Java condition in an `allMatch` call for each element variable. A tab in the
-    /// condition stands for the indentation of a continuation line.
-    private String quantified(String condition) {
-        var loops = new StringBuilder();
+    /// Wraps the source code of a condition in one `allMatch` call for each collection that
+    /// the lemma quantifies over. Tabs in the condition are expanded to continuation indents.
+    private String withQuantifiers(String condition) {
+        var quantifierPrefix = new StringBuilder();
         signature
                 .elementNames()
                 .forEach((i, name) ->
-                        loops.append(
+                        quantifierPrefix.append(
                                 "%s.stream().allMatch(%s ->\n%s"
                                         .formatted(collection(i).java(), name, " ".repeat(16))));
-        return loops
+        return quantifierPrefix
                 + condition.replace("\t", " ".repeat(24))
                 + ")".repeat(signature.elementNames().size());
     }
 
-    /// Returns the Java expression of the lemma: the disjunction of its negated literals, in
-    /// which earlier disjuncts guard later ones.
-    private String body() {
+    /// Returns the lemma as a Java expression: a disjunction of its negated literals. Checks
+    /// such as `isPresent()` are placed before the comparisons that need them.
+    private String javaExpression() {
         var disjuncts = new ArrayList<String>();
         for (var literal : literals) {
             var uncheckedGuards =

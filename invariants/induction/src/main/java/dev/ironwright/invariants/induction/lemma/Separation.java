@@ -21,40 +21,40 @@ final class Separation {
     private static final int MAX_NODES = 400_000;
 
     private final long[] vector;
-    private final long[] usable;
+    private final long[] usableAtoms;
     private final int[] costs;
 
     /// For each atom, the constraints that it satisfies, in two words.
-    private final long[][] hits;
+    private final long[][] constraintsHitByAtom;
 
     private final List<int[]> constraints = new ArrayList<>();
-    private final boolean[] banned;
-    private final Deque<Integer> chosen = new ArrayDeque<>();
-    private List<Integer> order = List.of();
+    private final boolean[] isBanned;
+    private final Deque<Integer> chosenAtoms = new ArrayDeque<>();
+    private List<Integer> constraintOrder = List.of();
     private Optional<List<Integer>> best = Optional.empty();
     private int bestCost;
-    private int nodes;
+    private int visitedNodes;
 
-    /// @param usable the atoms that may be chosen
+    /// @param usableAtoms the atoms that may be chosen
     /// @param costs the cost of each atom, which decides between solutions of equal size
-    Separation(long[] vector, BitSet usable, int[] costs) {
+    Separation(long[] vector, BitSet usableAtoms, int[] costs) {
         this.vector = vector;
-        this.usable = Arrays.copyOf(usable.toLongArray(), vector.length);
+        this.usableAtoms = Arrays.copyOf(usableAtoms.toLongArray(), vector.length);
         this.costs = costs;
-        hits = new long[costs.length][2];
-        banned = new boolean[costs.length];
+        constraintsHitByAtom = new long[costs.length][2];
+        isBanned = new boolean[costs.length];
     }
 
     /// Returns the atoms, or nothing if more than `limit` are needed or the search is too large.
-    Optional<List<Integer>> from(List<long[]> seen, int limit) {
+    Optional<List<Integer>> from(List<long[]> seenVectors, int limit) {
         List<Integer> solution = List.of();
         while (constraints.size() < MAX_CONSTRAINTS) {
             HangGuard.checkDeadline();
-            var closest = closestAgreeing(seen, solution);
-            if (closest.isEmpty()) {
+            var closestVector = closestUnseparatedVector(seenVectors, solution);
+            if (closestVector.isEmpty()) {
                 return Optional.of(solution);
             }
-            addConstraint(closest.get());
+            addConstraint(closestVector.get());
             var next = solve(Math.max(1, solution.size()), limit);
             if (next.isEmpty()) {
                 break;
@@ -64,50 +64,53 @@ final class Separation {
         return Optional.empty();
     }
 
-    private Optional<long[]> closestAgreeing(List<long[]> seen, List<Integer> atoms) {
+    private Optional<long[]> closestUnseparatedVector(
+            List<long[]> seenVectors, List<Integer> atoms) {
         var mask = new long[vector.length];
         atoms.forEach(atom -> mask[atom / Long.SIZE] |= 1L << atom);
-        long[] closest = null;
+        long[] closestVector = null;
         int minimum = Integer.MAX_VALUE;
-        for (var other : seen) {
+        for (var seenVector : seenVectors) {
             int distance = 0;
             for (int word = 0; word < mask.length && distance < minimum; word++) {
-                long difference = other[word] ^ vector[word];
+                long difference = seenVector[word] ^ vector[word];
                 distance =
                         (difference & mask[word]) != 0
                                 ? Integer.MAX_VALUE
-                                : distance + Long.bitCount(difference & usable[word]);
+                                : distance + Long.bitCount(difference & usableAtoms[word]);
             }
             if (distance < minimum) {
                 minimum = distance;
-                closest = other;
+                closestVector = seenVector;
             }
         }
-        return Optional.ofNullable(closest);
+        return Optional.ofNullable(closestVector);
     }
 
-    private void addConstraint(long[] other) {
+    private void addConstraint(long[] seenVector) {
         var difference = new long[vector.length];
-        Arrays.setAll(difference, word -> (other[word] ^ vector[word]) & usable[word]);
-        int row = constraints.size();
+        Arrays.setAll(difference, word -> (seenVector[word] ^ vector[word]) & usableAtoms[word]);
+        int constraintIndex = constraints.size();
         int[] atoms = BitSet.valueOf(difference).stream().toArray();
         for (int atom : atoms) {
-            hits[atom][row / Long.SIZE] |= 1L << row;
+            constraintsHitByAtom[atom][constraintIndex / Long.SIZE] |= 1L << constraintIndex;
         }
         constraints.add(atoms);
     }
 
     private Optional<List<Integer>> solve(int minimum, int limit) {
         banDominated();
-        int[] choices =
+        int[] choiceCounts =
                 constraints.stream()
                         .mapToInt(atoms ->
-                                (int) Arrays.stream(atoms).filter(it -> !banned[it]).count())
+                                (int) Arrays.stream(atoms).filter(it -> !isBanned[it]).count())
                         .toArray();
-        order =
-                IntStream.range(0, choices.length)
+        constraintOrder =
+                IntStream.range(0, choiceCounts.length)
                         .boxed()
-                        .sorted(Comparator.comparingInt(row -> choices[row]))
+                        .sorted(
+                                Comparator.comparingInt(
+                                        constraintIndex -> choiceCounts[constraintIndex]))
                         .toList();
         best = Optional.empty();
         bestCost = Integer.MAX_VALUE;
@@ -117,64 +120,71 @@ final class Separation {
         return best;
     }
 
-    /// Excludes each atom for which another one costs no more and satisfies all of its
-    /// constraints.
+    /// Removes dominated atoms from the search. An atom is dominated if another atom costs no
+    /// more and satisfies every constraint that the first one satisfies.
     private void banDominated() {
-        var kept = new ArrayList<Integer>();
-        Arrays.fill(banned, true);
+        var undominatedAtoms = new ArrayList<Integer>();
+        Arrays.fill(isBanned, true);
         IntStream.range(0, costs.length)
-                .filter(atom -> (hits[atom][0] | hits[atom][1]) != 0)
+                .filter(atom ->
+                        (constraintsHitByAtom[atom][0] | constraintsHitByAtom[atom][1]) != 0)
                 .boxed()
                 .sorted(
                         Comparator.<Integer>comparingInt(atom -> costs[atom])
                                 .thenComparingInt(atom ->
-                                        -Long.bitCount(hits[atom][0])
-                                                - Long.bitCount(hits[atom][1])))
+                                        -Long.bitCount(constraintsHitByAtom[atom][0])
+                                                - Long.bitCount(constraintsHitByAtom[atom][1])))
                 .forEach(atom -> {
-                    for (int other : kept) {
-                        if ((hits[atom][0] & ~hits[other][0] | hits[atom][1] & ~hits[other][1])
+                    for (int keptAtom : undominatedAtoms) {
+                        if ((constraintsHitByAtom[atom][0] & ~constraintsHitByAtom[keptAtom][0]
+                                        | constraintsHitByAtom[atom][1]
+                                                & ~constraintsHitByAtom[keptAtom][1])
                                 == 0) {
                             return;
                         }
                     }
-                    kept.add(atom);
-                    banned[atom] = false;
+                    undominatedAtoms.add(atom);
+                    isBanned[atom] = false;
                 });
     }
 
-    private void search(int atomsLeft, long low, long high, int cost) {
+    private void search(int atomsLeft, long satisfiedLowBits, long satisfiedHighBits, int cost) {
         if (cost >= bestCost) {
             return;
         }
-        if (Long.bitCount(low) + Long.bitCount(high) == constraints.size()) {
-            best = Optional.of(List.copyOf(chosen));
+        if (Long.bitCount(satisfiedLowBits) + Long.bitCount(satisfiedHighBits)
+                == constraints.size()) {
+            best = Optional.of(List.copyOf(chosenAtoms));
             bestCost = cost;
             return;
         }
-        if (atomsLeft == 0 || ++nodes > MAX_NODES) {
+        if (atomsLeft == 0 || ++visitedNodes > MAX_NODES) {
             return;
         }
-        var tried = new ArrayList<Integer>();
-        for (int atom : firstUnsatisfied(low, high)) {
-            if (!banned[atom]) {
-                banned[atom] = true;
-                tried.add(atom);
-                chosen.addLast(atom);
+        var triedAtoms = new ArrayList<Integer>();
+        for (int atom : firstUnsatisfied(satisfiedLowBits, satisfiedHighBits)) {
+            if (!isBanned[atom]) {
+                isBanned[atom] = true;
+                triedAtoms.add(atom);
+                chosenAtoms.addLast(atom);
                 search(
                         atomsLeft - 1,
-                        low | hits[atom][0],
-                        high | hits[atom][1],
+                        satisfiedLowBits | constraintsHitByAtom[atom][0],
+                        satisfiedHighBits | constraintsHitByAtom[atom][1],
                         cost + costs[atom]);
-                chosen.removeLast();
+                chosenAtoms.removeLast();
             }
         }
-        tried.forEach(atom -> banned[atom] = false);
+        triedAtoms.forEach(atom -> isBanned[atom] = false);
     }
 
-    private int[] firstUnsatisfied(long low, long high) {
-        for (int row : order) {
-            if (((row < Long.SIZE ? low : high) >>> row & 1) == 0) {
-                return constraints.get(row);
+    private int[] firstUnsatisfied(long satisfiedLowBits, long satisfiedHighBits) {
+        for (int constraintIndex : constraintOrder) {
+            if (((constraintIndex < Long.SIZE ? satisfiedLowBits : satisfiedHighBits)
+                                    >>> constraintIndex
+                            & 1)
+                    == 0) {
+                return constraints.get(constraintIndex);
             }
         }
         throw new IllegalStateException("all constraints are satisfied");

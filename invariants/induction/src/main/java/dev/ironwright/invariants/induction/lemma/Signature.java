@@ -23,9 +23,9 @@ import java.util.stream.IntStream;
 /// The lemmas over one tuple of sorts: their atoms, and the truth vectors of those atoms that occur
 /// in known states.
 final class Signature {
-    private static final int MAX_TUPLES = 60_000;
-    private static final int VISITS_PER_TUPLE = 30;
-    private static final List<String> PREFIXES =
+    private static final int MAX_ASSIGNMENTS = 60_000;
+    private static final int VISITS_PER_ASSIGNMENT = 30;
+    private static final List<String> NAME_PREFIXES =
             List.of("other", "third", "fourth", "fifth", "sixth");
 
     private final List<Sort> sorts;
@@ -38,8 +38,8 @@ final class Signature {
     private final Language language;
     private final List<Atom> atoms;
     private final List<long[]> knownVectors = new ArrayList<>();
-    private final Set<ImmutableLongArray> inseparable = new HashSet<>();
-    private final Set<ImmutableLongArray> distinct = new HashSet<>();
+    private final Set<ImmutableLongArray> inseparableVectors = new HashSet<>();
+    private final Set<ImmutableLongArray> distinctVectors = new HashSet<>();
     private final Map<Facts, List<Axis>> axes = new HashMap<>();
 
     Signature(List<Sort> sorts, Traits traits, Language language) {
@@ -47,11 +47,11 @@ final class Signature {
         this.language = language;
         for (var sort : sorts) {
             // There is only one record of shared variables, however many components lie in it.
-            int earlier =
+            int earlierIndex =
                     Iterables.indexOf(
                             sorts.subList(0, names.size()),
                             it -> it.kind() == Sort.Kind.VARIABLES && it.type() == sort.type());
-            names.add(earlier < 0 ? uniqueName(sort.name()) : names.get(earlier));
+            names.add(earlierIndex < 0 ? uniqueName(sort.name()) : names.get(earlierIndex));
         }
         for (int i = 0; i < sorts.size(); i++) {
             var contents = sorts.get(i).contents();
@@ -62,10 +62,10 @@ final class Signature {
         atoms = Atoms.of(new Terms(sorts, names, elementNames, traits, binding), traits, language);
     }
 
-    private String uniqueName(String preferred) {
-        var name = preferred;
+    private String uniqueName(String preferredName) {
+        var name = preferredName;
         for (int i = 0; names.contains(name) || elementNames.containsValue(name); i++) {
-            name = PREFIXES.get(i) + LemmaText.capitalized(preferred);
+            name = NAME_PREFIXES.get(i) + LemmaText.capitalized(preferredName);
         }
         return name;
     }
@@ -94,29 +94,36 @@ final class Signature {
     /// Records vectors from a sample. Not all need to be, since each lemma is checked against the
     /// whole sample before it is used.
     ///
-    /// @param samples the number of samples that share the work limit
-    void observe(Sample sample, int samples) {
-        var tuples = new HashSet<Long>();
-        var indices = indices(sample);
-        int limit = MAX_TUPLES / samples;
+    /// @param sampleCount the number of samples that share the work limit
+    void observe(Sample sample, int sampleCount) {
+        var assignmentKeys = new HashSet<Long>();
+        var indices = valueOffsets(sample);
+        int limit = MAX_ASSIGNMENTS / sampleCount;
         long visits = 0;
         for (int i = 0;
                 i < sample.states()
-                        && tuples.size() < limit
-                        && visits < (long) VISITS_PER_TUPLE * limit;
+                        && assignmentKeys.size() < limit
+                        && visits < (long) VISITS_PER_ASSIGNMENT * limit;
                 i++) {
             int[] state = sample.state((int) (i * 1_000_003L % sample.states())).toArray();
-            visits += 1 + observe(sample, ranges(sample, indices, state), tuples);
+            visits +=
+                    1
+                            + observe(
+                                    sample,
+                                    valueIndicesInState(sample, indices, state),
+                                    assignmentKeys);
         }
     }
 
     /// Records all vectors of one state.
     void observe(Facts facts, int[] state) {
-        observe(facts, ranges(facts, indices(facts), state), new HashSet<>());
+        observe(facts, valueIndicesInState(facts, valueOffsets(facts), state), new HashSet<>());
     }
 
-    /// Returns, for each component, the index on its axis at which the values of each fact start.
-    private int[][] indices(Facts facts) {
+    /// Returns a lookup table for each quantified variable. The variable's values that come
+    /// from the host state or packet with id `f` have the indices `table[f]` to `table[f + 1]
+    /// - 1`.
+    private int[][] valueOffsets(Facts facts) {
         var startIndices = new int[sorts.size()][facts.size() + 1];
         for (int component = 0; component < startIndices.length; component++) {
             int[] starts = startIndices[component];
@@ -126,7 +133,7 @@ final class Signature {
         return startIndices;
     }
 
-    private int[][] ranges(Facts facts, int[][] indices, int[] state) {
+    private int[][] valueIndicesInState(Facts facts, int[][] indices, int[] state) {
         var valueIndices = new int[sorts.size()][];
         Arrays.setAll(
                 valueIndices,
@@ -145,19 +152,19 @@ final class Signature {
         return valueIndices;
     }
 
-    private int observe(Facts facts, int[][] ranges, Set<Long> visitedTuples) {
+    private int observe(Facts facts, int[][] ranges, Set<Long> visitedAssignments) {
         HangGuard.checkDeadline();
         binding.set(Binding.BOUNDS, facts.instance().bounds());
-        return observe(axes(facts), ranges, 0, 0, visitedTuples);
+        return observe(axes(facts), ranges, 0, 0, visitedAssignments);
     }
 
     private int observe(
-            List<Axis> domains, int[][] ranges, int depth, long key, Set<Long> visitedTuples) {
+            List<Axis> domains, int[][] ranges, int depth, long key, Set<Long> visitedAssignments) {
         if (depth == ranges.length) {
-            if (visitedTuples.add(key * 0x9E3779B97F4A7C15L)) {
-                var vector = vector();
-                if (distinct.add(ImmutableLongArray.copyOf(vector))) {
-                    knownVectors.add(vector);
+            if (visitedAssignments.add(key * 0x9E3779B97F4A7C15L)) {
+                var truthVector = truthVector();
+                if (distinctVectors.add(ImmutableLongArray.copyOf(truthVector))) {
+                    knownVectors.add(truthVector);
                 }
             }
             return 1;
@@ -165,48 +172,48 @@ final class Signature {
         int visits = 0;
         for (int index : ranges[depth]) {
             binding.set(depth, domains.get(depth).values().get(index));
-            visits += observe(domains, ranges, depth + 1, key << 21 | index, visitedTuples);
+            visits += observe(domains, ranges, depth + 1, key << 21 | index, visitedAssignments);
         }
         return visits;
     }
 
-    private long[] vector() {
-        var vector = new long[Math.ceilDiv(atoms.size(), Long.SIZE)];
+    private long[] truthVector() {
+        var truthVector = new long[Math.ceilDiv(atoms.size(), Long.SIZE)];
         for (int i = 0; i < atoms.size(); i++) {
-            vector[i / Long.SIZE] |= atoms.get(i).holds(binding) ? 1L << i : 0;
+            truthVector[i / Long.SIZE] |= atoms.get(i).holds(binding) ? 1L << i : 0;
         }
-        return vector;
+        return truthVector;
     }
 
     /// Returns the shortest lemma that a tuple violates and no recorded tuple does.
     ///
     /// @param limit the number of comparisons above which a lemma is of no interest
-    Optional<Lemma> excluding(Record bounds, List<Object> tuple, int limit) {
+    Optional<Lemma> excluding(Record bounds, List<Object> assignment, int limit) {
         binding.set(Binding.BOUNDS, bounds);
-        for (int i = 0; i < tuple.size(); i++) {
-            binding.set(i, tuple.get(i));
+        for (int i = 0; i < assignment.size(); i++) {
+            binding.set(i, assignment.get(i));
         }
-        var vector = vector();
-        var key = ImmutableLongArray.copyOf(vector);
-        if (distinct.contains(key) || inseparable.contains(key)) {
+        var truthVector = truthVector();
+        var key = ImmutableLongArray.copyOf(truthVector);
+        if (distinctVectors.contains(key) || inseparableVectors.contains(key)) {
             return Optional.empty();
         }
-        var values = BitSet.valueOf(vector);
-        var usable = new BitSet();
+        var values = BitSet.valueOf(truthVector);
+        var usableAtoms = new BitSet();
         var costs = new int[atoms.size()];
         for (int i = 0; i < costs.length; i++) {
-            usable.set(i, !atoms.get(i).test().failed());
+            usableAtoms.set(i, !atoms.get(i).test().failed());
             costs[i] = atoms.get(i).cost(values.get(i));
         }
-        var chosen =
-                new Separation(vector, usable, costs)
+        var chosenAtoms =
+                new Separation(truthVector, usableAtoms, costs)
                         .from(knownVectors, Math.min(limit, language.comparisons()));
         // That a collection is empty is better said of its owner.
-        chosen = chosen.filter(indices -> !indices.isEmpty() || elementNames.isEmpty());
-        if (chosen.isEmpty() && limit >= language.comparisons()) {
-            inseparable.add(key);
+        chosenAtoms = chosenAtoms.filter(indices -> !indices.isEmpty() || elementNames.isEmpty());
+        if (chosenAtoms.isEmpty() && limit >= language.comparisons()) {
+            inseparableVectors.add(key);
         }
-        return chosen.map(indices ->
+        return chosenAtoms.map(indices ->
                 new Lemma(
                         this,
                         indices.stream()

@@ -23,12 +23,12 @@ final class Term {
     private final List<Term> arguments;
     private final Operation operation;
     private final List<Guard> guards = new ArrayList<>();
-    private int variables;
+    private int variableMask;
     private int cost;
     private Use use = Use.PLAIN;
     private boolean failed;
-    private long version = -1;
-    private @Nullable Object cached;
+    private long cachedVersion = -1;
+    private @Nullable Object cachedValue;
 
     /// An expression as Java code, and in the shorter notation of comments.
     record Text(String java, String words) {
@@ -75,7 +75,7 @@ final class Term {
         boxedType = Primitives.wrap(TypeToken.of(type).getRawType());
         text = pattern.with(arguments);
         for (var argument : arguments) {
-            variables |= argument.variables;
+            variableMask |= argument.variableMask;
             cost += argument.cost;
             argument.guards.stream().filter(it -> !guards.contains(it)).forEach(guards::add);
         }
@@ -95,14 +95,14 @@ final class Term {
             int index,
             Type type,
             String name,
-            Function<Contents.Element, Object> part) {
+            Function<Contents.Element, Object> projection) {
         Operation read =
                 _ ->
                         binding.get(index) instanceof Contents.Element element
-                                ? part.apply(element)
+                                ? projection.apply(element)
                                 : binding.get(index);
         var term = new Term(type, new Text(name, name), List.of(), read);
-        term.variables = 1 << index;
+        term.variableMask = 1 << index;
         return term;
     }
 
@@ -119,7 +119,7 @@ final class Term {
     }
 
     @CanIgnoreReturnValue
-    Term costing(int extraCost) {
+    Term addCost(int extraCost) {
         cost += extraCost;
         return this;
     }
@@ -131,11 +131,11 @@ final class Term {
     }
 
     @Nullable Object value(Binding binding) {
-        if (version != binding.version(variables)) {
-            cached = compute(binding);
-            version = binding.version(variables);
+        if (cachedVersion != binding.version(variableMask)) {
+            cachedValue = compute(binding);
+            cachedVersion = binding.version(variableMask);
         }
-        return cached;
+        return cachedValue;
     }
 
     private @Nullable Object compute(Binding binding) {
@@ -163,11 +163,11 @@ final class Term {
     }
 
     /// Adds the largest subterms that read one component and no other.
-    void collectReading(int component, Set<Term> into) {
+    void collectSubtermsReading(int component, Set<Term> subterms) {
         if (components() == 1 << component) {
-            into.add(this);
+            subterms.add(this);
         } else {
-            arguments.forEach(argument -> argument.collectReading(component, into));
+            arguments.forEach(argument -> argument.collectSubtermsReading(component, subterms));
         }
     }
 
@@ -207,11 +207,11 @@ final class Term {
 
     /// Returns the set of components that this term reads, as a bit mask.
     int components() {
-        return variables & ~(1 << Binding.BOUNDS);
+        return variableMask & ~(1 << Binding.BOUNDS);
     }
 
     boolean readsBounds() {
-        return variables != components();
+        return variableMask != components();
     }
 
     int cost() {

@@ -45,8 +45,8 @@ final class Terms {
     private final Traits traits;
     private final Binding binding;
     private final List<Axis> axes;
-    private final List<Term> all = new ArrayList<>();
-    private final Map<Term, Set<Object>> ranges = new HashMap<>();
+    private final List<Term> terms = new ArrayList<>();
+    private final Map<Term, Set<Object>> valuesByTerm = new HashMap<>();
     private final Term bounds;
 
     Terms(
@@ -58,9 +58,9 @@ final class Terms {
         this.traits = traits;
         this.binding = binding;
         axes = sorts.stream().map(sort -> sort.axis(traits.domain())).toList();
-        var configured = traits.domain().instance().bounds();
-        binding.set(Binding.BOUNDS, configured);
-        bounds = Term.variable(binding, Binding.BOUNDS, configured.getClass(), "bounds");
+        var configuredBounds = traits.domain().instance().bounds();
+        binding.set(Binding.BOUNDS, configuredBounds);
+        bounds = Term.variable(binding, Binding.BOUNDS, configuredBounds.getClass(), "bounds");
         add(bounds.usedAs(Term.Use.WHOLE), 0);
         for (int i = 0; i < sorts.size(); i++) {
             if (names.indexOf(names.get(i)) == i) {
@@ -77,27 +77,27 @@ final class Terms {
                         1);
             }
         }
-        var paths = List.copyOf(all);
-        for (var term : paths) {
-            addLookups(term, paths);
-            if (term.boxedType().isRecord() && !isLibrary(term.boxedType())) {
+        var pathTerms = List.copyOf(terms);
+        for (var term : pathTerms) {
+            addLookups(term, pathTerms);
+            if (term.boxedType().isRecord() && !isLibraryType(term.boxedType())) {
                 traits.helpers(term.boxedType())
                         .filter(it ->
                                 !Modifier.isStatic(it.getModifiers()) && it.getParameterCount() > 0)
-                        .forEach(method -> addCalls(method, List.of(term), paths));
+                        .forEach(method -> addCalls(method, List.of(term), pathTerms));
             }
         }
-        traits.staticHelpers().forEach(method -> addCalls(method, List.of(), paths));
+        traits.staticHelpers().forEach(method -> addCalls(method, List.of(), pathTerms));
     }
 
     /// Returns the cheapest terms.
     List<Term> all() {
-        return all.stream().sorted(Comparator.comparingInt(Term::cost)).limit(MAX_TERMS).toList();
+        return terms.stream().sorted(Comparator.comparingInt(Term::cost)).limit(MAX_TERMS).toList();
     }
 
     /// Returns the values of a term in type-correct states; none if it reads several components.
     Set<Object> range(Term term) {
-        return ranges.computeIfAbsent(
+        return valuesByTerm.computeIfAbsent(
                 term,
                 _ -> {
                     var values = new LinkedHashSet<>();
@@ -117,15 +117,15 @@ final class Terms {
                 });
     }
 
-    private static boolean isLibrary(Class<?> type) {
+    private static boolean isLibraryType(Class<?> type) {
         return type == HostId.class || type == At.class || type == Packet.class;
     }
 
     private void addComponent(int index, Sort sort, String name) {
         switch (sort.kind()) {
             case HOST -> {
-                var host = Term.variable(binding, index, at(sort.type()), name);
-                all.add(host.usedAs(Term.Use.WHOLE));
+                var host = Term.variable(binding, index, atType(sort.type()), name);
+                terms.add(host.usedAs(Term.Use.WHOLE));
                 add(host.then(HostId.class, "{0}.id()", "{0}.id", a -> ((At<?>) a[0]).id()), 1);
                 var state =
                         host.then(sort.type(), "{0}.state()", "{0}", a -> ((At<?>) a[0]).state());
@@ -136,9 +136,9 @@ final class Terms {
                         Term.variable(
                                 binding,
                                 index,
-                                packet(sort.type().asSubclass(Message.class)),
+                                packetType(sort.type().asSubclass(Message.class)),
                                 name);
-                all.add(packet);
+                terms.add(packet);
                 add(
                         packet.then(
                                 HostId.class,
@@ -168,11 +168,11 @@ final class Terms {
         }
     }
 
-    private static <H> Type at(Class<H> state) {
+    private static <H> Type atType(Class<H> state) {
         return new TypeToken<At<H>>() {}.where(new TypeParameter<H>() {}, state).getType();
     }
 
-    private static <M extends Message> Type packet(Class<M> message) {
+    private static <M extends Message> Type packetType(Class<M> message) {
         return new TypeToken<Packet<M>>() {}.where(new TypeParameter<M>() {}, message).getType();
     }
 
@@ -181,11 +181,11 @@ final class Terms {
         if (term.failed() || depth > MAX_DEPTH) {
             return;
         }
-        all.add(term);
-        parts(term).forEach(part -> add(part, depth + 1));
+        terms.add(term);
+        derivedTerms(term).forEach(derivedTerm -> add(derivedTerm, depth + 1));
     }
 
-    private List<Term> parts(Term term) {
+    private List<Term> derivedTerms(Term term) {
         if (term.is(HostId.class)) {
             var index =
                     term.then(int.class, "{0}.index()", "{0}.index", a -> ((HostId) a[0]).index());
@@ -201,11 +201,13 @@ final class Terms {
                             .guardedBy("{0}.isPresent()", "{0}.isEmpty()"));
         }
         if (term.is(Collection.class)) {
-            return collectionParts(term);
+            return collectionTerms(term);
         }
         if (term.is(Map.class)) {
             var keys =
-                    TypeToken.of(term.type()).resolveType(resultOf(Map.class, "keySet")).getType();
+                    TypeToken.of(term.type())
+                            .resolveType(returnType(Map.class, "keySet"))
+                            .getType();
             return List.of(
                     term.then(keys, "{0}.keySet()", "{0}.keys", a -> ((Map<?, ?>) a[0]).keySet()));
         }
@@ -223,14 +225,14 @@ final class Terms {
                             a -> ((Map.Entry<?, ?>) a[0]).getValue()));
         }
         if (term.boxedType().isRecord()) {
-            return isLibrary(term.boxedType()) ? List.of() : recordParts(term);
+            return isLibraryType(term.boxedType()) ? List.of() : recordTerms(term);
         }
         return term.boxedType().isSealed() && !term.is(Enum.class) && !term.is(String.class)
                 ? casts(term)
                 : List.of();
     }
 
-    static Type resultOf(Class<?> owner, String name) {
+    static Type returnType(Class<?> owner, String name) {
         return Arrays.stream(owner.getMethods())
                 .filter(method -> method.getName().equals(name))
                 .findFirst()
@@ -242,7 +244,7 @@ final class Terms {
         return range(host).stream().anyMatch(id -> traits.isSymmetric(((HostId) id).role()));
     }
 
-    private List<Term> collectionParts(Term term) {
+    private List<Term> collectionTerms(Term term) {
         var size =
                 term.then(int.class, "{0}.size()", "{0}.size", a -> ((Collection<?>) a[0]).size());
         if (!term.is(List.class) || term.components() == 0) {
@@ -258,8 +260,8 @@ final class Terms {
                         a -> element(a[0], ((List<?>) a[0]).size() - 1));
         return List.of(
                 size,
-                last.guardedBy("!{0}.isEmpty()", "{0}.isEmpty()").costing(2),
-                first.guardedBy("!{0}.isEmpty()", "{0}.isEmpty()").costing(3));
+                last.guardedBy("!{0}.isEmpty()", "{0}.isEmpty()").addCost(2),
+                first.guardedBy("!{0}.isEmpty()", "{0}.isEmpty()").addCost(3));
     }
 
     private static @Nullable Object element(Object list, long index) {
@@ -268,39 +270,39 @@ final class Terms {
                 : null;
     }
 
-    private List<Term> recordParts(Term term) {
-        var words = term.text().words().replaceFirst("\\.message$", "");
+    private List<Term> recordTerms(Term term) {
+        var displayText = term.text().words().replaceFirst("\\.message$", "");
         var accessors =
                 Records.components(term.boxedType()).stream()
                         .map(RecordComponent::getAccessor)
                         .filter(it ->
                                 it.getReturnType() != bounds.boxedType() && it.trySetAccessible())
                         .toList();
-        var helpers =
+        var helperMethods =
                 traits.helpers(term.boxedType())
                         .filter(it ->
                                 !Modifier.isStatic(it.getModifiers())
                                         && it.getParameterCount() == 0);
-        return Stream.concat(accessors.stream(), helpers)
+        return Stream.concat(accessors.stream(), helperMethods)
                 .map(method ->
                         term.then(
                                         TypeToken.of(term.type())
                                                 .resolveType(method.getGenericReturnType())
                                                 .getType(),
                                         "{0}." + method.getName() + "()",
-                                        words + "." + method.getName(),
+                                        displayText + "." + method.getName(),
                                         a -> call(method, a[0]))
-                                .costing(accessors.contains(method) ? 0 : 1))
+                                .addCost(accessors.contains(method) ? 0 : 1))
                 .toList();
     }
 
     private static @Nullable Object call(
-            Method method, @Nullable Object self, Object... arguments) {
+            Method method, @Nullable Object receiverObject, Object... arguments) {
         return HangGuard.invoke(
                 () -> Mistake.Site.of(method.getDeclaringClass(), method.getName()),
                 () -> {
                     try {
-                        return Objects.requireNonNull(method.invoke(self, arguments));
+                        return Objects.requireNonNull(method.invoke(receiverObject, arguments));
                     } catch (ReflectiveOperationException e) {
                         throw new IllegalArgumentException(method.getName() + " failed", e);
                     }
@@ -308,18 +310,18 @@ final class Terms {
     }
 
     private List<Term> casts(Term term) {
-        var all = new ArrayList<Term>();
-        for (var part : term.boxedType().getPermittedSubclasses()) {
-            var name = traits.java().type(part);
-            all.add(
+        var castTerms = new ArrayList<Term>();
+        for (var subclass : term.boxedType().getPermittedSubclasses()) {
+            var name = traits.java().type(subclass);
+            castTerms.add(
                     term.then(
-                                    part,
+                                    subclass,
                                     "((" + name + ") {0})",
-                                    "{0}.as" + part.getSimpleName(),
-                                    a -> part.isInstance(a[0]) ? a[0] : null)
+                                    "{0}.as" + subclass.getSimpleName(),
+                                    a -> subclass.isInstance(a[0]) ? a[0] : null)
                             .guardedBy("{0} instanceof " + name, "!({0} instanceof " + name + ")"));
         }
-        return all;
+        return castTerms;
     }
 
     private void addLookups(Term container, List<Term> keys) {
@@ -327,30 +329,31 @@ final class Terms {
             if (key.components() == 0 || key.arguments().contains(container)) {
                 continue;
             }
-            var both = List.of(container, key);
+            var containerAndKey = List.of(container, key);
             if (container.is(List.class) && key.isNumber() && key.use() != Term.Use.COUNT) {
                 if (key.use() == Term.Use.INDEX
                         ? hasOnePerHost(container, key)
                         : container.components() != 0) {
-                    addElement(both, 0);
+                    addElement(containerAndKey, 0);
                 }
                 if (container.components() != 0 && key.use() != Term.Use.INDEX) {
-                    addElement(both, 1);
+                    addElement(containerAndKey, 1);
                 }
-            } else if (container.is(Map.class) && fits(container.typeArgument(Map.class, 0), key)) {
+            } else if (container.is(Map.class)
+                    && accepts(container.typeArgument(Map.class, 0), key)) {
                 var value =
                         new Term(
                                 container.typeArgument(Map.class, 1),
                                 new Term.Text("{0}.get({1})", "{0}[{1}]"),
-                                both,
+                                containerAndKey,
                                 a -> ((Map<?, ?>) a[0]).get(a[1]));
-                add(value.guardedBy("{0}.containsKey({1})", "!{0}.containsKey({1})").costing(1), 2);
+                add(value.guardedBy("{0}.containsKey({1})", "!{0}.containsKey({1})").addCost(1), 2);
             }
         }
     }
 
-    /// Returns whether a list always has one element for each host of the role, so that a
-    /// host's index may select an element.
+    /// Returns whether a list always has one element per host of a role, so that it can be
+    /// indexed by host number. `index` is the term for that number.
     private boolean hasOnePerHost(Term list, Term index) {
         var hosts = range(index.arguments().getFirst());
         return range(list).stream()
@@ -361,8 +364,8 @@ final class Terms {
                                                 == ((List<?>) each).size()));
     }
 
-    /// Adds the term for a list's element at an index. `base` is the index of the first
-    /// element, 0 or 1.
+    /// Adds the term `list.get(index - base)`, with its bounds checks. `base` is 0 or 1, for
+    /// zero-based or one-based indexing.
     private void addElement(List<Term> listAndIndex, int base) {
         var index = listAndIndex.get(1);
         var offset = base == 0 ? "" : " - 1";
@@ -379,22 +382,23 @@ final class Terms {
         element.guardedBy(
                 base == 0 ? "{1} < {0}.size()" : "{1} <= {0}.size()",
                 base == 0 ? "{1} >= {0}.size()" : "{1} > {0}.size()");
-        add(element.costing(1 + 2 * base), 2);
+        add(element.addCost(1 + 2 * base), 2);
     }
 
-    static boolean fits(Type expected, Term term) {
+    static boolean accepts(Type expected, Term term) {
         return TypeToken.of(expected).wrap().isSupertypeOf(TypeToken.of(term.type()).wrap());
     }
 
-    /// Adds the calls of a helper method with all suitable arguments. `receiver` holds the
-    /// term on which to call it, and is empty for a static method.
+    /// Adds a term for each call of a model's helper method with type-correct arguments from
+    /// `candidates`, up to a limit. `receiver` is empty for a static method, and otherwise
+    /// holds the object to call it on.
     private void addCalls(Method method, List<Term> receiver, List<Term> candidates) {
         var choices = new ArrayList<List<Term>>();
         receiver.forEach(term -> choices.add(List.of(term)));
         for (var parameter : method.getGenericParameterTypes()) {
             choices.add(
                     candidates.stream()
-                            .filter(it -> fits(parameter, it) && it.use() != Term.Use.INDEX)
+                            .filter(it -> accepts(parameter, it) && it.use() != Term.Use.INDEX)
                             .filter(it -> it.components() != 0 || it.boxedType().isRecord())
                             .toList());
         }
@@ -423,7 +427,7 @@ final class Terms {
                 .forEach(arguments ->
                         add(
                                 new Term(method.getGenericReturnType(), text, arguments, operation)
-                                        .costing(
+                                        .addCost(
                                                 1
                                                         + (int)
                                                                 arguments.stream()

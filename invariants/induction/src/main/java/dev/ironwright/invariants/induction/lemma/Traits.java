@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 final class Traits {
     private final Facts domain;
     private final JavaText java;
-    private final Set<String> rings = new HashSet<>();
+    private final Set<String> ringRoles = new HashSet<>();
 
     /// @param domain the type-correct facts of an instance
     Traits(Facts domain, List<Sample> samples, JavaText java) {
@@ -44,20 +44,22 @@ final class Traits {
         samples.forEach(this::findRings);
     }
 
-    /// Marks a role as a ring if it has at least three hosts and sends some message type only
-    /// to the next host.
+    /// Detects the roles whose hosts form a ring. Such a role has at least three hosts, and
+    /// there is a message type that each host sends only to its successor.
     private void findRings(Sample sample) {
-        var onlyToNext = new HashMap<Map.Entry<String, Class<?>>, Boolean>();
+        var isSentOnlyToSuccessor = new HashMap<Map.Entry<String, Class<?>>, Boolean>();
         var instance = sample.instance();
         for (var fact : sample.axis(Packet.class::isInstance).values()) {
             var packet = (Packet<?>) fact;
             var sender = instance.local(instance.indexOf(packet.source()));
-            onlyToNext.merge(
+            isSentOnlyToSuccessor.merge(
                     Map.entry(packet.source().role(), packet.message().getClass()),
                     sender.role().size() > 2 && sender.next().equals(packet.destination()),
                     Boolean::logicalAnd);
         }
-        Maps.filterValues(onlyToNext, it -> it).keySet().forEach(key -> rings.add(key.getKey()));
+        Maps.filterValues(isSentOnlyToSuccessor, it -> it)
+                .keySet()
+                .forEach(key -> ringRoles.add(key.getKey()));
     }
 
     Facts domain() {
@@ -69,7 +71,7 @@ final class Traits {
     }
 
     boolean isRing(String role) {
-        return rings.contains(role);
+        return ringRoles.contains(role);
     }
 
     boolean isSymmetric(String role) {
@@ -81,7 +83,7 @@ final class Traits {
     }
 
     /// Returns whether the constants of an enum are data: symmetric values, or action parameters.
-    boolean isData(Class<?> type) {
+    boolean isDataEnum(Class<?> type) {
         var instance = domain.instance();
         return instance.setup().symmetries().stream()
                         .anyMatch(it ->
@@ -125,7 +127,7 @@ final class Traits {
     /// maps, so they are offered only if the state has a collection.
     List<Sort> valueSorts() {
         var model = domain.instance().model();
-        var ofClaims =
+        var claimParameters =
                 model.claims().stream()
                         .flatMap(claim -> claim.components().stream())
                         .flatMap(it ->
@@ -133,7 +135,9 @@ final class Traits {
                                         ? Stream.of(parameter)
                                         : Stream.empty());
         var byDomain = new LinkedHashMap<String, Sort>();
-        Stream.concat(model.actions().stream().flatMap(it -> it.parameters().stream()), ofClaims)
+        Stream.concat(
+                        model.actions().stream().flatMap(it -> it.parameters().stream()),
+                        claimParameters)
                 .forEach(parameter ->
                         parameter.domainNames().stream()
                                 .filter(this::isCollection)
@@ -150,10 +154,12 @@ final class Traits {
                 .isPresent();
     }
 
-    private static void addValueSort(Map<String, Sort> all, String domain, Parameter parameter) {
+    private static void addValueSort(
+            Map<String, Sort> sortsByDomain, String domain, Parameter parameter) {
         if (parameter.type() instanceof Class<?> type) {
-            var named = new Parameter(parameter.name(), type, Optional.of(domain));
-            all.putIfAbsent(domain, new Sort(Sort.Kind.VALUE, type, Optional.of(named)));
+            var annotatedParameter = new Parameter(parameter.name(), type, Optional.of(domain));
+            sortsByDomain.putIfAbsent(
+                    domain, new Sort(Sort.Kind.VALUE, type, Optional.of(annotatedParameter)));
         }
     }
 

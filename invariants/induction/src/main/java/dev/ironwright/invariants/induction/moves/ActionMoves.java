@@ -39,29 +39,30 @@ final class ActionMoves {
     private final StateSpace space;
     private final ModelInvoker invoker;
     private final Instance.BoundAction action;
-    private final ImmutableIntArray slots;
-    private final int received;
+    private final ImmutableIntArray accessedSlots;
+    private final int receivedFact;
     private final int host;
 
-    /// @param slots the acting host or the shared variables, then the other variables read
-    /// @param received the fact of the received packet, or -1
+    /// @param accessedSlots the acting host or the shared variables, then the other variables
+    ///   read
+    /// @param receivedFact the fact of the received packet, or -1
     ActionMoves(
             StateSpace space,
             ModelInvoker invoker,
             Instance.BoundAction action,
-            ImmutableIntArray slots,
-            int received) {
+            ImmutableIntArray accessedSlots,
+            int receivedFact) {
         this.space = space;
         this.action = action;
-        this.slots = slots;
-        this.received = received;
+        this.accessedSlots = accessedSlots;
+        this.receivedFact = receivedFact;
         this.invoker = invoker;
-        host = action.type().isOfNoHost() ? -1 : slots.get(0);
+        host = action.type().isOfNoHost() ? -1 : accessedSlots.get(0);
     }
 
     /// Returns the number of evaluations that [#generate] needs.
     double cost() {
-        return slots.stream()
+        return accessedSlots.stream()
                 .mapToDouble(space::size)
                 .reduce(
                         Math.scalb(1.0, inbox().map(it -> it.packets().length()).orElse(0)),
@@ -91,59 +92,67 @@ final class ActionMoves {
         return Optional.of(group);
     }
 
-    /// @param sending is called for each packet before its fact is looked up
-    void generate(Consumer<Packet<?>> sending, Consumer<LocalTransition> out) {
+    /// @param onSend is called for each packet before its fact is looked up
+    void generate(Consumer<Packet<?>> onSend, Consumer<LocalTransition> out) {
         var inbox = inbox();
-        var enabled = environmentGuard();
-        var ranges = slots.stream().mapToObj(slot -> space.factsOf(slot).boxed().toList()).toList();
+        var enablingCondition = environmentGuard();
+        var ranges =
+                accessedSlots.stream()
+                        .mapToObj(slot -> space.factsOf(slot).boxed().toList())
+                        .toList();
         for (var facts : Lists.cartesianProduct(ranges)) {
             var before = ImmutableIntArray.copyOf(facts);
             if (inbox.isEmpty()) {
-                moves(before, enabled, evaluate(before, input(before)), sending).forEach(out);
+                transitions(before, enablingCondition, evaluate(before, input(before)), onSend)
+                        .forEach(out);
                 continue;
             }
             var packets = inbox.get().packets();
-            var subsets = new LinkedHashMap<StepReply, BitSet>();
-            for (int bits = 0; bits < 1 << packets.length(); bits++) {
-                var reply =
+            var subsetsByOutcome = new LinkedHashMap<StepReply, BitSet>();
+            for (int subsetMask = 0; subsetMask < 1 << packets.length(); subsetMask++) {
+                var evaluation =
                         evaluate(
                                 before,
-                                inbox.get().among(PacketGroup.subset(packets, bits), false));
-                if (!reply.isSkip()) {
-                    subsets.computeIfAbsent(reply, _ -> new BitSet()).set(bits);
+                                inbox.get().among(PacketGroup.subset(packets, subsetMask), false));
+                if (!evaluation.isSkip()) {
+                    subsetsByOutcome.computeIfAbsent(evaluation, _ -> new BitSet()).set(subsetMask);
                 }
             }
-            subsets.forEach((reply, rows) ->
-                    moves(
+            subsetsByOutcome.forEach((evaluation, subsetMasks) ->
+                    transitions(
                                     before,
-                                    Formula.and(enabled, Formula.table(packets, rows)),
-                                    reply,
-                                    sending)
+                                    Formula.and(
+                                            enablingCondition, Formula.table(packets, subsetMasks)),
+                                    evaluation,
+                                    onSend)
                             .forEach(out));
         }
     }
 
-    /// Returns the condition on the environment under which the action is enabled: the host
-    /// is up, its clock equals the action's clock parameter, and it is connected to the other
-    /// hosts involved.
+    /// Returns the condition on faults and clocks under which the action is enabled. The
+    /// acting host must be up and connected to the sender or partner host. If the action has a
+    /// clock parameter, it must equal the host's clock.
     private Formula environmentGuard() {
         if (host < 0 || space.environmentSlot() < 0) {
             return Formula.TRUE;
         }
         var hosts = space.instance().hosts();
         var self = hosts.get(host);
-        var sender = received < 0 ? self : space.packet(received).source();
-        var partner = action.action() instanceof PairAction<?, ?> ? hosts.get(slots.get(1)) : self;
+        var sender = receivedFact < 0 ? self : space.packet(receivedFact).source();
+        var partner =
+                action.action() instanceof PairAction<?, ?>
+                        ? hosts.get(accessedSlots.get(1))
+                        : self;
         var clock =
                 Records.components(action.type().record()).stream()
                         .filter(component -> component.getType() == Clock.class)
                         .findFirst()
                         .map(component -> Records.get(component, action.action()));
-        var allowed = new BitSet();
+        var allowedEnvironments = new BitSet();
         space.factsOf(space.environmentSlot())
                 .forEach(fact -> {
                     var environment = (Environment) space.value(fact);
-                    allowed.set(
+                    allowedEnvironments.set(
                             fact,
                             environment.isUp(self)
                                     && environment.isUp(partner)
@@ -151,13 +160,13 @@ final class ActionMoves {
                                     && environment.connects(self, partner)
                                     && clock.stream().allMatch(environment.clock(self)::equals));
                 });
-        return Formula.any(allowed);
+        return Formula.any(allowedEnvironments);
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
     private Object input(ImmutableIntArray before) {
         return switch (action.action()) {
-            case Receive<?, ?> _ -> space.packet(received);
+            case Receive<?, ?> _ -> space.packet(receivedFact);
             case PairAction<?, ?> _, HostSharedAction<?, ?> _ -> space.fact(before.get(1));
             case ReadHosts<?, ?> _ ->
                     new Hosts((List) before.stream().skip(1).mapToObj(space::fact).toList());
@@ -171,8 +180,9 @@ final class ActionMoves {
         return StepReply.of(() -> site(self), () -> invoke(self, input));
     }
 
-    /// Evaluates the action and its step constraints. An exception from the action is rethrown
-    /// unwrapped, because in an unreachable state it is a counterexample, not a model error.
+    /// Runs the action and applies its step constraints. If the action throws, the original
+    /// exception is rethrown rather than reported as a model error, because the state may be
+    /// unreachable.
     private Outcome<?> invoke(Object self, Object input) {
         var local = space.instance().local(host);
         try {
@@ -195,76 +205,94 @@ final class ActionMoves {
                 host < 0 ? Optional.empty() : Optional.of(space.name(host) + " = " + self));
     }
 
-    private List<LocalTransition> moves(
-            ImmutableIntArray before, Formula guard, StepReply reply, Consumer<Packet<?>> sending) {
-        if (reply.outcome().isEmpty()) {
+    private List<LocalTransition> transitions(
+            ImmutableIntArray before,
+            Formula guard,
+            StepReply evaluation,
+            Consumer<Packet<?>> onSend) {
+        if (evaluation.outcome().isEmpty()) {
             return List.of(
-                    escaping(before, guard, List.of(), new Escape(reply.failure(), List.of())));
+                    outOfDomainTransition(
+                            before, guard, List.of(), new Escape(evaluation.failure(), List.of())));
         }
         List<? extends Outcome.Move<?>> results =
-                switch (reply.outcome().get()) {
+                switch (evaluation.outcome().get()) {
                     case Outcome.Skip<?> _ -> List.of();
                     // A ghost may observe the step, and a packet may be consumed.
                     case Outcome.Stay<?> _ -> List.of(Outcome.to(space.value(before.get(0))));
                     case Outcome.Move<?> move -> List.of(move);
-                    case Outcome.OneOf<?>(var all) -> all;
+                    case Outcome.OneOf<?>(var alternatives) -> alternatives;
                 };
         return results.isEmpty()
                 ? List.of()
-                : results.stream().map(result -> move(before, guard, result, sending)).toList();
+                : results.stream()
+                        .map(result -> transition(before, guard, result, onSend))
+                        .toList();
     }
 
-    private LocalTransition move(
+    private LocalTransition transition(
             ImmutableIntArray before,
             Formula guard,
             Outcome.Move<?> result,
-            Consumer<Packet<?>> sending) {
-        var outside = new ArrayList<>();
+            Consumer<Packet<?>> onSend) {
+        var outOfDomainValues = new ArrayList<>();
         int[] after = before.toArray();
-        var written = new ArrayList<Object>(List.of(result.next()));
-        if (host >= 0 && slots.length() > 1) {
-            result.shared().ifPresent(written::add);
+        var writtenValues = new ArrayList<Object>(List.of(result.next()));
+        if (host >= 0 && accessedSlots.length() > 1) {
+            result.shared().ifPresent(writtenValues::add);
         }
-        for (int i = 0; i < written.size(); i++) {
-            after[i] = space.id(slots.get(i), written.get(i));
+        for (int i = 0; i < writtenValues.size(); i++) {
+            after[i] = space.id(accessedSlots.get(i), writtenValues.get(i));
             if (after[i] < 0) {
-                outside.add(written.get(i));
+                outOfDomainValues.add(writtenValues.get(i));
             }
         }
         var sent = new ArrayList<Packet<?>>();
         for (var send : result.sent()) {
             if (host < 0 || space.instance().indexOf(send.to()) < 0) {
-                var why = new Escape("the step cannot send to " + send.to(), List.of());
-                return escaping(before, guard, List.of(), why);
+                var escapeReason = new Escape("the step cannot send to " + send.to(), List.of());
+                return outOfDomainTransition(before, guard, List.of(), escapeReason);
             }
             sent.add(new Packet<>(space.instance().hosts().get(host), send.to(), send.message()));
         }
-        sent.forEach(sending);
-        sent.stream().filter(packet -> space.id(packet) < 0).forEach(outside::add);
-        if (!outside.isEmpty()) {
-            var verb =
-                    outside.getFirst() instanceof Packet ? "the step sends " : "the next state is ";
-            return escaping(before, guard, sent, new Escape(verb + outside.getFirst(), outside));
+        sent.forEach(onSend);
+        sent.stream().filter(packet -> space.id(packet) < 0).forEach(outOfDomainValues::add);
+        if (!outOfDomainValues.isEmpty()) {
+            var messagePrefix =
+                    outOfDomainValues.getFirst() instanceof Packet
+                            ? "the step sends "
+                            : "the next state is ";
+            return outOfDomainTransition(
+                    before,
+                    guard,
+                    sent,
+                    new Escape(messagePrefix + outOfDomainValues.getFirst(), outOfDomainValues));
         }
         var label =
                 new TransitionSignature(
                         action.type().name(),
                         step(sent),
-                        slots,
-                        received,
-                        received >= 0 && space.instance().setup().network().consumes(),
+                        accessedSlots,
+                        receivedFact,
+                        receivedFact >= 0 && space.instance().setup().network().consumes(),
                         ImmutableIntArray.copyOf(sent.stream().mapToInt(space::id)),
                         false);
         return new LocalTransition(
                 label, before, ImmutableIntArray.copyOf(after), guard, Optional.empty());
     }
 
-    private LocalTransition escaping(
+    private LocalTransition outOfDomainTransition(
             ImmutableIntArray before, Formula guard, List<Packet<?>> sent, Escape escape) {
         var noPackets = ImmutableIntArray.of();
         var label =
                 new TransitionSignature(
-                        action.type().name(), step(sent), slots, received, false, noPackets, true);
+                        action.type().name(),
+                        step(sent),
+                        accessedSlots,
+                        receivedFact,
+                        false,
+                        noPackets,
+                        true);
         return new LocalTransition(label, before, before, guard, Optional.of(escape));
     }
 
@@ -274,7 +302,9 @@ final class ActionMoves {
                 : new Step.Taken(
                         space.instance().hosts().get(host),
                         action.action(),
-                        received < 0 ? Optional.empty() : Optional.of(space.packet(received)),
+                        receivedFact < 0
+                                ? Optional.empty()
+                                : Optional.of(space.packet(receivedFact)),
                         sent);
     }
 }

@@ -25,7 +25,7 @@ record FaultMoves(StateSpace space, WorkLimit work, Consumer<LocalTransition> ou
     static final String DUPLICATION = "(packet duplicated)";
     static final String ENVIRONMENT = "(environment)";
 
-    private static final ImmutableIntArray NONE = ImmutableIntArray.of();
+    private static final ImmutableIntArray EMPTY = ImmutableIntArray.of();
 
     static List<String> names(Setup setup) {
         var faults = setup.faults();
@@ -49,48 +49,52 @@ record FaultMoves(StateSpace space, WorkLimit work, Consumer<LocalTransition> ou
     void generate() {
         var network = space.instance().setup().network();
         if (network.loses()) {
-            space.packets().forEach(packet -> add(loss(packet, NONE), NONE, NONE));
+            space.packets()
+                    .forEach(packet -> add(packetLossSignature(packet, EMPTY), EMPTY, EMPTY));
         }
         if (space.environmentSlot() < 0) {
             return;
         }
-        var rules = new Environments(space.instance());
+        var environmentRules = new Environments(space.instance());
         var slot = ImmutableIntArray.of(space.environmentSlot());
         for (int fact : space.factsOf(space.environmentSlot()).toArray()) {
             var current = (Environment) space.value(fact);
-            for (var next : rules.after(current)) {
+            for (var next : environmentRules.after(current)) {
                 add(
                         new TransitionSignature(
-                                ENVIRONMENT, next.step(), slot, -1, false, NONE, false),
+                                ENVIRONMENT, next.step(), slot, -1, false, EMPTY, false),
                         fact,
                         next.after());
             }
             for (int host = 0; host < space.hosts(); host++) {
                 var id = space.instance().hosts().get(host);
                 if (StateSpace.mayCrash(current, id)) {
-                    crashes(host, fact, Objects.requireNonNull(rules.crashing().get(id.role())));
+                    addCrashTransitions(
+                            host,
+                            fact,
+                            Objects.requireNonNull(environmentRules.crashing().get(id.role())));
                 }
             }
             if (network.consumes()) {
-                space.packets().forEach(packet -> channelFaults(packet, fact));
+                space.packets().forEach(packet -> addChannelFaults(packet, fact));
             }
         }
     }
 
-    private TransitionSignature loss(int packet, ImmutableIntArray slots) {
+    private TransitionSignature packetLossSignature(int packet, ImmutableIntArray slots) {
         var step = new Step.Drop(space.packet(packet), 0);
-        return new TransitionSignature(TransitionSet.LOSS, step, slots, packet, true, NONE, false);
+        return new TransitionSignature(TransitionSet.LOSS, step, slots, packet, true, EMPTY, false);
     }
 
-    private void channelFaults(int packet, int fact) {
+    private void addChannelFaults(int packet, int fact) {
         var current = (Environment) space.value(fact);
         var slot = ImmutableIntArray.of(space.environmentSlot());
         var value = space.packet(packet);
         if (!space.instance().setup().network().loses()) {
             if (!current.connects(value.source(), value.destination())) {
-                add(loss(packet, slot), fact, current);
+                add(packetLossSignature(packet, slot), fact, current);
             } else if (current.left().drops() > 0) {
-                add(loss(packet, slot), fact, Environments.dropped(current));
+                add(packetLossSignature(packet, slot), fact, Environments.dropped(current));
             }
         }
         if (current.left().duplicates() > 0) {
@@ -103,15 +107,16 @@ record FaultMoves(StateSpace space, WorkLimit work, Consumer<LocalTransition> ou
         }
     }
 
-    private <H> void crashes(int host, int environment, Faults.Crashes<H> crashes) {
+    private <H> void addCrashTransitions(int host, int environment, Faults.Crashes<H> crashes) {
         work.charge(space.size(host));
         var id = space.instance().hosts().get(host);
         var slots = ImmutableIntArray.of(host, space.environmentSlot());
-        int down = id(Environments.crashed((Environment) space.value(environment), id));
+        int crashedEnvironmentFact =
+                id(Environments.crashed((Environment) space.value(environment), id));
         for (int fact : space.factsOf(host).toArray()) {
             var before = ImmutableIntArray.of(fact, environment);
             var state = crashes.state().cast(space.value(fact));
-            var reply =
+            var evaluation =
                     StepReply.of(
                             () -> Mistake.Site.of(crashes.state(), CRASH),
                             () ->
@@ -119,14 +124,15 @@ record FaultMoves(StateSpace space, WorkLimit work, Consumer<LocalTransition> ou
                                             crashes.outcomes(state).stream()
                                                     .map(Outcome::to)
                                                     .toList()));
-            if (!(reply.outcome().orElse(null) instanceof Outcome.OneOf<?>(var survivors))) {
-                escape(id, slots, before, new Escape(reply.failure(), List.of()));
+            if (!(evaluation.outcome().orElse(null)
+                    instanceof Outcome.OneOf<?>(var crashOutcomes))) {
+                addOutOfDomainCrash(id, slots, before, new Escape(evaluation.failure(), List.of()));
                 continue;
             }
-            for (var survivor : survivors) {
-                Object next = survivor.next();
+            for (var crashOutcome : crashOutcomes) {
+                Object next = crashOutcome.next();
                 if (space.id(host, next) < 0) {
-                    escape(
+                    addOutOfDomainCrash(
                             id,
                             slots,
                             before,
@@ -134,17 +140,20 @@ record FaultMoves(StateSpace space, WorkLimit work, Consumer<LocalTransition> ou
                 } else {
                     var label =
                             new TransitionSignature(
-                                    CRASH, new Step.Crash(id), slots, -1, false, NONE, false);
-                    add(label, before, ImmutableIntArray.of(space.id(host, next), down));
+                                    CRASH, new Step.Crash(id), slots, -1, false, EMPTY, false);
+                    add(
+                            label,
+                            before,
+                            ImmutableIntArray.of(space.id(host, next), crashedEnvironmentFact));
                 }
             }
         }
     }
 
-    private void escape(
+    private void addOutOfDomainCrash(
             HostId id, ImmutableIntArray slots, ImmutableIntArray before, Escape escape) {
         var label =
-                new TransitionSignature(CRASH, new Step.Crash(id), slots, -1, false, NONE, true);
+                new TransitionSignature(CRASH, new Step.Crash(id), slots, -1, false, EMPTY, true);
         out.accept(new LocalTransition(label, before, before, Formula.TRUE, Optional.of(escape)));
     }
 

@@ -21,29 +21,32 @@ import java.util.Optional;
 /// The effect of each label on the ghost variables. Labels with equal effects share one table.
 public final class GhostUpdates {
     private final StateSpace space;
-    private final Map<TransitionSignature, ImmutableIntArray> tables = new LinkedHashMap<>();
+    private final Map<TransitionSignature, ImmutableIntArray> updateTables = new LinkedHashMap<>();
 
-    GhostUpdates(StateSpace space, Collection<TransitionSignature> labels, WorkLimit work) {
+    GhostUpdates(StateSpace space, Collection<TransitionSignature> labels, WorkLimit workLimit) {
         this.space = space;
         if (space.ghostSlot() < 0) {
             return;
         }
-        var observed = labels.stream().filter(label -> !label.escapes() && sees(label)).toList();
-        work.charge((double) observed.size() * space.size(space.ghostSlot()));
-        var distinct = new HashMap<ImmutableIntArray, ImmutableIntArray>();
-        for (var label : observed) {
+        var observedTransitions =
+                labels.stream()
+                        .filter(label -> !label.escapes() && isObservedByGhost(label))
+                        .toList();
+        workLimit.charge((double) observedTransitions.size() * space.size(space.ghostSlot()));
+        var distinctTables = new HashMap<ImmutableIntArray, ImmutableIntArray>();
+        for (var label : observedTransitions) {
             var table =
                     ImmutableIntArray.copyOf(
                             space.factsOf(space.ghostSlot())
                                     .map(fact -> id(evaluate(label, fact))));
-            if (distinct.putIfAbsent(table, table) == null) {
-                work.charge((double) TransitionSet.COST_OF_A_MOVE * table.length());
+            if (distinctTables.putIfAbsent(table, table) == null) {
+                workLimit.charge((double) TransitionSet.COST_OF_A_MOVE * table.length());
             }
-            tables.put(label, distinct.getOrDefault(table, table));
+            updateTables.put(label, distinctTables.getOrDefault(table, table));
         }
     }
 
-    private boolean sees(TransitionSignature label) {
+    private boolean isObservedByGhost(TransitionSignature label) {
         if (!(label.step() instanceof Step.Taken)) {
             return false;
         }
@@ -57,12 +60,13 @@ public final class GhostUpdates {
     }
 
     private static Ghost.HostStep step(TransitionSignature label) {
-        var taken = (Step.Taken) label.step();
-        return new Ghost.HostStep(taken.host(), taken.action(), taken.received(), taken.sent());
+        var hostStep = (Step.Taken) label.step();
+        return new Ghost.HostStep(
+                hostStep.host(), hostStep.action(), hostStep.received(), hostStep.sent());
     }
 
     private StepReply evaluate(TransitionSignature label, int fact) {
-        var first = space.instance().setup().ghost().orElseThrow();
+        var initialGhost = space.instance().setup().ghost().orElseThrow();
         var ghost = (Ghost<?>) space.value(fact);
         var step = step(label);
         return StepReply.of(
@@ -70,42 +74,45 @@ public final class GhostUpdates {
                 () ->
                         Outcome.to(
                                 Objects.requireNonNull(
-                                        first.sees(step) ? ghost.after(step) : ghost)));
+                                        initialGhost.sees(step) ? ghost.after(step) : ghost)));
     }
 
-    private static Optional<Object> value(StepReply reply) {
-        return reply.outcome().map(outcome -> ((Outcome.Move<?>) outcome).next());
+    private static Optional<Object> value(StepReply evaluation) {
+        return evaluation.outcome().map(outcome -> ((Outcome.Move<?>) outcome).next());
     }
 
-    private int id(StepReply reply) {
-        return value(reply).map(next -> space.id(space.ghostSlot(), next)).orElse(-1);
+    private int id(StepReply evaluation) {
+        return value(evaluation).map(next -> space.id(space.ghostSlot(), next)).orElse(-1);
     }
 
     /// Returns, for each label that the ghost observes, the fact that follows each of the ghost's
     /// values, or -1 where the update leaves the domain.
     public Map<TransitionSignature, ImmutableIntArray> tables() {
-        return tables;
+        return updateTables;
     }
 
     /// Updates the ghost's fact in a state.
     Optional<Escape> apply(TransitionSignature label, BitSet state) {
-        var table = tables.get(label);
+        var table = updateTables.get(label);
         if (table == null) {
             return Optional.empty();
         }
-        int first = space.first(space.ghostSlot());
-        int before = state.nextSetBit(first);
-        int after = table.get(before - first);
+        int firstGhostFact = space.first(space.ghostSlot());
+        int before = state.nextSetBit(firstGhostFact);
+        int after = table.get(before - firstGhostFact);
         if (after >= 0) {
             state.clear(before);
             state.set(after);
             return Optional.empty();
         }
-        var reply = evaluate(label, before);
+        var evaluation = evaluate(label, before);
         return Optional.of(
-                value(reply)
+                value(evaluation)
                         .map(next ->
                                 new Escape("the ghost variables become " + next, List.of(next)))
-                        .orElse(new Escape("in the ghost update, " + reply.failure(), List.of())));
+                        .orElse(
+                                new Escape(
+                                        "in the ghost update, " + evaluation.failure(),
+                                        List.of())));
     }
 }

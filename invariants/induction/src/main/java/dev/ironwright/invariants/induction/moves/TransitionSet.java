@@ -47,33 +47,34 @@ public final class TransitionSet {
     private final StateSpace space;
     private final Instance instance;
     private final ModelInvoker invoker;
-    private final WorkLimit work;
-    private final Deque<ActionMoves> pending = new ArrayDeque<>();
-    private final Map<TransitionSignature, List<LocalTransition>> byLabel = new LinkedHashMap<>();
-    private final Map<Integer, List<LocalTransition>> byFirstFact = new HashMap<>();
-    private final GhostUpdates ghost;
+    private final WorkLimit workLimit;
+    private final Deque<ActionMoves> pendingEvaluations = new ArrayDeque<>();
+    private final Map<TransitionSignature, List<LocalTransition>> transitionsByLabel =
+            new LinkedHashMap<>();
+    private final Map<Integer, List<LocalTransition>> transitionsByFirstFact = new HashMap<>();
+    private final GhostUpdates ghostUpdates;
 
     /// @param limit the maximum number of evaluations of actions
     public TransitionSet(StateSpace space, long limit) {
         this.space = space;
         instance = space.instance();
         invoker = new ModelInvoker(instance);
-        work = new WorkLimit(space, limit);
-        space.openInitial().forEach(this::scheduleReceipt);
+        workLimit = new WorkLimit(space, limit);
+        space.openInitial().forEach(this::scheduleReceiveActions);
         instance.actions().forEach(this::schedule);
-        var inboxMoves = new ArrayList<LocalTransition>();
+        var inboxTransitions = new ArrayList<LocalTransition>();
         int knownFacts;
         do {
-            while (!pending.isEmpty()) {
-                pending.remove().generate(this::open, this::add);
+            while (!pendingEvaluations.isEmpty()) {
+                pendingEvaluations.remove().generate(this::addPacketRoute, this::add);
             }
             knownFacts = space.size();
-            inboxMoves.clear();
-            readInboxes(inboxMoves::add);
+            inboxTransitions.clear();
+            readInboxes(inboxTransitions::add);
         } while (space.size() > knownFacts);
-        inboxMoves.forEach(this::add);
-        new FaultMoves(space, work, this::add).generate();
-        ghost = new GhostUpdates(space, byLabel.keySet(), work);
+        inboxTransitions.forEach(this::add);
+        new FaultMoves(space, workLimit, this::add).generate();
+        ghostUpdates = new GhostUpdates(space, transitionsByLabel.keySet(), workLimit);
     }
 
     /// Returns the names of the model's actions, and of the faults that its setup allows.
@@ -90,32 +91,35 @@ public final class TransitionSet {
     }
 
     private void schedule(Instance.BoundAction action) {
-        var actors = hosts(action.type().state());
-        var others = action.type().other().map(type -> hosts(type).toArray()).orElse(new int[0]);
+        var actingHosts = hosts(action.type().state());
+        var otherHosts =
+                action.type().other().map(type -> hosts(type).toArray()).orElse(new int[0]);
         int shared = space.sharedSlot();
         switch (action.action()) {
-            case HostAction<?> _ -> actors.forEach(host -> schedule(action, -1, host));
+            case HostAction<?> _ -> actingHosts.forEach(host -> schedule(action, -1, host));
             case HostSharedAction<?, ?> _ ->
-                    actors.forEach(host -> schedule(action, -1, host, shared));
+                    actingHosts.forEach(host -> schedule(action, -1, host, shared));
             case PairAction<?, ?> _ ->
-                    actors.forEach(host ->
-                            Arrays.stream(others)
+                    actingHosts.forEach(host ->
+                            Arrays.stream(otherHosts)
                                     .filter(other -> other != host)
                                     .forEach(other -> schedule(action, -1, host, other)));
             case SharedAction<?> _ -> schedule(action, -1, shared);
-            case ReadHosts<?, ?> _ -> schedule(action, -1, Ints.concat(new int[] {shared}, others));
+            case ReadHosts<?, ?> _ ->
+                    schedule(action, -1, Ints.concat(new int[] {shared}, otherHosts));
             case Receive<?, ?> _, ReadInbox<?, ?> _ -> {}
         }
     }
 
-    private void schedule(Instance.BoundAction action, int received, int... slots) {
+    private void schedule(Instance.BoundAction action, int receivedFact, int... slots) {
         var moves =
-                new ActionMoves(space, invoker, action, ImmutableIntArray.copyOf(slots), received);
-        work.charge(moves.cost());
-        pending.add(moves);
+                new ActionMoves(
+                        space, invoker, action, ImmutableIntArray.copyOf(slots), receivedFact);
+        workLimit.charge(moves.cost());
+        pendingEvaluations.add(moves);
     }
 
-    private void scheduleReceipt(int fact) {
+    private void scheduleReceiveActions(int fact) {
         var packet = space.packet(fact);
         int host = instance.indexOf(packet.destination());
         var role = instance.role(host).state();
@@ -128,8 +132,8 @@ public final class TransitionSet {
         }
     }
 
-    private void open(Packet<?> packet) {
-        space.open(packet).forEach(this::scheduleReceipt);
+    private void addPacketRoute(Packet<?> packet) {
+        space.open(packet).forEach(this::scheduleReceiveActions);
     }
 
     private void readInboxes(Consumer<LocalTransition> out) {
@@ -147,33 +151,36 @@ public final class TransitionSet {
                                                 -1)));
             }
         }
-        readers.forEach(moves -> work.charge(moves.cost()));
-        readers.forEach(moves -> moves.generate(this::open, out));
+        readers.forEach(moves -> workLimit.charge(moves.cost()));
+        readers.forEach(moves -> moves.generate(this::addPacketRoute, out));
     }
 
     private void add(LocalTransition move) {
-        work.charge(COST_OF_A_MOVE);
-        var withSameLabel = byLabel.computeIfAbsent(move.label(), _ -> new ArrayList<>());
+        workLimit.charge(COST_OF_A_MOVE);
+        var withSameLabel =
+                transitionsByLabel.computeIfAbsent(move.label(), _ -> new ArrayList<>());
         var label = withSameLabel.isEmpty() ? move.label() : withSameLabel.getFirst().label();
-        var kept =
+        var sharedLabelTransition =
                 new LocalTransition(
                         label, move.before(), move.after(), move.guard(), move.escape());
-        withSameLabel.add(kept);
+        withSameLabel.add(sharedLabelTransition);
         int key = move.before().isEmpty() ? label.received() : move.before().get(0);
-        byFirstFact.computeIfAbsent(key, _ -> new ArrayList<>()).add(kept);
+        transitionsByFirstFact
+                .computeIfAbsent(key, _ -> new ArrayList<>())
+                .add(sharedLabelTransition);
     }
 
     public Map<TransitionSignature, List<LocalTransition>> byLabel() {
-        return byLabel;
+        return transitionsByLabel;
     }
 
     public GhostUpdates ghost() {
-        return ghost;
+        return ghostUpdates;
     }
 
     /// Returns the number of moves of an action.
     public long count(String action) {
-        return byLabel.entrySet().stream()
+        return transitionsByLabel.entrySet().stream()
                 .filter(each -> each.getKey().action().equals(action))
                 .mapToLong(each -> each.getValue().size())
                 .sum();
@@ -189,7 +196,7 @@ public final class TransitionSet {
     public Stream<FactStep> from(BitSet state, Set<String> actions) {
         return state.stream()
                 .boxed()
-                .flatMap(fact -> byFirstFact.getOrDefault(fact, List.of()).stream())
+                .flatMap(fact -> transitionsByFirstFact.getOrDefault(fact, List.of()).stream())
                 .filter(move -> move.isEnabled(state) && actions.contains(move.label().action()))
                 .map(move -> apply(move, state));
     }
@@ -206,7 +213,7 @@ public final class TransitionSet {
         label.sent()
                 .forEach(packet ->
                         after.set(countsCopies && after.get(packet) ? packet + 1 : packet));
-        var escape = move.escape().or(() -> ghost.apply(label, after));
+        var escape = move.escape().or(() -> ghostUpdates.apply(label, after));
         return new FactStep(
                 before,
                 Optional.of(move),

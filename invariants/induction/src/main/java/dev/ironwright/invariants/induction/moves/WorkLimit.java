@@ -15,8 +15,8 @@ final class WorkLimit {
         this.limit = limit;
     }
 
-    void charge(double more) {
-        evaluations += more;
+    void charge(double additionalEvaluations) {
+        evaluations += additionalEvaluations;
         if (evaluations > limit) {
             throw new InductionException(
                     "the steps of the model have too many inputs for induction (the limit is %,d). %s"

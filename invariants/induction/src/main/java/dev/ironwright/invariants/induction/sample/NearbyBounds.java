@@ -23,89 +23,102 @@ import java.util.stream.Stream;
 /// Numbers are raised or lowered. Lists of distinct integers, such as the identifiers on a ring,
 /// are extended and shuffled. Variations that the model rejects are omitted.
 public record NearbyBounds(Instance base) {
-    private static final int SHUFFLES = 36;
+    private static final int SHUFFLED_INSTANCES = 36;
 
     /// The numbers of elements that shuffled lists gain. The short lists come first, because
     /// induction is checked on the first instances.
-    private static final List<List<Integer>> GROWTH = List.of(List.of(1, 2, 2), List.of(2, 3, 4));
+    private static final List<List<Integer>> LIST_SIZE_INCREMENTS =
+            List.of(List.of(1, 2, 2), List.of(2, 3, 4));
 
-    private static final int MAX_RAISED = 5;
+    private static final int MAX_LARGER_INSTANCES = 5;
 
     /// Returns the instances in which one bound is raised by one.
-    private List<Instance> larger() {
-        return instances(names().stream().map(name -> changed(Map.of(name, 1), 1)))
-                .limit(MAX_RAISED)
+    private List<Instance> largerInstances() {
+        return instances(
+                        adjustableBoundNames().stream()
+                                .map(name -> adjustedSettings(Map.of(name, 1), 1)))
+                .limit(MAX_LARGER_INSTANCES)
                 .toList();
     }
 
     /// Returns the instances to learn from, in addition to the base.
     public List<Instance> training() {
-        var shuffled =
-                IntStream.range(0, SHUFFLES)
+        var shuffledSettings =
+                IntStream.range(0, SHUFFLED_INSTANCES)
                         .mapToObj(i ->
-                                changed(
-                                        lists(GROWTH.get(i < SHUFFLES / 3 ? 0 : 1).get(i % 3)),
+                                adjustedSettings(
+                                        listIncrements(
+                                                LIST_SIZE_INCREMENTS
+                                                        .get(i < SHUFFLED_INSTANCES / 3 ? 0 : 1)
+                                                        .get(i % 3)),
                                         i + 2));
-        return distinct(Stream.concat(larger().stream(), instances(shuffled))).toList();
+        return distinct(Stream.concat(largerInstances().stream(), instances(shuffledSettings)))
+                .toList();
     }
 
     /// Returns instances that are not among the training instances, larger ones first.
     public List<Instance> validation() {
         var changes = new ArrayList<Map<String, Integer>>();
-        changes.add(Maps.toMap(names(), _ -> 1));
-        for (int step : new int[] {2, 3, -1, -2}) {
-            names().forEach(name -> changes.add(Map.of(name, step)));
+        changes.add(Maps.toMap(adjustableBoundNames(), _ -> 1));
+        for (int increment : new int[] {2, 3, -1, -2}) {
+            adjustableBoundNames().forEach(name -> changes.add(Map.of(name, increment)));
         }
         var trainingBounds = training().stream().map(Instance::bounds).toList();
-        return instances(changes.stream().map(change -> changed(change, 0)))
+        return instances(changes.stream().map(change -> adjustedSettings(change, 0)))
                 .filter(instance -> !trainingBounds.contains(instance.bounds()))
                 .toList();
     }
 
-    private Map<String, Object> values() {
+    private Map<String, Object> boundValues() {
         return BoundsType.valuesOf(base.bounds());
     }
 
-    private List<String> names() {
+    private List<String> adjustableBoundNames() {
         return List.copyOf(
-                Maps.filterValues(values(), it -> it instanceof Number || isIdentifiers(it))
+                Maps.filterValues(
+                                boundValues(),
+                                it -> it instanceof Number || isListOfDistinctNumbers(it))
                         .keySet());
     }
 
-    private Map<String, Integer> lists(int step) {
+    private Map<String, Integer> listIncrements(int increment) {
         return Maps.toMap(
-                Maps.filterValues(values(), NearbyBounds::isIdentifiers).keySet(), _ -> step);
+                Maps.filterValues(boundValues(), NearbyBounds::isListOfDistinctNumbers).keySet(),
+                _ -> increment);
     }
 
-    private static boolean isIdentifiers(Object value) {
+    private static boolean isListOfDistinctNumbers(Object value) {
         return value instanceof List<?> list
                 && !list.isEmpty()
                 && list.getFirst() instanceof Number
                 && Set.copyOf(list).size() == list.size();
     }
 
-    private Map<String, String> changed(Map<String, Integer> steps, int seed) {
+    private Map<String, String> adjustedSettings(Map<String, Integer> increments, int seed) {
         var settings = new LinkedHashMap<String, String>();
-        values().forEach((name, value) -> {
-            var step = steps.get(name);
-            settings.put(
-                    name, BoundsType.setting(step == null ? value : adjusted(value, step, seed)));
-        });
+        boundValues()
+                .forEach((name, value) -> {
+                    var increment = increments.get(name);
+                    settings.put(
+                            name,
+                            BoundsType.setting(
+                                    increment == null ? value : adjusted(value, increment, seed)));
+                });
         return settings;
     }
 
-    private static Object adjusted(Object value, int step, int seed) {
+    private static Object adjusted(Object value, int increment, int seed) {
         if (value instanceof List<?> list) {
             var numbers = new ArrayList<Long>();
             list.forEach(each -> numbers.add(((Number) each).longValue()));
-            while (numbers.size() < list.size() + step) {
+            while (numbers.size() < list.size() + increment) {
                 numbers.add(Collections.max(numbers) + 1);
             }
             Collections.shuffle(numbers, new SplittableRandom(seed));
-            return numbers.subList(0, Math.max(1, list.size() + step));
+            return numbers.subList(0, Math.max(1, list.size() + increment));
         }
         long number = ((Number) value).longValue();
-        return number + step > 0 ? number + step : number;
+        return number + increment > 0 ? number + increment : number;
     }
 
     private Stream<Instance> instances(Stream<Map<String, String>> settings) {
@@ -119,17 +132,20 @@ public record NearbyBounds(Instance base) {
 
     private Stream<Instance> instantiate(Map<String, String> settings) {
         try {
-            var other = base.model().within(settings, Optional.of(base.setup().network()));
+            var adjustedInstance =
+                    base.model().within(settings, Optional.of(base.setup().network()));
             var setup =
-                    base.setup().ghost().isPresent() ? other.setup() : other.setup().withoutGhost();
+                    base.setup().ghost().isPresent()
+                            ? adjustedInstance.setup()
+                            : adjustedInstance.setup().withoutGhost();
             var instance =
                     new Instance(
-                            other.model(),
-                            other.bounds(),
+                            adjustedInstance.model(),
+                            adjustedInstance.bounds(),
                             setup,
-                            other.hosts(),
-                            other.actions(),
-                            other.domains());
+                            adjustedInstance.hosts(),
+                            adjustedInstance.actions(),
+                            adjustedInstance.domains());
             return new Walker(instance).initial().isEmpty() ? Stream.empty() : Stream.of(instance);
         } catch (RuntimeException _) {
             return Stream.empty(); // The model's own code rejects these bounds.

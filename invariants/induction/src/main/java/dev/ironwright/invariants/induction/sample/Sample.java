@@ -25,13 +25,13 @@ import java.util.stream.IntStream;
 public final class Sample implements Facts {
     private static final int BREADTH_FIRST_STATES = 2_000;
     private static final int WALK_STEPS = 16_000;
-    private static final int LONGEST_WALK = 120;
+    private static final int MAX_WALK_LENGTH = 120;
 
     private final Walker walker;
-    private final Set<Long> visited = new HashSet<>();
+    private final Set<Long> visitedFingerprints = new HashSet<>();
     private final List<int[]> states = new ArrayList<>();
     private final List<BitSet> statesByFact = new ArrayList<>();
-    private final Map<Formula, BitSet> statesByFacts = new HashMap<>();
+    private final Map<Formula, BitSet> statesByFactSet = new HashMap<>();
     private final boolean complete;
     private Optional<Walker.Node> violation = Optional.empty();
 
@@ -51,33 +51,33 @@ public final class Sample implements Facts {
         }
     }
 
-    /// Adds the states of one random walk, and returns its length. Each walk weights hosts
-    /// and actions differently, so that some walks reach unbalanced states.
+    /// Adds the states of one random walk, and returns its length. Each walk favours different
+    /// hosts and actions, to reach states in which some hosts are far ahead of others.
     private int walk(Walker.Node start, SplittableRandom random) {
         var weights = new HashMap<Object, Double>();
         var state = start;
-        for (int length = 1; length < LONGEST_WALK; length++) {
+        for (int length = 1; length < MAX_WALK_LENGTH; length++) {
             var successors = walker.successors(state);
             if (successors.isEmpty()) {
                 return length;
             }
-            double total = 0;
+            double totalWeight = 0;
             for (var successor : successors) {
                 double weight = 1;
-                for (var feature : features(successor.step())) {
+                for (var weightKey : weightKeys(successor.step())) {
                     weight *=
                             weights.computeIfAbsent(
-                                    feature, _ -> Math.pow(12, random.nextDouble()));
+                                    weightKey, _ -> Math.pow(12, random.nextDouble()));
                 }
-                total += weight;
-                state = random.nextDouble() * total <= weight ? successor : state;
+                totalWeight += weight;
+                state = random.nextDouble() * totalWeight <= weight ? successor : state;
             }
             add(state);
         }
-        return LONGEST_WALK;
+        return MAX_WALK_LENGTH;
     }
 
-    private static List<Object> features(Step step) {
+    private static List<Object> weightKeys(Step step) {
         return switch (step) {
             case Step.Taken taken -> List.of(taken.host(), taken.action().getClass());
             case Step.Shared(var action) -> List.of(action.getClass());
@@ -86,7 +86,7 @@ public final class Sample implements Facts {
     }
 
     private boolean add(Walker.Node state) {
-        if (!visited.add(walker.fingerprint(state))) {
+        if (!visitedFingerprints.add(walker.fingerprint(state))) {
             return false;
         }
         int[] facts = walker.factsOf(state);
@@ -125,11 +125,11 @@ public final class Sample implements Facts {
 
     /// Returns the index of the first state that satisfies a formula without negation.
     public OptionalInt find(Formula formula) {
-        return satisfying(formula, new HashMap<>()).stream().findFirst();
+        return statesSatisfying(formula, new HashMap<>()).stream().findFirst();
     }
 
-    private BitSet satisfying(Formula formula, Map<Formula, BitSet> formulaCache) {
-        var cache = formula.operator() == Formula.Operator.ANY ? statesByFacts : formulaCache;
+    private BitSet statesSatisfying(Formula formula, Map<Formula, BitSet> formulaCache) {
+        var cache = formula.operator() == Formula.Operator.ANY ? statesByFactSet : formulaCache;
         var cached = cache.get(formula);
         if (cached != null) {
             return cached;
@@ -138,10 +138,12 @@ public final class Sample implements Facts {
         switch (formula.operator()) {
             case ANY -> formula.facts().forEach(fact -> matches.or(statesByFact.get(fact)));
             case OR ->
-                    formula.operands().forEach(each -> matches.or(satisfying(each, formulaCache)));
+                    formula.operands()
+                            .forEach(each -> matches.or(statesSatisfying(each, formulaCache)));
             case AND -> {
                 matches.set(0, states.size());
-                formula.operands().forEach(each -> matches.and(satisfying(each, formulaCache)));
+                formula.operands()
+                        .forEach(each -> matches.and(statesSatisfying(each, formulaCache)));
             }
             case NOT, NEXT, ESCAPES ->
                     throw new IllegalArgumentException("unsupported: " + formula.operator());

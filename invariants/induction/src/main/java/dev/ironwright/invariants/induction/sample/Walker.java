@@ -36,20 +36,20 @@ import java.util.function.Supplier;
 public final class Walker implements Facts {
     private final Tables tables;
     private final Claims claims;
-    private final Row[] rows;
+    private final Row[] transitionRows;
     private final List<Object> facts = new ArrayList<>();
     private final Map<Object, Integer> ids = new HashMap<>();
-    private final Map<Long, int[]> bySlotValue = new HashMap<>();
+    private final Map<Long, int[]> factIdsBySlotValue = new HashMap<>();
     private boolean failed;
 
     /// A reachable state, linked to the state from which it was reached.
     public static final class Node {
-        private final int[] vector;
+        private final int[] stateVector;
         private final @Nullable Node parent;
         private final @Nullable Step step;
 
-        private Node(int[] vector, @Nullable Node parent, @Nullable Step step) {
-            this.vector = vector;
+        private Node(int[] stateVector, @Nullable Node parent, @Nullable Step step) {
+            this.stateVector = stateVector;
             this.parent = parent;
             this.step = step;
         }
@@ -63,27 +63,33 @@ public final class Walker implements Facts {
     public Walker(Instance instance) {
         tables = new Tables(instance);
         claims = new Claims(tables);
-        rows = new Row[tables.rowsAtMost()];
+        transitionRows = new Row[tables.rowsAtMost()];
     }
 
     public List<Node> initial() {
-        return tables.initial().stream().map(vector -> new Node(vector, null, null)).toList();
+        return tables.initial().stream()
+                .map(stateVector -> new Node(stateVector, null, null))
+                .toList();
     }
 
     /// Returns the successors of a state: none if a constraint prunes it, or if model code fails.
     public List<Node> successors(Node from) {
-        return guarded(() -> expand(from)).orElse(List.of());
+        return tryModelCode(() -> expand(from)).orElse(List.of());
     }
 
     private List<Node> expand(Node from) {
         var successors = new ArrayList<Node>();
-        int count = claims.admits(Arrival.at(from.vector)) ? tables.rowsOf(from.vector, rows) : 0;
+        int count =
+                claims.admits(Arrival.at(from.stateVector))
+                        ? tables.rowsOf(from.stateVector, transitionRows)
+                        : 0;
         for (int r = 0; r < count; r++) {
-            for (int t = 0; t < rows[r].size(); t++) {
+            for (int t = 0; t < transitionRows[r].size(); t++) {
                 var after = new Arrival(tables.width());
-                tables.apply(from.vector, rows[r], t, after);
-                if (!Arrays.equals(after.state(), from.vector)) {
-                    successors.add(new Node(after.state(), from, rows[r].event(t).step()));
+                tables.apply(from.stateVector, transitionRows[r], t, after);
+                if (!Arrays.equals(after.state(), from.stateVector)) {
+                    successors.add(
+                            new Node(after.state(), from, transitionRows[r].event(t).step()));
                 }
             }
         }
@@ -92,11 +98,12 @@ public final class Walker implements Facts {
 
     /// Returns whether a state violates an invariant of the instance.
     boolean violates(Node state) {
-        return guarded(() -> claims.stateViolation(Arrival.at(state.vector)) != Monitor.NONE)
+        return tryModelCode(
+                        () -> claims.stateViolation(Arrival.at(state.stateVector)) != Monitor.NONE)
                 .orElse(true);
     }
 
-    private <T> Optional<T> guarded(Supplier<T> code) {
+    private <T> Optional<T> tryModelCode(Supplier<T> code) {
         try {
             return Optional.of(
                     HangGuard.invoke(
@@ -113,7 +120,7 @@ public final class Walker implements Facts {
     }
 
     public long fingerprint(Node state) {
-        return tables.fingerprint(state.vector);
+        return tables.fingerprint(state.stateVector);
     }
 
     /// Returns the ids of the facts that hold in a state.
@@ -121,28 +128,35 @@ public final class Walker implements Facts {
         var factIds = ImmutableIntArray.builder();
         for (int host = 0; host < tables.hosts(); host++) {
             int slot = host;
-            add(factIds, state, slot, id -> host(slot, id));
+            addFactsOfSlot(factIds, state, slot, id -> host(slot, id));
         }
         if (tables.hasShared()) {
-            add(factIds, state, tables.sharedSlot(), id -> List.of(tables.shared(id)));
+            addFactsOfSlot(factIds, state, tables.sharedSlot(), id -> List.of(tables.shared(id)));
         }
         if (tables.hasGhost()) {
-            add(factIds, state, tables.ghostSlot(), id -> List.of(tables.ghost(id)));
+            addFactsOfSlot(factIds, state, tables.ghostSlot(), id -> List.of(tables.ghost(id)));
         }
         if (tables.hasEnvironment()) {
-            add(factIds, state, tables.environmentSlot(), id -> List.of(tables.environment(id)));
+            addFactsOfSlot(
+                    factIds,
+                    state,
+                    tables.environmentSlot(),
+                    id -> List.of(tables.environment(id)));
         }
         for (var channel : tables.channels()) {
-            add(factIds, state, channel.slot(), id -> withCopies(channel.packets(id)));
+            addFactsOfSlot(factIds, state, channel.slot(), id -> withCopies(channel.packets(id)));
         }
         return factIds.build().toArray();
     }
 
-    private void add(
-            ImmutableIntArray.Builder all, Node state, int slot, IntFunction<List<?>> decode) {
-        int value = state.vector[slot];
-        all.addAll(
-                bySlotValue.computeIfAbsent(
+    private void addFactsOfSlot(
+            ImmutableIntArray.Builder collectedIds,
+            Node state,
+            int slot,
+            IntFunction<List<?>> decode) {
+        int value = state.stateVector[slot];
+        collectedIds.addAll(
+                factIdsBySlotValue.computeIfAbsent(
                         (long) value * tables.width() + slot,
                         _ -> decode.apply(value).stream().mapToInt(this::id).toArray()));
     }
@@ -176,10 +190,10 @@ public final class Walker implements Facts {
         var steps = new ArrayList<Trace.Transition>();
         var node = last;
         while (node.parent != null) {
-            steps.add(new Trace.Transition(node.step(), values.of(node.vector)));
+            steps.add(new Trace.Transition(node.step(), values.of(node.stateVector)));
             node = node.parent;
         }
-        return new Trace(values.of(node.vector), steps.reversed());
+        return new Trace(values.of(node.stateVector), steps.reversed());
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 
 /// An incremental SAT problem. Literals are non-zero integers, as in the DIMACS format.
 final class Clauses {
-    private static final int MAX_PAIRWISE = 8;
+    private static final int MAX_PAIRWISE_LITERALS = 8;
 
     private final ICDCL<?> solver = SolverFactory.newMiniLearningHeapEZSimp();
 
@@ -76,11 +76,11 @@ final class Clauses {
         add(literals);
     }
 
-    /// Allows at most one of the literals, by arranging them in a grid and allowing one row
-    /// and one column. Unlike the solver's own cardinality constraints, this explains each
-    /// propagation by a binary clause.
+    /// Adds clauses that allow at most one literal to be true, using the product encoding for
+    /// long lists. Unlike the solver's built-in cardinality constraints, this needs only
+    /// binary clauses.
     private void atMostOne(int[] literals) {
-        if (literals.length <= MAX_PAIRWISE) {
+        if (literals.length <= MAX_PAIRWISE_LITERALS) {
             for (int i = 0; i < literals.length; i++) {
                 for (int j = 0; j < i; j++) {
                     add(-literals[i], -literals[j]);
@@ -104,13 +104,14 @@ final class Clauses {
 
     /// Returns a literal that is equivalent to a disjunction.
     int or(int... literals) {
-        int[] kept = Arrays.stream(literals).filter(it -> it != -trueLiteral).distinct().toArray();
-        if (kept.length < 2) {
-            return kept.length == 0 ? -trueLiteral : kept[0];
+        int[] nonFalseLiterals =
+                Arrays.stream(literals).filter(it -> it != -trueLiteral).distinct().toArray();
+        if (nonFalseLiterals.length < 2) {
+            return nonFalseLiterals.length == 0 ? -trueLiteral : nonFalseLiterals[0];
         }
         int gate = variable();
-        implies(gate, Arrays.stream(kept));
-        for (int literal : kept) {
+        implies(gate, Arrays.stream(nonFalseLiterals));
+        for (int literal : nonFalseLiterals) {
             add(-literal, gate);
         }
         return gate;

@@ -30,42 +30,43 @@ import java.util.stream.IntStream;
 
 /// An instance prepared for induction: its domains, transitions and claims, and a solver for them.
 public final class InductionProblem {
-    private static final int LARGEST_DERIVED_DOMAIN = 10_000;
-    private static final int LARGEST_SINGLE_DOMAIN = 60_000;
-    private static final int REDUCED_DOMAIN = 3_000;
-    private static final int ESCAPES_PER_ROUND = 200;
+    private static final int MAX_DERIVED_DOMAIN_SIZE = 10_000;
+    private static final int MAX_SINGLE_DOMAIN_SIZE = 60_000;
+    private static final int REDUCED_DOMAIN_SIZE = 3_000;
+    private static final int MAX_OUT_OF_DOMAIN_STEPS = 200;
 
     /// Running an action costs about as much as evaluating a claim this many times.
     private static final int COST_OF_A_STEP = 10;
 
     private final StateSpace space;
-    private final TransitionSet moves;
-    private final ObservedValues observed;
+    private final TransitionSet transitions;
+    private final ObservedValues observedValues;
     private final Map<String, ClaimEncoder> encoders = new LinkedHashMap<>();
     private final Map<String, Formula> violations = new HashMap<>();
-    private final Map<String, String> refusals = new LinkedHashMap<>();
+    private final Map<String, String> unsupportedReasons = new LinkedHashMap<>();
     private final Supplier<StepSolver> solver;
 
     /// Prepares an instance, restricting only domains with more than `limits.values()` values.
     ///
     /// @throws InductionException if the instance is too large
-    public InductionProblem(Instance instance, ObservedValues observed, InductionLimits limits) {
-        this.observed = observed;
-        space = new StateSpace(instance, observed, limits.values());
-        int largest = IntStream.range(0, space.slots()).map(space::size).max().orElse(0);
-        int maxDomainSize = space.slots() == 1 ? LARGEST_SINGLE_DOMAIN : LARGEST_DERIVED_DOMAIN;
-        if (largest > maxDomainSize
+    public InductionProblem(
+            Instance instance, ObservedValues observedValues, InductionLimits limits) {
+        this.observedValues = observedValues;
+        space = new StateSpace(instance, observedValues, limits.values());
+        int largestDomainSize = IntStream.range(0, space.slots()).map(space::size).max().orElse(0);
+        int maxDomainSize = space.slots() == 1 ? MAX_SINGLE_DOMAIN_SIZE : MAX_DERIVED_DOMAIN_SIZE;
+        if (largestDomainSize > maxDomainSize
                 && limits.values() > maxDomainSize
                 && !space.derived().isEmpty()) {
             throw new InductionException(
                     "the domains are too large for induction. " + space.advice());
         }
-        moves = new TransitionSet(space, limits.tuples() / COST_OF_A_STEP);
+        transitions = new TransitionSet(space, limits.tuples() / COST_OF_A_STEP);
         if (space.hasOnlyReachableStates()) {
             throw new InductionException(
                     "the state has too many values for induction. " + space.advice());
         }
-        solver = Suppliers.memoize(() -> new StepSolver(space, moves));
+        solver = Suppliers.memoize(() -> new StepSolver(space, transitions));
         for (var claim : instance.model().claims()) {
             if (claim.is(Invariant.class)
                     || claim.is(Witnessed.class)
@@ -73,7 +74,7 @@ public final class InductionProblem {
                 try {
                     encoders.put(claim.name(), new ClaimEncoder(space, claim, limits.tuples()));
                 } catch (InductionException e) {
-                    refusals.put(claim.name(), String.valueOf(e.getMessage()));
+                    unsupportedReasons.put(claim.name(), String.valueOf(e.getMessage()));
                 }
             }
         }
@@ -83,19 +84,22 @@ public final class InductionProblem {
     ///
     /// @throws InductionException if the instance is too large even for the observed values
     public static InductionProblem fitting(
-            Instance instance, ObservedValues observed, InductionLimits limits) {
+            Instance instance, ObservedValues observedValues, InductionLimits limits) {
         InductionProblem best = null;
         InductionException failure = null;
-        for (int values :
-                new int[] {limits.values(), Math.min(limits.values(), REDUCED_DOMAIN), 0}) {
+        for (int valueLimit :
+                new int[] {limits.values(), Math.min(limits.values(), REDUCED_DOMAIN_SIZE), 0}) {
             try {
-                var problem = new InductionProblem(instance, observed, limits.withValues(values));
-                if (best == null || problem.refusals.size() < best.refusals.size()) {
+                var problem =
+                        new InductionProblem(
+                                instance, observedValues, limits.withValues(valueLimit));
+                if (best == null
+                        || problem.unsupportedReasons.size() < best.unsupportedReasons.size()) {
                     best = problem;
                 }
                 // Domains that the model declares in full are restricted only if the steps require
                 // it.
-                if (best.refusals.isEmpty() || best.space.derived().isEmpty()) {
+                if (best.unsupportedReasons.isEmpty() || best.space.derived().isEmpty()) {
                     break;
                 }
             } catch (InductionException e) {
@@ -113,7 +117,7 @@ public final class InductionProblem {
     }
 
     public TransitionSet moves() {
-        return moves;
+        return transitions;
     }
 
     public StepSolver solver() {
@@ -123,11 +127,11 @@ public final class InductionProblem {
     /// Returns the condition that a state violates a claim, or nothing if it is unsupported.
     public Optional<Formula> violation(String claim) {
         var encoder = encoders.get(claim);
-        if (encoder != null && !refusals.containsKey(claim)) {
+        if (encoder != null && !unsupportedReasons.containsKey(claim)) {
             try {
                 violations.computeIfAbsent(claim, _ -> encoder.violation());
             } catch (InductionException e) {
-                refusals.put(claim, String.valueOf(e.getMessage()));
+                unsupportedReasons.put(claim, String.valueOf(e.getMessage()));
             }
         }
         return Optional.ofNullable(violations.get(claim));
@@ -135,7 +139,8 @@ public final class InductionProblem {
 
     /// Returns the reason why a claim has no [#violation].
     public String refusal(String claim) {
-        return refusals.getOrDefault(claim, "claim " + claim + " does not apply to these bounds");
+        return unsupportedReasons.getOrDefault(
+                claim, "claim " + claim + " does not apply to these bounds");
     }
 
     /// Returns the violations of the supported constraints. Ignoring the others only adds states.
@@ -147,18 +152,20 @@ public final class InductionProblem {
     }
 
     /// Returns the condition that a packet with a given message class is in flight twice.
-    public Formula secondCopy(Class<?> kind) {
+    public Formula secondCopy(Class<?> messageClass) {
         var copies = new BitSet();
         space.packets()
-                .filter(fact -> space.packet(fact).message().getClass() == kind)
+                .filter(fact -> space.packet(fact).message().getClass() == messageClass)
                 .forEach(fact -> copies.set(fact + 1));
         return Formula.any(copies);
     }
 
     /// Returns the query for a step of any action that satisfies a goal.
-    public Query step(List<Formula> excluded, Formula goal) {
+    public Query step(List<Formula> assumedFalse, Formula goal) {
         return new Query(
-                excluded, goal, Optional.of(Set.copyOf(TransitionSet.actions(space.instance()))));
+                assumedFalse,
+                goal,
+                Optional.of(Set.copyOf(TransitionSet.actions(space.instance()))));
     }
 
     /// Returns whether larger derived domains would contain the result of an escaping step.
@@ -171,19 +178,19 @@ public final class InductionProblem {
     ///
     /// @return whether there were any
     public boolean widen(List<Formula> hypothesis) {
-        var excluded = new ArrayList<>(hypothesis);
+        var assumedFalse = new ArrayList<>(hypothesis);
         boolean widened = false;
-        for (int i = 0; i < ESCAPES_PER_ROUND; i++) {
-            if (!(solver().solve(step(excluded, Formula.ESCAPES))
-                    instanceof SolverResult.Found(var found))) {
+        for (int i = 0; i < MAX_OUT_OF_DOMAIN_STEPS; i++) {
+            if (!(solver().solve(step(assumedFalse, Formula.ESCAPES))
+                    instanceof SolverResult.Found(var solverStep))) {
                 break;
             }
             var actions = Set.copyOf(TransitionSet.actions(space.instance()));
-            for (var step : moves.from(found.before(), actions).toList()) {
+            for (var step : transitions.from(solverStep.before(), actions).toList()) {
                 if (step.escape().isPresent()) {
-                    excluded.add(inputs(step));
+                    assumedFalse.add(inputCondition(step));
                     if (isWidenable(step.escape().get())) {
-                        step.escape().get().values().forEach(observed::widen);
+                        step.escape().get().values().forEach(observedValues::widen);
                         widened = true;
                     }
                 }
@@ -192,7 +199,7 @@ public final class InductionProblem {
         return widened;
     }
 
-    private Formula inputs(FactStep step) {
+    private Formula inputCondition(FactStep step) {
         var move = step.move().orElseThrow();
         var conjuncts = new ArrayList<>(List.of(move.guard()));
         if (move.escape().isEmpty()) {

@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 /// @param actions the actions that may take the step; absent for a query about a single state
 public record Query(List<Formula> excluded, Formula goal, Optional<Set<String>> actions) {
 
-    public Query excluding(List<Formula> others) {
-        return new Query(others, goal, actions);
+    public Query excluding(List<Formula> newExclusions) {
+        return new Query(newExclusions, goal, actions);
     }
 
-    public Query alsoExcluding(Formula further) {
-        return excluding(Stream.concat(excluded.stream(), Stream.of(further)).toList());
+    public Query alsoExcluding(Formula additionalExclusion) {
+        return excluding(Stream.concat(excluded.stream(), Stream.of(additionalExclusion)).toList());
     }
 
     public Query by(Set<String> actionNames) {

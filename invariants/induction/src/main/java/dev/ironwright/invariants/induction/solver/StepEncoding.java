@@ -37,15 +37,15 @@ final class StepEncoding {
 
     private final StateSpace space;
     private final Clauses clauses;
-    private final int[] before;
-    private final int[] after;
-    private final int[] changed;
-    private final int idle;
-    private final int escapes;
-    private final Map<TransitionSignature, Integer> labels = new LinkedHashMap<>();
-    private final Map<String, Integer> actions = new HashMap<>();
-    private final Map<Gate, Integer> gates = new HashMap<>();
-    private final Map<Gate, Integer> members = new HashMap<>();
+    private final int[] literalsBefore;
+    private final int[] literalsAfter;
+    private final int[] slotChangedLiterals;
+    private final int idleLiteral;
+    private final int outOfDomainLiteral;
+    private final Map<TransitionSignature, Integer> labelLiterals = new LinkedHashMap<>();
+    private final Map<String, Integer> actionLiterals = new HashMap<>();
+    private final Map<Gate, Integer> gateLiterals = new HashMap<>();
+    private final Map<Gate, Integer> membershipLiterals = new HashMap<>();
     private long redundantClauses;
 
     /// A literal that implies that a formula has a value, before or after the step.
@@ -54,62 +54,68 @@ final class StepEncoding {
     StepEncoding(StateSpace space, TransitionSet moves, Clauses clauses) {
         this.space = space;
         this.clauses = clauses;
-        before = new int[space.size()];
-        after = new int[space.size()];
-        changed = new int[space.slots()];
-        idle = clauses.variable();
-        moves.byLabel().keySet().forEach(label -> labels.put(label, clauses.variable()));
-        clauses.exactlyOne(Ints.concat(new int[] {idle}, Ints.toArray(labels.values())));
+        literalsBefore = new int[space.size()];
+        literalsAfter = new int[space.size()];
+        slotChangedLiterals = new int[space.slots()];
+        idleLiteral = clauses.variable();
+        moves.byLabel().keySet().forEach(label -> labelLiterals.put(label, clauses.variable()));
+        clauses.exactlyOne(
+                Ints.concat(new int[] {idleLiteral}, Ints.toArray(labelLiterals.values())));
         for (var action : TransitionSet.actions(space.instance())) {
-            actions.put(action, anyLabel(label -> label.action().equals(action)));
+            actionLiterals.put(action, anyLabel(label -> label.action().equals(action)));
         }
         for (int slot = 0; slot < space.slots(); slot++) {
             encodeSlot(slot, moves.ghost());
         }
         encodePackets();
         moves.byLabel().forEach(this::encodeMoves);
-        escapes = clauses.or(anyLabel(TransitionSignature::escapes), encodeGhost(moves.ghost()));
+        outOfDomainLiteral =
+                clauses.or(anyLabel(TransitionSignature::escapes), encodeGhost(moves.ghost()));
     }
 
     private int label(TransitionSignature label) {
-        return Objects.requireNonNull(labels.get(label));
+        return Objects.requireNonNull(labelLiterals.get(label));
     }
 
     private int anyLabel(Predicate<TransitionSignature> isIncluded) {
-        return anyOf(labels.keySet().stream().filter(isIncluded).toList());
+        return anyOf(labelLiterals.keySet().stream().filter(isIncluded).toList());
     }
 
-    private int anyOf(Collection<TransitionSignature> selected) {
-        return clauses.or(selected.stream().mapToInt(this::label).toArray());
+    private int anyOf(Collection<TransitionSignature> selectedLabels) {
+        return clauses.or(selectedLabels.stream().mapToInt(this::label).toArray());
     }
 
     private void encodeSlot(int slot, GhostUpdates ghost) {
-        changed[slot] =
+        slotChangedLiterals[slot] =
                 slot == space.ghostSlot()
                         ? anyOf(ghost.tables().keySet())
                         : anyLabel(label -> label.slots().contains(slot));
         for (int fact : space.factsOf(slot).toArray()) {
-            before[fact] = clauses.variable();
-            after[fact] = clauses.variable();
-            clauses.add(changed[slot], -before[fact], after[fact]);
-            clauses.add(changed[slot], before[fact], -after[fact]);
+            literalsBefore[fact] = clauses.variable();
+            literalsAfter[fact] = clauses.variable();
+            clauses.add(slotChangedLiterals[slot], -literalsBefore[fact], literalsAfter[fact]);
+            clauses.add(slotChangedLiterals[slot], literalsBefore[fact], -literalsAfter[fact]);
         }
-        clauses.exactlyOne(space.factsOf(slot).map(fact -> before[fact]).toArray());
-        clauses.exactlyOne(space.factsOf(slot).map(fact -> after[fact]).toArray());
+        clauses.exactlyOne(space.factsOf(slot).map(fact -> literalsBefore[fact]).toArray());
+        clauses.exactlyOne(space.factsOf(slot).map(fact -> literalsAfter[fact]).toArray());
     }
 
-    /// Encodes the packets in flight. Copies are counted up to two, and consuming one of two
-    /// leaves one. That is exact for the presence of a packet, and for second copies if there
-    /// were none before the step.
+    /// Encodes how a step changes the packets in flight. Each packet has zero, one or "at
+    /// least two" copies, and receiving one of "at least two" leaves one. The presence of a
+    /// packet after the step is exact. The presence of a second copy is exact if there was
+    /// none before.
     private void encodePackets() {
-        var sending = ArrayListMultimap.<Integer, TransitionSignature>create();
-        var sendingTwice = ArrayListMultimap.<Integer, TransitionSignature>create();
-        var consuming = ArrayListMultimap.<Integer, TransitionSignature>create();
-        for (var label : labels.keySet()) {
+        var sendersByPacket = ArrayListMultimap.<Integer, TransitionSignature>create();
+        var doubleSendersByPacket = ArrayListMultimap.<Integer, TransitionSignature>create();
+        var consumersByPacket = ArrayListMultimap.<Integer, TransitionSignature>create();
+        for (var label : labelLiterals.keySet()) {
             var sent = new HashSet<Integer>();
-            label.sent().forEach(it -> (sent.add(it) ? sending : sendingTwice).put(it, label));
+            label.sent()
+                    .forEach(it ->
+                            (sent.add(it) ? sendersByPacket : doubleSendersByPacket)
+                                    .put(it, label));
             if (label.consumes()) {
-                consuming.put(label.received(), label);
+                consumersByPacket.put(label.received(), label);
             }
         }
         boolean countsCopies = space.instance().setup().network().consumes();
@@ -117,121 +123,129 @@ final class StepEncoding {
             int inFlight = clauses.variable();
             int secondCopy = countsCopies ? clauses.variable() : clauses.constant(false);
             clauses.add(-secondCopy, inFlight);
-            int sent = anyOf(sending.get(packet));
-            int consumed = anyOf(consuming.get(packet));
-            int remains = clauses.or(secondCopy, clauses.and(inFlight, -consumed));
-            before[packet] = inFlight;
-            before[packet + 1] = secondCopy;
-            after[packet] = clauses.or(sent, remains);
-            after[packet + 1] =
+            int sent = anyOf(sendersByPacket.get(packet));
+            int consumed = anyOf(consumersByPacket.get(packet));
+            int remainsInFlight = clauses.or(secondCopy, clauses.and(inFlight, -consumed));
+            literalsBefore[packet] = inFlight;
+            literalsBefore[packet + 1] = secondCopy;
+            literalsAfter[packet] = clauses.or(sent, remainsInFlight);
+            literalsAfter[packet + 1] =
                     countsCopies
                             ? clauses.or(
-                                    anyOf(sendingTwice.get(packet)),
-                                    clauses.and(sent, remains),
+                                    anyOf(doubleSendersByPacket.get(packet)),
+                                    clauses.and(sent, remainsInFlight),
                                     clauses.and(secondCopy, -consumed))
                             : secondCopy;
         }
     }
 
     private void encodeMoves(TransitionSignature label, List<LocalTransition> moves) {
-        int chosen = label(label);
+        int chosenLiteral = label(label);
         if (label.received() >= 0) {
-            clauses.add(-chosen, before[label.received()]);
+            clauses.add(-chosenLiteral, literalsBefore[label.received()]);
         }
         var guard = moves.getFirst().guard();
         if (label.slots().length() == 1
                 && moves.stream().allMatch(it -> it.guard().equals(guard))) {
             // The usual case needs no variable for each move.
-            clauses.add(-chosen, literal(guard, false, true));
+            clauses.add(-chosenLiteral, literal(guard, false, true));
             var results = Multimaps.index(moves, move -> move.before().get(0)).asMap();
-            var enabled = new BitSet();
-            results.keySet().forEach(enabled::set);
-            clauses.add(-chosen, literal(Formula.any(enabled), false, true));
+            var enablingValues = new BitSet();
+            results.keySet().forEach(enablingValues::set);
+            clauses.add(-chosenLiteral, literal(Formula.any(enablingValues), false, true));
             results.forEach((fact, group) ->
                     clauses.implies(
-                            chosen,
+                            chosenLiteral,
                             IntStream.concat(
-                                    IntStream.of(-before[fact]),
-                                    group.stream().mapToInt(move -> after[move.after().get(0)]))));
-            var sources = LinkedHashMultimap.<Integer, Integer>create();
-            moves.forEach(move -> sources.put(move.after().get(0), move.before().get(0)));
-            encodeSources(chosen, label.slots().get(0), sources);
+                                    IntStream.of(-literalsBefore[fact]),
+                                    group.stream()
+                                            .mapToInt(
+                                                    move -> literalsAfter[move.after().get(0)]))));
+            var sourcesByNewValue = LinkedHashMultimap.<Integer, Integer>create();
+            moves.forEach(move -> sourcesByNewValue.put(move.after().get(0), move.before().get(0)));
+            encodeSources(chosenLiteral, label.slots().get(0), sourcesByNewValue);
             return;
         }
-        clauses.implies(chosen, Arrays.stream(moves.stream().mapToInt(this::encodeMove).toArray()));
+        clauses.implies(
+                chosenLiteral, Arrays.stream(moves.stream().mapToInt(this::encodeMove).toArray()));
     }
 
-    /// Adds the redundant converse of an update: each new value comes from one of its sources. The
-    /// solver can then exclude sets of values by propagation, instead of trying each value.
-    private void encodeSources(int chosen, int slot, Multimap<Integer, Integer> sources) {
+    /// Adds redundant clauses which say that a state variable's new value implies one of the
+    /// old values that lead to it. They let the solver rule out many values by propagation
+    /// instead of trying each one.
+    private void encodeSources(
+            int chosenLiteral, int slot, Multimap<Integer, Integer> sourcesByNewValue) {
         if (redundantClauses > MAX_REDUNDANT_CLAUSES) {
             return;
         }
         redundantClauses += space.size(slot);
-        var impossible = new BitSet();
+        var impossibleValues = new BitSet();
         for (int fact : space.factsOf(slot).toArray()) {
-            if (sources.containsKey(fact)) {
+            if (sourcesByNewValue.containsKey(fact)) {
                 clauses.implies(
-                        chosen,
+                        chosenLiteral,
                         IntStream.concat(
-                                IntStream.of(-after[fact]),
-                                sources.get(fact).stream().mapToInt(source -> before[source])));
+                                IntStream.of(-literalsAfter[fact]),
+                                sourcesByNewValue.get(fact).stream()
+                                        .mapToInt(source -> literalsBefore[source])));
             } else {
-                impossible.set(fact);
+                impossibleValues.set(fact);
             }
         }
-        clauses.add(-chosen, literal(Formula.any(impossible), true, false));
+        clauses.add(-chosenLiteral, literal(Formula.any(impossibleValues), true, false));
     }
 
     private int encodeMove(LocalTransition move) {
-        int taken = clauses.variable();
-        move.before().forEach(fact -> clauses.add(-taken, before[fact]));
-        move.after().forEach(fact -> clauses.add(-taken, after[fact]));
-        clauses.add(-taken, literal(move.guard(), false, true));
-        return taken;
+        int takenLiteral = clauses.variable();
+        move.before().forEach(fact -> clauses.add(-takenLiteral, literalsBefore[fact]));
+        move.after().forEach(fact -> clauses.add(-takenLiteral, literalsAfter[fact]));
+        clauses.add(-takenLiteral, literal(move.guard(), false, true));
+        return takenLiteral;
     }
 
-    /// Returns the literal for the ghost update leaving its domain.
+    /// Encodes the updates of the ghost variables. Returns a literal that is true if an update
+    /// fails or produces a value outside their domain.
     private int encodeGhost(GhostUpdates ghost) {
         var byTable = new LinkedHashMap<ImmutableIntArray, List<TransitionSignature>>();
         ghost.tables()
                 .forEach((label, table) ->
                         byTable.computeIfAbsent(table, _ -> new ArrayList<>()).add(label));
-        var escaping = new ArrayList<Integer>();
+        var outOfDomainLiterals = new ArrayList<Integer>();
         byTable.forEach((table, group) -> {
-            int chosen = anyOf(group);
+            int chosenLiteral = anyOf(group);
             int first = space.first(space.ghostSlot());
-            var outside = new ArrayList<Integer>();
-            var sources = LinkedHashMultimap.<Integer, Integer>create();
+            var outOfDomainSources = new ArrayList<Integer>();
+            var sourcesByNewValue = LinkedHashMultimap.<Integer, Integer>create();
             for (int i = 0; i < table.length(); i++) {
                 if (table.get(i) < 0) {
-                    outside.add(before[first + i]);
+                    outOfDomainSources.add(literalsBefore[first + i]);
                 }
                 // After an escape the value is irrelevant, so it stays as it is.
                 int next = table.get(i) < 0 ? first + i : table.get(i);
-                clauses.add(-chosen, -before[first + i], after[next]);
-                sources.put(next, first + i);
+                clauses.add(-chosenLiteral, -literalsBefore[first + i], literalsAfter[next]);
+                sourcesByNewValue.put(next, first + i);
             }
-            encodeSources(chosen, space.ghostSlot(), sources);
-            escaping.add(clauses.and(chosen, clauses.or(Ints.toArray(outside))));
+            encodeSources(chosenLiteral, space.ghostSlot(), sourcesByNewValue);
+            outOfDomainLiterals.add(
+                    clauses.and(chosenLiteral, clauses.or(Ints.toArray(outOfDomainSources))));
         });
-        return clauses.or(Ints.toArray(escaping));
+        return clauses.or(Ints.toArray(outOfDomainLiterals));
     }
 
     int idle() {
-        return idle;
+        return idleLiteral;
     }
 
     /// Returns the literal of each action.
     Map<String, Integer> actions() {
-        return actions;
+        return actionLiterals;
     }
 
     /// Returns the state before the step in the last solution.
     BitSet solution() {
         var state = new BitSet();
-        for (int fact = 0; fact < before.length; fact++) {
-            state.set(fact, before[fact] > 0 && clauses.value(before[fact]));
+        for (int fact = 0; fact < literalsBefore.length; fact++) {
+            state.set(fact, literalsBefore[fact] > 0 && clauses.value(literalsBefore[fact]));
         }
         return state;
     }
@@ -242,7 +256,7 @@ final class StepEncoding {
     /// @param next whether to evaluate the formula after the step
     int literal(Formula formula, boolean next, boolean value) {
         var key = new Gate(formula, next, value);
-        var cached = gates.get(key);
+        var cached = gateLiterals.get(key);
         if (cached != null) {
             return cached;
         }
@@ -256,13 +270,13 @@ final class StepEncoding {
                     case NEXT ->
                             gate(
                                     new int[] {
-                                        value ? -escapes : escapes,
+                                        value ? -outOfDomainLiteral : outOfDomainLiteral,
                                         literal(operands.getFirst(), true, value)
                                     },
                                     value);
-                    case ESCAPES -> value ? escapes : -escapes;
+                    case ESCAPES -> value ? outOfDomainLiteral : -outOfDomainLiteral;
                 };
-        gates.put(key, literal);
+        gateLiterals.put(key, literal);
         return literal;
     }
 
@@ -270,14 +284,14 @@ final class StepEncoding {
         return formulas.stream().mapToInt(each -> literal(each, next, value)).toArray();
     }
 
-    /// Returns a literal that implies the conjunction of the operands if `all` is set, and
-    /// their disjunction otherwise.
-    private int gate(int[] operands, boolean all) {
+    /// Returns a literal that implies the conjunction of the operands if `isConjunction` is
+    /// set, and their disjunction otherwise.
+    private int gate(int[] operands, boolean isConjunction) {
         if (operands.length < 2) {
-            return operands.length == 0 ? clauses.constant(all) : operands[0];
+            return operands.length == 0 ? clauses.constant(isConjunction) : operands[0];
         }
         int gate = clauses.variable();
-        if (all) {
+        if (isConjunction) {
             Arrays.stream(operands).forEach(operand -> clauses.add(-gate, operand));
         } else {
             clauses.implies(gate, Arrays.stream(operands));
@@ -296,43 +310,44 @@ final class StepEncoding {
         }
         int slot = bySlot.firstEntry().getKey();
         if (slot >= 0) {
-            int member = member(slot, bySlot.firstEntry().getValue(), next);
-            return value ? member : -member;
+            int membership = membershipLiteral(slot, bySlot.firstEntry().getValue(), next);
+            return value ? membership : -membership;
         }
-        int[] facts = next ? after : before;
+        int[] facts = next ? literalsAfter : literalsBefore;
         return gate(formula.facts().map(it -> value ? facts[it] : -facts[it]).toArray(), !value);
     }
 
-    /// Returns a literal that is equivalent to a slot having one of some values. Either value of
-    /// the literal removes values from the slot by propagation.
-    private int member(int slot, BitSet values, boolean next) {
-        int[] facts = next ? after : before;
+    /// Returns a literal that is true exactly if state variable `slot` has one of the given
+    /// values, before or after the step. Assigning the literal either way narrows the
+    /// variable's values by unit propagation.
+    private int membershipLiteral(int slot, BitSet values, boolean next) {
+        int[] facts = next ? literalsAfter : literalsBefore;
         if (values.cardinality() == 1) {
             return facts[values.nextSetBit(0)];
         }
-        var others = (BitSet) values.clone();
-        others.flip(space.first(slot), space.first(slot + 1));
+        var otherValues = (BitSet) values.clone();
+        otherValues.flip(space.first(slot), space.first(slot + 1));
         if (values.get(space.first(slot))) {
-            return others.isEmpty()
+            return otherValues.isEmpty()
                     ? clauses.constant(true)
-                    : literal(Formula.any(others), next, false);
+                    : literal(Formula.any(otherValues), next, false);
         }
         var key = new Gate(Formula.any(values), next, true);
-        var cached = members.get(key);
+        var cached = membershipLiterals.get(key);
         if (cached != null) {
             return cached;
         }
         int gate = clauses.variable();
         clauses.implies(gate, values.stream().map(it -> facts[it]));
         values.stream().forEach(it -> clauses.add(gate, -facts[it]));
-        clauses.implies(-gate, others.stream().map(it -> facts[it]));
-        others.stream().forEach(it -> clauses.add(-gate, -facts[it]));
-        members.put(key, gate);
+        clauses.implies(-gate, otherValues.stream().map(it -> facts[it]));
+        otherValues.stream().forEach(it -> clauses.add(-gate, -facts[it]));
+        membershipLiterals.put(key, gate);
         if (next) {
             // Redundant, but saves a case split over the values of an unchanged variable.
-            int earlier = member(slot, values, false);
-            clauses.add(changed[slot], -gate, earlier);
-            clauses.add(changed[slot], gate, -earlier);
+            int membershipBefore = membershipLiteral(slot, values, false);
+            clauses.add(slotChangedLiterals[slot], -gate, membershipBefore);
+            clauses.add(slotChangedLiterals[slot], gate, -membershipBefore);
         }
         return gate;
     }

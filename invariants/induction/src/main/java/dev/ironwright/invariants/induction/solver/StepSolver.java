@@ -27,21 +27,21 @@ public final class StepSolver {
     private static final int CONFLICTS_PER_REMOVAL = 1_000;
 
     private final StateSpace space;
-    private final TransitionSet moves;
+    private final TransitionSet transitions;
     private Clauses clauses;
     private StepEncoding encoding;
     private int variableLimit = -1;
-    private long calls;
+    private long callCount;
 
-    StepSolver(StateSpace space, TransitionSet moves) {
+    StepSolver(StateSpace space, TransitionSet transitions) {
         this.space = space;
-        this.moves = moves;
+        this.transitions = transitions;
         clauses = new Clauses();
-        encoding = new StepEncoding(space, moves, clauses);
+        encoding = new StepEncoding(space, transitions, clauses);
     }
 
     public long calls() {
-        return calls;
+        return callCount;
     }
 
     /// Solves a query. A solution is confirmed by evaluating the query on it.
@@ -54,11 +54,13 @@ public final class StepSolver {
             return Optional.of(new SolverResult.Impossible(List.of()));
         }
         discardUnusedClauses();
-        calls++;
+        callCount++;
         var assumptions = new LinkedHashSet<Integer>();
         assumptions.add(query.actions().isPresent() ? -encoding.idle() : encoding.idle());
         for (var action : TransitionSet.actions(space.instance())) {
-            if (query.actions().filter(allowed -> !allowed.contains(action)).isPresent()) {
+            if (query.actions()
+                    .filter(allowedActions -> !allowedActions.contains(action))
+                    .isPresent()) {
                 assumptions.add(-Objects.requireNonNull(encoding.actions().get(action)));
             }
         }
@@ -90,67 +92,73 @@ public final class StepSolver {
         return encoding.literal(formula, false, false);
     }
 
-    /// Rebuilds the SAT problem once it has grown too large, because the clauses of withdrawn
-    /// lemmas slow down every call.
+    /// Rebuilds the SAT problem once it has grown too large, because clauses for lemmas that
+    /// are no longer in use slow down every solver call.
     private void discardUnusedClauses() {
         if (variableLimit >= 0 && clauses.variables() > variableLimit) {
             clauses = new Clauses();
-            encoding = new StepEncoding(space, moves, clauses);
+            encoding = new StepEncoding(space, transitions, clauses);
             variableLimit = -1;
         }
     }
 
     /// Evaluates a query in one state, without the solver.
     public Optional<FactStep> evaluate(Query query, BitSet state) {
-        return moves.stepsOrState(state, query.actions())
+        return transitions
+                .stepsOrState(state, query.actions())
                 .filter(step -> step.satisfies(query.goal()))
                 .findFirst()
                 .filter(_ -> query.admits(state));
     }
 
-    /// Returns a subset of `optional` that keeps an unsatisfiable query unsatisfiable. It is
+    /// Returns a subset of `removable` that keeps an unsatisfiable query unsatisfiable. It is
     /// minimal, except for formulas whose removal makes the query much harder.
-    public List<Formula> smallCore(Query query, List<Formula> optional) {
-        var fixed = query.excluded().stream().filter(it -> !optional.contains(it)).toList();
-        var kept = new ArrayList<>(optional);
+    public List<Formula> smallCore(Query query, List<Formula> removable) {
+        var requiredFormulas =
+                query.excluded().stream().filter(it -> !removable.contains(it)).toList();
+        var keptFormulas = new ArrayList<>(removable);
         if (solve(query) instanceof SolverResult.Impossible(var core)) {
-            kept.retainAll(core);
+            keptFormulas.retainAll(core);
         }
-        for (var candidate : List.copyOf(kept).reversed()) {
-            var fewer = kept.stream().filter(it -> !it.equals(candidate));
-            if (kept.contains(candidate)
+        for (var candidate : List.copyOf(keptFormulas).reversed()) {
+            var remainingFormulas = keptFormulas.stream().filter(it -> !it.equals(candidate));
+            if (keptFormulas.contains(candidate)
                     && solve(
                                             query.excluding(
-                                                    Stream.concat(fixed.stream(), fewer).toList()),
+                                                    Stream.concat(
+                                                                    requiredFormulas.stream(),
+                                                                    remainingFormulas)
+                                                            .toList()),
                                             CONFLICTS_PER_REMOVAL)
                                     .orElse(null)
                             instanceof SolverResult.Impossible(var core)) {
-                kept.retainAll(core);
+                keptFormulas.retainAll(core);
             }
         }
-        return kept;
+        return keptFormulas;
     }
 
     /// Simplifies a solution: removes packets and resets variables to their initial values, as long
     /// as the same action still satisfies the query.
-    public FactStep simplify(Query query, FactStep found) {
-        var sameAction = found.action().map(action -> query.by(Set.of(action))).orElse(query);
+    public FactStep simplify(Query query, FactStep solution) {
+        var sameActionQuery =
+                solution.action().map(action -> query.by(Set.of(action))).orElse(query);
         var initial = initialFacts();
-        var best = found;
+        var best = solution;
         BitSet start;
         do {
             start = best.before();
             for (int fact = start.length(); (fact = start.previousSetBit(fact - 1)) >= 0; ) {
-                var simpler = (BitSet) best.before().clone();
+                var simplerState = (BitSet) best.before().clone();
                 int slot = space.slotOf(fact);
-                simpler.clear(fact);
+                simplerState.clear(fact);
                 if (slot >= 0) {
-                    simpler.set(initial.nextSetBit(space.first(slot)));
+                    simplerState.set(initial.nextSetBit(space.first(slot)));
                 } else if (space.fact(fact) instanceof Packet) {
-                    simpler.clear(fact + 1);
+                    simplerState.clear(fact + 1);
                 }
-                if (!simpler.equals(best.before())) {
-                    best = evaluate(sameAction, simpler).orElse(best);
+                if (!simplerState.equals(best.before())) {
+                    best = evaluate(sameActionQuery, simplerState).orElse(best);
                 }
             }
         } while (!best.before().equals(start));
@@ -159,12 +167,12 @@ public final class StepSolver {
 
     /// Returns the facts that a simplified solution probably depends on: its packets, the variables
     /// that the step accesses, and those that could not be reset.
-    public BitSet essentialFacts(FactStep simplified) {
-        var facts = (BitSet) simplified.before().clone();
+    public BitSet essentialFacts(FactStep simplifiedStep) {
+        var facts = (BitSet) simplifiedStep.before().clone();
         var initial = initialFacts();
         initial.clear(space.first(space.slots()), space.size());
         facts.andNot(initial);
-        simplified.move().ifPresent(move -> move.before().forEach(facts::set));
+        simplifiedStep.move().ifPresent(move -> move.before().forEach(facts::set));
         return facts;
     }
 

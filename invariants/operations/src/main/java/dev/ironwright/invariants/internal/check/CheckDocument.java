@@ -37,19 +37,19 @@ import java.util.OptionalInt;
 /// @param continued whether the search started at the end of a given trace
 public record CheckDocument(LivenessReport result, Sources sources, boolean continued) {
 
-    private static final int SUMMARY_OBSTACLES = 3;
+    private static final int MAX_DISABLED_ACTIONS_IN_SUMMARY = 3;
 
     /// Returns every counterexample, the statistics, the warnings and the verdicts.
     public Document full() {
         var out = new DocumentBuilder();
         var report = result.report();
-        var further = further(report);
+        var furtherReports = further(report);
         var examples = counterexamples(out);
         examples.add(report, continued);
-        further.forEach(each -> examples.add(each, continued));
+        furtherReports.forEach(each -> examples.add(each, continued));
         result.obstacles().forEach(examples::obstacle);
         SearchStatistics.add(report, out);
-        report.goals().forEach((goal, trace) -> goal(goal, trace, out));
+        report.goals().forEach((goal, trace) -> addReachedGoal(goal, trace, out));
         SearchStatistics.addReductions(report, out);
         for (var claim : result.claims()) {
             out.text(LivenessDetails.outcome(claim));
@@ -58,7 +58,8 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
         addCaveats(out);
         var verdict = new VerdictSentence(report, continued);
         var conclusion = new ArrayList<>(List.of(verdict.all()));
-        further.forEach(each -> conclusion.add(new VerdictSentence(each, continued).further()));
+        furtherReports.forEach(
+                each -> conclusion.add(new VerdictSentence(each, continued).further()));
         verdict.rest().ifPresent(conclusion::add);
         return out.build(conclusion);
     }
@@ -79,9 +80,9 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
             case Verdict.Violated it -> calls.arguments(it.tuple()).forEach(out::code);
             case Verdict.NotLive it -> calls.arguments(it.tuple()).forEach(out::code);
             case Verdict.BrokenLink it -> calls.arguments(it.tuple()).forEach(out::code);
-            case Verdict.Failed(var mistake, var _) -> {
-                var site = mistake.site();
-                out.text(mistake.usualCause());
+            case Verdict.Failed(var error, var _) -> {
+                var site = error.site();
+                out.text(error.usualCause());
                 out.code(
                         "in "
                                 + site.action()
@@ -97,16 +98,16 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
                     Verdict.Deadlock _,
                     Verdict.Unreached _ -> {}
         }
-        var blocked =
+        var disabledActionLines =
                 result.obstacles().stream()
                         .flatMap(it ->
                                 DisabledActions.lines(report.instance(), it.disabled()).stream())
                         .distinct()
-                        .limit(SUMMARY_OBSTACLES)
+                        .limit(MAX_DISABLED_ACTIONS_IN_SUMMARY)
                         .toList();
-        if (!blocked.isEmpty()) {
+        if (!disabledActionLines.isEmpty()) {
             out.text("Disabled in the state closest to the goal:");
-            blocked.forEach(out::code);
+            disabledActionLines.forEach(out::code);
         }
         return out.build(List.of(verdict.headline()));
     }
@@ -117,24 +118,25 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
         var report = result.report();
         if (report.verdict() instanceof Verdict.Violated violated
                 && (violated.property().equals(name) || result.broken().contains(name))) {
-            violation(name, violated, out);
+            addViolation(name, violated, out);
         }
         result.claims().stream()
                 .filter(it -> it.claim().equals(name))
-                .forEach(claim -> liveness(claim, out));
-        Optional.ofNullable(report.goals().get(name)).ifPresent(trace -> goal(name, trace, out));
+                .forEach(claim -> addLivenessResult(claim, out));
+        Optional.ofNullable(report.goals().get(name))
+                .ifPresent(trace -> addReachedGoal(name, trace, out));
         result.obstacles().stream()
                 .filter(it -> it.goal().equals(name))
                 .forEach(counterexamples(out)::obstacle);
         for (var claim : report.coverage().claims()) {
             if (claim.claim().equals(name)) {
                 claim.premises()
-                        .forEach((part, times) ->
+                        .forEach((premiseName, timesTrue) ->
                                 out.text(
-                                        times == 0 ? Severity.CAUTION : Severity.NEUTRAL,
+                                        timesTrue == 0 ? Severity.CAUTION : Severity.NEUTRAL,
                                         1,
                                         "The premise of “%s” was true %s"
-                                                .formatted(part, count(times, "time"))));
+                                                .formatted(premiseName, count(timesTrue, "time"))));
             }
         }
         return out.build();
@@ -148,24 +150,26 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
     }
 
     private static Report separateReport(Report report, Verdict verdict) {
-        var beyond =
+        var violatedConstraints =
                 verdict instanceof Verdict.Violated violated
                         ? new StateClaims(report.instance()).leavingOut(violated.trace().last())
                         : List.<String>of();
-        var pruned =
+        var prunedStates =
                 verdict instanceof Verdict.Unreached
                         ? report.remarks().edge().leftOut()
                         : List.<Edge.LeftOut>of();
-        var edge = new Edge(pruned, beyond, 0);
+        var pruningSummary = new Edge(prunedStates, violatedConstraints, 0);
         return report.withVerdict(verdict)
-                .withRemarks(new Remarks(OptionalInt.empty(), Optional.empty(), edge, List.of()));
+                .withRemarks(
+                        new Remarks(
+                                OptionalInt.empty(), Optional.empty(), pruningSummary, List.of()));
     }
 
     private Counterexamples counterexamples(DocumentBuilder out) {
         return new Counterexamples(result.report().instance(), sources, out);
     }
 
-    private void violation(String name, Verdict.Violated violated, DocumentBuilder out) {
+    private void addViolation(String name, Verdict.Violated violated, DocumentBuilder out) {
         var instance = result.report().instance();
         var trace =
                 violated.property().equals(name)
@@ -177,23 +181,24 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
         new ViolationDetails(instance, out).full(violated, name);
     }
 
-    private void liveness(ClaimResult claim, DocumentBuilder out) {
+    private void addLivenessResult(ClaimResult claim, DocumentBuilder out) {
         var instance = result.report().instance();
         var details = new LivenessDetails(instance, claim, out);
-        if (claim.answer() instanceof LivenessVerdict.Violated(var tuple, var lasso)) {
-            out.code(Calls.of(instance).text(tuple));
+        if (claim.answer() instanceof LivenessVerdict.Violated(var claimInstance, var lasso)) {
+            out.code(Calls.of(instance).text(claimInstance));
             counterexamples(out).lasso(claim.claim(), lasso);
             details.position(lasso.trace());
         }
         details.proof();
     }
 
-    private void goal(String goal, Trace trace, DocumentBuilder out) {
+    private void addReachedGoal(String goal, Trace trace, DocumentBuilder out) {
         var caption = "goal %s is met after %s".formatted(goal, Words.steps(trace));
         out.add(new DocumentBlock.TraceLink(1, caption, TitledTrace.reaching(goal, trace)));
     }
 
-    /// Adds the warnings and the undecided claims. The verdict itself names unreached goals.
+    /// Adds the warnings and the list of undecided claims to the report. Warnings about
+    /// unreached goals are omitted, because the verdict already names them.
     private void addCaveats(DocumentBuilder out) {
         var report = result.report();
         report.remarks()
@@ -203,21 +208,24 @@ public record CheckDocument(LivenessReport result, Sources sources, boolean cont
                                 "State space: %s. Run ./ironwright estimate to see how to reduce it."
                                         .formatted(EstimateDocument.forecast(it))));
         result.symbolic().map(AdviceText::symbolic).ifPresent(out::text);
-        var undecided = new ArrayList<>(result.undecided());
+        var undecidedClaims = new ArrayList<>(result.undecided());
         for (var claim : result.claims()) {
             claim.notes().forEach(note -> out.warn(claim.claim() + " " + note));
             if (!claim.truncations().isEmpty()) {
-                undecided.remove(claim.claim());
+                undecidedClaims.remove(claim.claim());
             }
         }
-        if (report.verdict() instanceof Verdict.HoldsWithin within) {
+        if (report.verdict() instanceof Verdict.HoldsWithin holdsWithin) {
             // For unsupported claims, the verdict gives the names and the reason.
-            undecided.removeIf(name ->
-                    within.unreached().contains(name)
-                            || within.limit() == Verdict.Limit.UNSUPPORTED);
+            undecidedClaims.removeIf(name ->
+                    holdsWithin.unreached().contains(name)
+                            || holdsWithin.limit() == Verdict.Limit.UNSUPPORTED);
         }
-        if (!undecided.isEmpty()) {
-            out.text("Undecided, because the search ended early: " + Words.list(undecided) + ".");
+        if (!undecidedClaims.isEmpty()) {
+            out.text(
+                    "Undecided, because the search ended early: "
+                            + Words.list(undecidedClaims)
+                            + ".");
         }
         result.idle().forEach(out::warn);
         Warnings.of(report).stream()

@@ -46,38 +46,39 @@ public record LivenessDetails(Instance instance, ClaimResult claim, DocumentBuil
     }
 
     /// Describes the step that a link waits for, its fairness, and why it is disabled.
-    public static String awaited(HelpfulStepStatus waiting) {
+    public static String awaited(HelpfulStepStatus stepStatus) {
         var fairnessNote =
-                waiting.fairness()
+                stepStatus
+                        .fairness()
                         .map(it -> ", by " + it)
                         .orElse(", which has no fairness condition");
-        return waiting.step()
+        return stepStatus.step()
                 + fairnessNote
-                + (waiting.enabled()
+                + (stepStatus.enabled()
                         ? ""
-                        : "; cannot be taken: " + String.join("; ", waiting.reasons()));
+                        : "; cannot be taken: " + String.join("; ", stepStatus.reasons()));
     }
 
     void proof() {
-        int vacuous = 0;
+        int vacuousChainCount = 0;
         for (var chain : claim.chains()) {
             var links = chain.links().stream().filter(link -> link.states() > 0).toList();
             if (links.isEmpty()) {
-                vacuous++;
+                vacuousChainCount++;
                 continue;
             }
             out.detail(ModelWords.tuple(chain.tuple(), instance));
-            links.forEach(this::link);
-            int empty = chain.links().size() - links.size();
-            if (empty > 0) {
+            links.forEach(this::addLinkResult);
+            int unreachableLinkCount = chain.links().size() - links.size();
+            if (unreachableLinkCount > 0) {
                 out.text(
                         Severity.NEUTRAL,
                         3,
-                        "and " + count(empty, "link") + " with no reachable state");
+                        "and " + count(unreachableLinkCount, "link") + " with no reachable state");
             }
         }
-        if (vacuous > 0) {
-            out.detail("The chain is never entered for " + count(vacuous, "tuple") + ".");
+        if (vacuousChainCount > 0) {
+            out.detail("The chain is never entered for " + count(vacuousChainCount, "tuple") + ".");
         }
         if (!claim.provedBy().isEmpty()) {
             out.detail(
@@ -91,7 +92,7 @@ public record LivenessDetails(Instance instance, ClaimResult claim, DocumentBuil
         }
     }
 
-    private void link(LinkReport link) {
+    private void addLinkResult(LinkReport link) {
         var fairnessNote = link.fairness().map(it -> ", by " + it).orElse("");
         var timing = link.timing().map(it -> "; needs timing: " + it).orElse("");
         out.text(

@@ -42,8 +42,8 @@ public record ModelCheck(
         try (var spark = ClusterProvider.find().orElseThrow().connect(cluster.get(), instance)) {
             var report = Checker.checkOn(spark, instance, plan, control, listener);
             // The cluster's size is known only after its executors have registered.
-            var sized = report.withPlan(report.plan().withWorkers(spark.workers()));
-            return LivenessReport.of(sized, after, control);
+            var reportWithWorkerCount = report.withPlan(report.plan().withWorkers(spark.workers()));
+            return LivenessReport.of(reportWithWorkerCount, after, control);
         }
     }
 }

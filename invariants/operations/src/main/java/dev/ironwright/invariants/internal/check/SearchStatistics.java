@@ -20,7 +20,7 @@ import java.util.TreeSet;
 public final class SearchStatistics {
 
     /// Memory use is reported only for searches that take longer than this.
-    private static final Duration LONG_SEARCH = Duration.ofSeconds(3);
+    private static final Duration LONG_SEARCH_THRESHOLD = Duration.ofSeconds(3);
 
     private SearchStatistics() {}
 
@@ -29,25 +29,27 @@ public final class SearchStatistics {
         var counts = counts(census);
         counts.add(count(census.cells(), "host step"));
         out.items("", counts);
-        var speed = new ArrayList<>(List.of(Words.duration(census.elapsed())));
+        var speedItems = new ArrayList<>(List.of(Words.duration(census.elapsed())));
         if (census.symbolic().isEmpty()) {
-            speed.add(count(Math.round(census.rate())) + " generated/s");
+            speedItems.add(count(Math.round(census.rate())) + " generated/s");
         }
-        speed.add(count(report.plan().workers(), "worker"));
-        speed.add(collisions(census));
-        out.items("", speed);
-        if (census.elapsed().compareTo(LONG_SEARCH) > 0) {
-            var used = census.footprint();
-            var bytes = new ArrayList<String>();
-            bytes.add(Words.memory(used.memory()) + " of memory");
+        speedItems.add(count(report.plan().workers(), "worker"));
+        speedItems.add(describeCollisionRisk(census));
+        out.items("", speedItems);
+        if (census.elapsed().compareTo(LONG_SEARCH_THRESHOLD) > 0) {
+            var footprint = census.footprint();
+            var memoryItems = new ArrayList<String>();
+            memoryItems.add(Words.memory(footprint.memory()) + " of memory");
             if (census.symbolic().isEmpty()) {
-                bytes.add(Words.memory(used.set() + used.tree()) + " for the set of states");
-                bytes.add(Words.memory(used.queue()) + " for the queue");
+                memoryItems.add(
+                        Words.memory(footprint.set() + footprint.tree())
+                                + " for the set of states");
+                memoryItems.add(Words.memory(footprint.queue()) + " for the queue");
             }
-            if (used.disk() > 0) {
-                bytes.add(Words.memory(used.disk()) + " of disk");
+            if (footprint.disk() > 0) {
+                memoryItems.add(Words.memory(footprint.disk()) + " of disk");
             }
-            out.items("", bytes);
+            out.items("", memoryItems);
         }
     }
 
@@ -57,7 +59,7 @@ public final class SearchStatistics {
     }
 
     static void addBrief(Report report, DocumentBuilder out) {
-        out.text(line(report.census()) + "; " + collisions(report.census()) + ".");
+        out.text(line(report.census()) + "; " + describeCollisionRisk(report.census()) + ".");
         if (!report.goals().isEmpty()) {
             out.text(
                     "Goals reached: "
@@ -77,14 +79,16 @@ public final class SearchStatistics {
                     "saturation off: A constraint reads several hosts or packets, so the search"
                             + " went level by level, which is slower.");
         }
-        var order = report.partialOrder();
-        if (!order.equals(PartialOrderUse.NONE)) {
-            out.text("partial order %s: %s".formatted(order.reduced() ? "on" : "off", order.why()));
+        var partialOrder = report.partialOrder();
+        if (!partialOrder.equals(PartialOrderUse.NONE)) {
+            out.text(
+                    "partial order %s: %s"
+                            .formatted(partialOrder.reduced() ? "on" : "off", partialOrder.why()));
         }
     }
 
-    /// Returns whether a symbolic search ran level by level because of a constraint, that is,
-    /// when no other reason applies.
+    /// Returns whether a state constraint forced a symbolic search to run breadth-first
+    /// instead of by saturation. This is inferred by ruling out the other possible causes.
     private static boolean isSlowedByConstraint(Report report) {
         return report.census().symbolic().filter(Census.Symbolic::breadthFirst).isPresent()
                 && report.verdict().counterexample().isEmpty()
@@ -109,7 +113,7 @@ public final class SearchStatistics {
         return counts;
     }
 
-    private static String collisions(Census census) {
+    private static String describeCollisionRisk(Census census) {
         return census.identity() == Storage.Identity.EXACT
                 ? "exact: no fingerprint collisions"
                 : "fingerprint collision probability "

@@ -25,27 +25,27 @@ import java.util.Map;
 public record EstimateDocument(Estimation.Result result) {
 
     private static final double SIGNIFICANT_FACTOR = 1.1;
-    private static final String BOUNDS = "Bounds.";
+    private static final String BOUNDS_PREFIX = "Bounds.";
 
     public Document full() {
         var out = new DocumentBuilder();
         var size = result.size();
         result.symbolic().map(AdviceText::symbolic).ifPresent(out::text);
-        advice(size, out);
+        addAdvice(size, out);
         if (!size.growths().isEmpty()) {
             out.heading("Growth with each bound");
-            size.growths().forEach(growth -> out.text(growth(growth)));
+            size.growths().forEach(growth -> out.text(describeGrowth(growth)));
         }
-        contributions(size.whole(), out);
-        var shares = size.whole().shares();
+        addContributions(size.whole(), out);
+        var valueCounts = size.whole().shares();
         out.heading("Distinct values found");
-        for (var host : shares.hosts()) {
+        for (var host : valueCounts.hosts()) {
             var fields = new ArrayList<>(List.of(count(host.states(), "state")));
             host.fields().forEach((name, values) -> fields.add(name + " " + count(values)));
             out.items(String.valueOf(host.id()), fields);
         }
-        out.items("packets by type", largestFirst(shares.messages()));
-        out.items("contents of channels", largestFirst(shares.channels()));
+        out.items("packets by type", largestFirst(valueCounts.messages()));
+        out.items("contents of channels", largestFirst(valueCounts.channels()));
         return out.build(List.of(verdict()));
     }
 
@@ -61,16 +61,18 @@ public record EstimateDocument(Estimation.Result result) {
                                     "Not applied: ",
                                     "no advice can be applied without editing the model.")));
         }
-        var applied = result.applied().get();
-        applied.passed()
+        var appliedAdvice = result.applied().get();
+        appliedAdvice
+                .passed()
                 .forEach(it ->
                         out.text("Skipped, because it requires editing the model: " + it.what()));
-        out.text(Severity.NEUTRAL, 0, "Applied: " + applied.advice().what());
+        out.text(Severity.NEUTRAL, 0, "Applied: " + appliedAdvice.advice().what());
         out.text("before: " + AdviceText.found(result.size().explored()));
-        out.text("after:  " + AdviceText.found(applied.after()));
+        out.text("after:  " + AdviceText.found(appliedAdvice.after()));
         out.text(
                 "To keep this reduction, "
-                        + applied.advice()
+                        + appliedAdvice
+                                .advice()
                                 .write()
                                 .map("write %s in the setup and "::formatted)
                                 .orElse("")
@@ -79,7 +81,7 @@ public record EstimateDocument(Estimation.Result result) {
         return out.build();
     }
 
-    private static void advice(SizeReport size, DocumentBuilder out) {
+    private static void addAdvice(SizeReport size, DocumentBuilder out) {
         out.heading("How to reduce the state space");
         int number = 1;
         for (var each : size.advice()) {
@@ -99,15 +101,18 @@ public record EstimateDocument(Estimation.Result result) {
                 .toList();
     }
 
-    private static void contributions(Estimate estimate, DocumentBuilder out) {
-        var unread = estimate.unmentioned().orElse(List.of());
+    private static void addContributions(Estimate estimate, DocumentBuilder out) {
+        var unmentionedVariables = estimate.unmentioned().orElse(List.of());
         var rows = new ArrayList<List<DocumentBlock.Text>>();
-        var negligible = new ArrayList<String>();
+        var negligibleVariables = new ArrayList<String>();
         for (var each : estimate.contributions()) {
             if (each.factor() < SIGNIFICANT_FACTOR) {
-                negligible.add(each.part());
+                negligibleVariables.add(each.part());
             } else {
-                var note = unread.contains(each.part()) ? ", which no claim mentions" : "";
+                var note =
+                        unmentionedVariables.contains(each.part())
+                                ? ", which no claim mentions"
+                                : "";
                 rows.add(
                         List.of(
                                 DocumentBlock.Text.of(
@@ -119,26 +124,26 @@ public record EstimateDocument(Estimation.Result result) {
         if (!rows.isEmpty()) {
             out.table(List.of("factor", "variable"), rows);
         }
-        out.items("Negligible", negligible);
+        out.items("Negligible", negligibleVariables);
         if (estimate.unmentioned().isEmpty()) {
             out.text("The model's code is not available, so unused variables were not detected.");
         }
         out.items(
                 "Variables that no claim mentions",
-                unread.stream().filter(it -> !it.startsWith(BOUNDS)).toList());
+                unmentionedVariables.stream().filter(it -> !it.startsWith(BOUNDS_PREFIX)).toList());
         out.items(
                 "Bounds that no claim mentions",
-                unread.stream()
-                        .filter(it -> it.startsWith(BOUNDS))
-                        .map(it -> it.substring(BOUNDS.length()))
+                unmentionedVariables.stream()
+                        .filter(it -> it.startsWith(BOUNDS_PREFIX))
+                        .map(it -> it.substring(BOUNDS_PREFIX.length()))
                         .toList());
     }
 
-    private static String growth(Growth growth) {
+    private static String describeGrowth(Growth growth) {
         if (growth.factor().isEmpty()) {
             return growth.bound() + ": the growth could not be measured within the time limit";
         }
-        var measured =
+        var measuredText =
                 String.format(
                         Locale.ROOT,
                         "%s: from %d to %d multiplies the states by %.1f",
@@ -147,8 +152,8 @@ public record EstimateDocument(Estimation.Result result) {
                         growth.to(),
                         growth.factor().getAsDouble());
         return growth.states().isEmpty()
-                ? measured
-                : measured
+                ? measuredText
+                : measuredText
                         + "; at this rate, about %s states with %d"
                                 .formatted(
                                         approximate(growth.states().getAsDouble()), growth.value());
@@ -156,7 +161,7 @@ public record EstimateDocument(Estimation.Result result) {
 
     private Sentence verdict() {
         var estimate = result.size().whole();
-        var found =
+        var exploredText =
                 "%s in %s."
                                 .formatted(
                                         count(estimate.census().distinct(), "state"),
@@ -170,17 +175,17 @@ public record EstimateDocument(Estimation.Result result) {
                                                         approximate(it.states().getAsDouble())))
                                 .collect(joining());
         if (estimate.complete()) {
-            return Sentence.good("Fully explored: ", found);
+            return Sentence.good("Fully explored: ", exploredText);
         }
         return estimate.forecast()
                 .map(it ->
                         Sentence.careful(
                                 it.whyEndless().isPresent() ? "Unbounded: " : "Estimate: ",
-                                forecast(it) + ". Explored " + found))
+                                forecast(it) + ". Explored " + exploredText))
                 .orElse(
                         Sentence.careful(
                                 "No estimate: ",
-                                "too few levels to extrapolate. Explored " + found));
+                                "too few levels to extrapolate. Explored " + exploredText));
     }
 
     /// Describes the predicted number of states, or why the state space appears unbounded.

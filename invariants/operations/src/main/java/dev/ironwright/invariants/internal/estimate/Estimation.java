@@ -48,15 +48,15 @@ public record Estimation(Instance instance, Plan plan, boolean apply) {
                 symbolicTrial(size.whole(), control));
     }
 
-    private Optional<SymbolicTrial> symbolicTrial(Estimate explicit, Control control) {
-        if (explicit.complete()
+    private Optional<SymbolicTrial> symbolicTrial(Estimate explicitEstimate, Control control) {
+        if (explicitEstimate.complete()
                 || control.stopped()
-                || explicit.forecast().flatMap(Forecast::whyEndless).isPresent()) {
+                || explicitEstimate.forecast().flatMap(Forecast::whyEndless).isPresent()) {
             return Optional.empty();
         }
         var shortPlan =
                 plan.withMaxTime(
                         Comparators.max(SymbolicTrial.MIN_TRIAL, plan.maxTime().dividedBy(2)));
-        return SymbolicTrial.run(instance, shortPlan, explicit.census(), control);
+        return SymbolicTrial.run(instance, shortPlan, explicitEstimate.census(), control);
     }
 }

@@ -33,73 +33,74 @@ import java.util.TreeSet;
 /// code against.
 final class ComparedSteps {
 
-    private static final int DEPTH = 100;
+    private static final int WALK_DEPTH = 100;
 
     /// A fixed seed makes every difference reproducible.
     private static final long SEED = 1;
 
     private final Report report;
     private final Model model;
-    private final Map<String, String> server;
+    private final Map<String, String> serverSettings;
     private final Control control;
-    private final List<Conformance.Reached> reached = new ArrayList<>();
+    private final List<Conformance.Reached> collectedSteps = new ArrayList<>();
     private final List<Sentence> notes = new ArrayList<>();
 
-    /// @param server the parameter values of the generated servers
-    ComparedSteps(Report report, Map<String, String> server, Control control) {
+    /// @param serverSettings the parameter values of the generated servers
+    ComparedSteps(Report report, Map<String, String> serverSettings, Control control) {
         this.report = report;
         this.model = report.instance().model();
-        this.server = server;
+        this.serverSettings = serverSettings;
         this.control = control;
-        reached.add(new Conformance.Reached(report.instance(), report.cells()));
+        collectedSteps.add(new Conformance.Reached(report.instance(), report.cells()));
     }
 
     /// Samples the checked bounds and each named configuration with the servers' switches.
-    void addConfigurations(String spec, int walks) {
+    void addConfigurations(String modelName, int walkCount) {
         var configurations = new LinkedHashMap<String, Map<String, String>>();
         configurations.put("the checked bounds", ShippedSettings.checked(report.instance()));
         try {
-            Loader.configurations(spec)
+            Loader.configurations(modelName)
                     .forEach(each -> configurations.put(each.name(), each.settings()));
         } catch (LoadException e) {
             warnIncomplete("named configurations", String.valueOf(e.getMessage()));
         }
-        var seen = new HashSet<Record>(Set.of(report.instance().bounds()));
-        var sampled = new ArrayList<String>();
-        configurations.forEach((name, declared) -> {
-            var settings = new LinkedHashMap<>(declared);
-            settings.putAll(ShippedSettings.switches(model, server));
+        var seenBounds = new HashSet<Record>(Set.of(report.instance().bounds()));
+        var sampledNames = new ArrayList<String>();
+        configurations.forEach((name, declaredSettings) -> {
+            var settings = new LinkedHashMap<>(declaredSettings);
+            settings.putAll(ShippedSettings.featureSettings(model, serverSettings));
             try {
-                var instance = within(model, settings).claiming(List.of());
-                if (!control.stopped() && seen.add(instance.bounds())) {
-                    if (walk(instance, walks).verdict() instanceof Verdict.Failed failed) {
+                var instance = instantiate(model, settings).claiming(List.of());
+                if (!control.stopped() && seenBounds.add(instance.bounds())) {
+                    if (walk(instance, walkCount).verdict() instanceof Verdict.Failed failed) {
                         warnIncomplete(name, failed.mistake().what());
                     }
-                    sampled.add(name);
+                    sampledNames.add(name);
                 }
             } catch (IllegalArgumentException | MistakeException e) {
                 warnIncomplete(name, String.valueOf(e.getMessage()));
             }
         });
-        if (!sampled.isEmpty()) {
+        if (!sampledNames.isEmpty()) {
             notes.add(
                     new Sentence(
                             Severity.NEUTRAL,
                             "",
                             "%s with the servers' feature settings in each of: %s"
                                     .formatted(
-                                            Words.count(walks, "random walk"),
-                                            String.join(", ", sampled))));
+                                            Words.count(walkCount, "random walk"),
+                                            String.join(", ", sampledNames))));
         }
     }
 
     /// Samples with all of the servers' parameters, and without the search's limits.
-    Verdict addServerWalks(int walks) {
-        var unconstrained = new Model(model.type(), model.bounds(), model.actions(), List.of());
+    Verdict addServerWalks(int walkCount) {
+        var unconstrainedModel =
+                new Model(model.type(), model.bounds(), model.actions(), List.of());
         var settings = ShippedSettings.checked(report.instance());
         settings.putAll(model.bounds().running());
         for (var bound : model.bounds().configuration()) {
-            var value = server.get(bound.name());
+            var value = serverSettings.get(bound.name());
             if (value != null) {
                 try {
                     settings.put(bound.name(), BoundsType.setting(bound.parse(value)));
@@ -108,7 +109,7 @@ final class ComparedSteps {
                 }
             }
         }
-        var result = walk(within(unconstrained, settings), walks);
+        var result = walk(instantiate(unconstrainedModel, settings), walkCount);
         notes.add(
                 new Sentence(
                         Severity.NEUTRAL,
@@ -121,29 +122,29 @@ final class ComparedSteps {
     }
 
     List<Conformance.Reached> reached() {
-        return List.copyOf(reached);
+        return List.copyOf(collectedSteps);
     }
 
     /// Describes what was sampled, and names the actions that no collected step enables.
     List<Sentence> notes() {
-        var missing = new TreeSet<String>();
+        var neverEnabledActions = new TreeSet<String>();
         model.actions().stream()
                 .filter(action -> !model.isOfSearch(action))
-                .forEach(action -> missing.add(action.name()));
-        for (var each : reached) {
-            for (var cell : each.cells()) {
-                if (isEnabled(cell.answer())) {
-                    missing.remove(cell.action().getClass().getSimpleName());
+                .forEach(action -> neverEnabledActions.add(action.name()));
+        for (var each : collectedSteps) {
+            for (var evaluatedStep : each.cells()) {
+                if (isEnabled(evaluatedStep.answer())) {
+                    neverEnabledActions.remove(evaluatedStep.action().getClass().getSimpleName());
                 }
             }
         }
         var sentences = new ArrayList<>(notes);
-        if (!missing.isEmpty()) {
+        if (!neverEnabledActions.isEmpty()) {
             sentences.add(
                     new Sentence(
                             Severity.CAUTION,
                             "Never compared: ",
-                            String.join(", ", missing)
+                            String.join(", ", neverEnabledActions)
                                     + ". Enable these actions with --set or a named"
                                     + " configuration."));
         }
@@ -156,7 +157,7 @@ final class ComparedSteps {
                 : !(outcome instanceof Outcome.Skip<?>);
     }
 
-    private Instance within(Model source, Map<String, String> settings) {
+    private Instance instantiate(Model source, Map<String, String> settings) {
         return source.within(settings, Optional.of(report.instance().setup().network()));
     }
 
@@ -164,13 +165,13 @@ final class ComparedSteps {
         notes.add(new Sentence(Severity.CAUTION, "Not fully sampled: ", name + ": " + reason));
     }
 
-    private WalkReport walk(Instance instance, int walks) {
+    private WalkReport walk(Instance instance, int walkCount) {
         var tables = new Tables(instance);
-        var plan = new WalkPlan(SEED, walks, DEPTH, false, WalkPlan.Choice.GUIDED);
+        var plan = new WalkPlan(SEED, walkCount, WALK_DEPTH, false, WalkPlan.Choice.GUIDED);
         var result =
                 new RandomWalks(tables, Monitors.of(tables), plan)
                         .run(control, report.plan().maxTime(), _ -> {});
-        reached.add(new Conformance.Reached(instance, tables.cellValues()));
+        collectedSteps.add(new Conformance.Reached(instance, tables.cellValues()));
         return result;
     }
 }

@@ -51,37 +51,36 @@ public record Generation(
         var project =
                 ServerParameters.withDefaults(
                         Generator.generate(loaded),
-                        ShippedSettings.carried(loaded, instance, explicit));
-        var edited =
+                        ShippedSettings.serverDefaults(loaded, instance, explicit));
+        var editedFiles =
                 output.keep
                         ? HandWritten.in(output.folder, project.withRuntime())
                         : HandWritten.NONE;
-        var code = edited.in(project);
+        var code = editedFiles.in(project);
         var report =
                 new ModelCheck(instance, check.plan().withDeadlock(false).withAllCells())
                         .run(control, listener)
                         .report();
-        var text = new GenerationDocument(report, edited);
-        if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
-            return text.failed(mistake, loaded.sources());
+        var document = new GenerationDocument(report, editedFiles);
+        if (report.verdict() instanceof Verdict.Failed(var error, var _)) {
+            return document.failed(error, loaded.sources());
         }
         if (control.stopped()) {
-            return text.cancelled();
+            return document.cancelled();
         }
-        var server = ServerParameters.of(code);
-        var steps = new ComparedSteps(report, server, control);
+        var serverSettings = ServerParameters.of(code);
+        var steps = new ComparedSteps(report, serverSettings, control);
         steps.addConfigurations(
-                spec, edited.isEmpty() ? CONFIGURATION_WALKS : EDITED_CONFIGURATION_WALKS);
+                spec, editedFiles.isEmpty() ? CONFIGURATION_WALKS : EDITED_CONFIGURATION_WALKS);
         if (walks.isPresent()
-                && steps.addServerWalks(walks.get())
-                        instanceof Verdict.Failed(var mistake, var _)) {
-            return text.failed(mistake, loaded.sources());
+                && steps.addServerWalks(walks.get()) instanceof Verdict.Failed(var error, var _)) {
+            return document.failed(error, loaded.sources());
         }
         var comparison = Conformance.check(loaded, code, steps.reached());
         if (control.stopped()) {
-            return text.cancelled();
+            return document.cancelled();
         }
-        steps.notes().forEach(text::note);
+        steps.notes().forEach(document::note);
         return switch (comparison) {
             case Conformance.Same(var counts) -> {
                 var evidence =
@@ -92,23 +91,24 @@ public record Generation(
                                 report.census().distinct(),
                                 counts.cells());
                 var fullProject = project.checked(evidence).withRuntime();
-                write(fullProject, edited);
+                write(fullProject, editedFiles);
                 var differences =
                         project.server().isPresent()
-                                ? ShippedSettings.differences(instance, server)
+                                ? ShippedSettings.differences(instance, serverSettings)
                                 : List.<String>of();
-                yield text.written(counts, fullProject.files().size(), output.folder, differences);
+                yield document.written(
+                        counts, fullProject.files().size(), output.folder, differences);
             }
-            case Conformance.Different different -> text.different(different);
-            case Conformance.Uncompilable(var errors) -> text.uncompilable(errors);
+            case Conformance.Different different -> document.different(different);
+            case Conformance.Uncompilable(var errors) -> document.uncompilable(errors);
         };
     }
 
-    private void write(GeneratedProject project, HandWritten edited) {
+    private void write(GeneratedProject project, HandWritten editedFiles) {
         if (output.force) {
             project.replaceIn(output.folder);
         } else {
-            project.writeTo(output.folder, edited);
+            project.writeTo(output.folder, editedFiles);
         }
     }
 }

@@ -26,11 +26,11 @@ final class GenerationDocument {
     private final DocumentBuilder out = new DocumentBuilder();
     private final List<Sentence> warnings = new ArrayList<>();
     private final Sentence verdict;
-    private final HandWritten edited;
+    private final HandWritten editedFiles;
 
-    GenerationDocument(Report report, HandWritten edited) {
+    GenerationDocument(Report report, HandWritten editedFiles) {
         this.verdict = new VerdictSentence(report).all();
-        this.edited = edited;
+        this.editedFiles = editedFiles;
         SearchStatistics.add(report, out);
     }
 
@@ -52,11 +52,11 @@ final class GenerationDocument {
             differences.forEach(out::detail);
         }
         out.text("%s in %s".formatted(count(files, "file"), folder));
-        if (!edited.isEmpty()) {
+        if (!editedFiles.isEmpty()) {
             out.text("Edited files that were kept:");
-            edited.paths().forEach(out::code);
+            editedFiles.paths().forEach(out::code);
         }
-        boolean violated = verdict.mood() == Severity.BAD;
+        boolean isViolated = verdict.mood() == Severity.BAD;
         var text =
                 "all %s, %s and %s agree with the model."
                         .formatted(
@@ -64,51 +64,53 @@ final class GenerationDocument {
                                 count(counts.starts(), "initial host state"),
                                 count(counts.messages(), "message"));
         var remedy =
-                violated ? " The model fails its check: fix it before you deploy this code." : "";
+                isViolated ? " The model fails its check: fix it before you deploy this code." : "";
         return result(
                 Status.WRITTEN,
                 new Sentence(
-                        violated ? Severity.CAUTION : verdict.mood(),
+                        isViolated ? Severity.CAUTION : verdict.mood(),
                         "Code matches: ",
                         text + remedy),
                 verdict);
     }
 
-    GenerationResult different(Conformance.Different different) {
-        for (var mismatch : different.first()) {
+    GenerationResult different(Conformance.Different mismatches) {
+        for (var mismatch : mismatches.first()) {
             out.text(Severity.BAD, 1, "Step: " + mismatch.where());
             out.detail("model:     " + mismatch.expected());
-            out.detail((edited.isEmpty() ? "generated: " : "the code:  ") + mismatch.got());
+            out.detail((editedFiles.isEmpty() ? "generated: " : "the code:  ") + mismatch.got());
         }
         return rejected(
                 "Different: ",
                 "the code and the model disagree on %s in %s; "
                         .formatted(
-                                count(different.differing(), "result"),
-                                count(different.counts().cells(), "host step")));
+                                count(mismatches.differing(), "result"),
+                                count(mismatches.counts().cells(), "host step")));
     }
 
     GenerationResult uncompilable(List<String> errors) {
         errors.forEach(out::code);
         return rejected(
-                "Does not compile: ", edited.isEmpty() ? "this is a bug in the generator; " : "");
+                "Does not compile: ",
+                editedFiles.isEmpty() ? "this is a bug in the generator; " : "");
     }
 
     GenerationResult cancelled() {
         return result(Status.CANCELLED, Sentence.careful("Cancelled: ", "nothing was written."));
     }
 
-    GenerationResult failed(Mistake mistake, Sources sources) {
+    GenerationResult failed(Mistake error, Sources sources) {
         out.gap();
-        out.add(new DocumentBlock.ModelError(mistake, sources));
-        return result(Status.MODEL_FAILED, Sentence.bad("Error: ", mistake.what() + "."));
+        out.add(new DocumentBlock.ModelError(error, sources));
+        return result(Status.MODEL_FAILED, Sentence.bad("Error: ", error.what() + "."));
     }
 
-    /// Builds the result for rejected code. The model's verdict goes into the body, so that
-    /// the report does not conclude with "Holds".
-    private GenerationResult rejected(String lead, String cause) {
+    /// Builds the result for code that does not compile or differs from the model. The model
+    /// check's verdict is put in the report's body, so that the report does not end with
+    /// "Holds".
+    private GenerationResult rejected(String headline, String cause) {
         out.text(verdict.toString());
-        return result(Status.DIFFERENT, Sentence.bad(lead, cause + "nothing was written."));
+        return result(Status.DIFFERENT, Sentence.bad(headline, cause + "nothing was written."));
     }
 
     private GenerationResult result(Status status, Sentence... conclusion) {

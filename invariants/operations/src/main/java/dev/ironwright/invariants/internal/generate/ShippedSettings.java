@@ -31,63 +31,64 @@ final class ShippedSettings {
 
     /// Returns the checked values that become server defaults. A number that a variant chose
     /// to keep the search small does not replace a `@Running` value.
-    static Map<String, String> carried(Loaded loaded, Instance instance, Set<String> explicit) {
+    static Map<String, String> serverDefaults(
+            Loaded loaded, Instance instance, Set<String> explicitBounds) {
         var bounds = instance.model().bounds();
         var variant = loaded.variant().map(Variant::settings).orElse(Map.of());
-        var checked = ModelWords.bounds(instance);
-        var carried = new LinkedHashMap<String, String>();
+        var checkedBounds = ModelWords.bounds(instance);
+        var serverDefaults = new LinkedHashMap<String, String>();
         for (var bound : bounds.configuration()) {
             var name = bound.name();
-            var value = Objects.requireNonNull(checked.get(name));
-            boolean chosen =
-                    explicit.contains(name)
+            var value = Objects.requireNonNull(checkedBounds.get(name));
+            boolean isChosenByUser =
+                    explicitBounds.contains(name)
                             || !value.equals(
                                     bound.parse(variant.getOrDefault(name, bound.initial())));
-            boolean scaledDown =
+            boolean isScaledDown =
                     value instanceof Number && !bound.running().equals(bound.initial());
-            if (chosen || (variant.containsKey(name) && !scaledDown)) {
-                carried.put(name, ModelWords.setting(value));
+            if (isChosenByUser || (variant.containsKey(name) && !isScaledDown)) {
+                serverDefaults.put(name, ModelWords.setting(value));
             }
         }
-        return carried;
+        return serverDefaults;
     }
 
     /// Returns the server values that select other behaviour than the model's defaults:
     /// everything but numbers, and numbers whose default of zero turns a feature off.
-    static Map<String, String> switches(Model model, Map<String, String> server) {
-        var switches = new LinkedHashMap<String, String>();
+    static Map<String, String> featureSettings(Model model, Map<String, String> serverSettings) {
+        var featureSettings = new LinkedHashMap<String, String>();
         for (var bound : model.bounds().configuration()) {
-            var value = server.getOrDefault(bound.name(), bound.initial());
-            boolean quantity =
+            var value = serverSettings.getOrDefault(bound.name(), bound.initial());
+            boolean isQuantity =
                     bound.parse(bound.initial()) instanceof Number number
                             && number.longValue() != 0;
-            if (!quantity && !value.equals(bound.initial())) {
-                switches.put(bound.name(), value);
+            if (!isQuantity && !value.equals(bound.initial())) {
+                featureSettings.put(bound.name(), value);
             }
         }
-        return switches;
+        return featureSettings;
     }
 
     /// Describes each setting that differs between the check and the servers.
-    static List<String> differences(Instance instance, Map<String, String> server) {
+    static List<String> differences(Instance instance, Map<String, String> serverSettings) {
         var lines = new ArrayList<String>();
-        var checked = ModelWords.bounds(instance);
+        var checkedBounds = ModelWords.bounds(instance);
         for (var bound : instance.model().bounds().configuration()) {
-            var value = Objects.requireNonNull(checked.get(bound.name()));
-            var shipped = server.get(bound.name());
-            if (shipped != null && !isSame(bound, shipped, value)) {
+            var value = Objects.requireNonNull(checkedBounds.get(bound.name()));
+            var serverValue = serverSettings.get(bound.name());
+            if (serverValue != null && !isSame(bound, serverValue, value)) {
                 lines.add(
                         "%s=%s (checked: %s)"
-                                .formatted(bound.name(), shipped, ModelWords.setting(value)));
+                                .formatted(bound.name(), serverValue, ModelWords.setting(value)));
             }
         }
-        var generated = instance.model().within(Map.of(), Optional.empty());
-        if (!servers(generated).equals(servers(instance))) {
+        var defaultInstance = instance.model().within(Map.of(), Optional.empty());
+        if (!servers(defaultInstance).equals(servers(instance))) {
             lines.add(
                     "generated hosts %s (checked: %s)"
-                            .formatted(servers(generated), servers(instance)));
+                            .formatted(servers(defaultInstance), servers(instance)));
         }
-        var network = generated.setup().network();
+        var network = defaultInstance.setup().network();
         if (!network.equals(instance.setup().network())) {
             lines.add(
                     "network %s (checked: %s)"

@@ -45,7 +45,8 @@ public record InductionCheck(
                 instance,
                 request,
                 control,
-                (done, of, what) ->
-                        progress.accept(of == 0 ? what : "%d of %d  %s".formatted(done, of, what)));
+                (done, total, task) ->
+                        progress.accept(
+                                total == 0 ? task : "%d of %d  %s".formatted(done, total, task)));
     }
 }

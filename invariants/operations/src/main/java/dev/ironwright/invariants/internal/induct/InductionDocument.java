@@ -34,23 +34,23 @@ import java.util.Set;
 public record InductionDocument(InductionReport result) {
 
     /// Reports a check that ended before it could start, for the given reason.
-    public static Document undecided(String why) {
+    public static Document undecided(String reason) {
         var out = new DocumentBuilder();
-        out.warn(why);
+        out.warn(reason);
         return out.build(List.of(Sentence.careful("unknown", ": nothing was decided")));
     }
 
     public Document full() {
         var out = new DocumentBuilder();
-        matrix(out);
-        overview(out);
-        result.matrix().forEach(cell -> counterexample(cell, out));
+        addMatrix(out);
+        addOverview(out);
+        result.matrix().forEach(consecution -> addCounterexample(consecution, out));
         for (var each : result.implications()) {
-            if (each.answer() instanceof InductionAnswer.Broken(var found)) {
-                counterexample(
+            if (each.answer() instanceof InductionAnswer.Broken(var example)) {
+                addCounterexample(
                         "The invariants do not imply " + each.property(),
                         "violates " + each.property(),
-                        found,
+                        example,
                         out);
             }
         }
@@ -60,27 +60,27 @@ public record InductionDocument(InductionReport result) {
     /// Returns the report without the matrix and its counterexamples.
     public Document summary() {
         var out = new DocumentBuilder();
-        overview(out);
+        addOverview(out);
         return out.build(List.of(verdict()));
     }
 
     /// Reports whether one action preserves one invariant.
-    public Document cell(Consecution cell) {
+    public Document cell(Consecution consecution) {
         var out = new DocumentBuilder();
-        var status = status(cell.answer());
-        out.heading(cell.invariant() + " after " + cell.action());
+        var status = status(consecution.answer());
+        out.heading(consecution.invariant() + " after " + consecution.action());
         out.text(
                 status.mood(),
                 1,
                 "%s (%s, %s)"
                         .formatted(
                                 status.text(),
-                                count(cell.cases(), "transition"),
-                                Words.duration(cell.time())));
-        if (cell.answer() instanceof InductionAnswer.Unknown(var why)) {
-            out.text(why);
+                                count(consecution.cases(), "transition"),
+                                Words.duration(consecution.time())));
+        if (consecution.answer() instanceof InductionAnswer.Unknown(var reason)) {
+            out.text(reason);
         }
-        counterexample(cell, out);
+        addCounterexample(consecution, out);
         return out.build();
     }
 
@@ -107,7 +107,7 @@ public record InductionDocument(InductionReport result) {
                 .orElse(DocumentBlock.Text.of(""));
     }
 
-    private void matrix(DocumentBuilder out) {
+    private void addMatrix(DocumentBuilder out) {
         var actions = result.matrix().stream().map(Consecution::action).distinct().toList();
         var header = new ArrayList<>(List.of("", "initially"));
         header.addAll(actions);
@@ -115,14 +115,14 @@ public record InductionDocument(InductionReport result) {
         var rows = new ArrayList<List<DocumentBlock.Text>>();
         Multimaps.index(result.matrix(), Consecution::invariant)
                 .asMap()
-                .forEach((name, cells) -> {
+                .forEach((name, consecutions) -> {
                     var row =
                             new ArrayList<>(List.of(DocumentBlock.Text.of(name), initially(name)));
                     actions.forEach(_ -> row.add(DocumentBlock.Text.of("")));
-                    cells.forEach(
+                    consecutions.forEach(
                             it -> row.set(2 + actions.indexOf(it.action()), status(it.answer())));
                     var time =
-                            cells.stream()
+                            consecutions.stream()
                                     .map(Consecution::time)
                                     .reduce(Duration.ZERO, Duration::plus);
                     row.add(DocumentBlock.Text.of(Words.duration(time)));
@@ -132,7 +132,7 @@ public record InductionDocument(InductionReport result) {
         out.gap();
     }
 
-    private void overview(DocumentBuilder out) {
+    private void addOverview(DocumentBuilder out) {
         for (var each : result.implications()) {
             var status = status(each.answer());
             out.text(
@@ -157,9 +157,9 @@ public record InductionDocument(InductionReport result) {
         refinements(result, out);
         dependencies(result.needs(), out);
         result.undecided()
-                .forEach((why, what) ->
+                .forEach((reason, what) ->
                         out.warn(
-                                why.replaceFirst("\\.$", "")
+                                reason.replaceFirst("\\.$", "")
                                         + ". Undecided: "
                                         + String.join("; ", what)));
         for (var each : result.initiation()) {
@@ -174,40 +174,45 @@ public record InductionDocument(InductionReport result) {
         }
     }
 
-    private void counterexample(Consecution cell, DocumentBuilder out) {
-        if (cell.answer() instanceof InductionAnswer.Broken(var found)) {
-            counterexample(
-                    cell.action() + " breaks " + cell.invariant(),
-                    "breaks %s by %s".formatted(cell.invariant(), cell.action()),
-                    found,
+    private void addCounterexample(Consecution consecution, DocumentBuilder out) {
+        if (consecution.answer() instanceof InductionAnswer.Broken(var example)) {
+            addCounterexample(
+                    consecution.action() + " breaks " + consecution.invariant(),
+                    "breaks %s by %s".formatted(consecution.invariant(), consecution.action()),
+                    example,
                     out);
         }
     }
 
-    private void counterexample(
-            String caption, String title, Counterexample found, DocumentBuilder out) {
+    private void addCounterexample(
+            String caption, String title, Counterexample example, DocumentBuilder out) {
         var instance = result.instance();
-        var from =
-                switch (found.reach()) {
+        var reachabilityText =
+                switch (example.reach()) {
                     case Reach.Reachable _ -> " from a reachable state";
                     case Reach.Unreachable _ -> " from an unreachable state";
                     case Reach.Unknown _ -> " from a state that may be unreachable";
                 };
-        var detail = found.tuple().map(Calls.of(instance)::text).or(found::explanation).orElse("");
+        var detail =
+                example.tuple().map(Calls.of(instance)::text).or(example::explanation).orElse("");
         out.add(
                 new DocumentBlock.Steps(
-                        caption + "," + from,
+                        caption + "," + reachabilityText,
                         instance,
-                        new TitledTrace(found.trace(), "not-inductive", title + from, detail)));
-        found.tuple()
+                        new TitledTrace(
+                                example.trace(),
+                                "not-inductive",
+                                title + reachabilityText,
+                                detail)));
+        example.tuple()
                 .ifPresent(it ->
                         out.text(Severity.BAD, 1, "false: " + ModelWords.tuple(it, instance)));
-        found.explanation().ifPresent(out::text);
-        if (!found.pattern().isEmpty()) {
+        example.explanation().ifPresent(out::text);
+        if (!example.pattern().isEmpty()) {
             out.text("Relevant parts of the state:");
         }
-        found.pattern().forEach(part -> out.detail(relevant(part)));
-        switch (found.reach()) {
+        example.pattern().forEach(part -> out.detail(describeRelevantPart(part)));
+        switch (example.reach()) {
             case Reach.Reachable(var trace) -> {
                 out.add(
                         new DocumentBlock.Steps(
@@ -221,53 +226,55 @@ public record InductionDocument(InductionReport result) {
                             "The state is unreachable within the bounds (%s explored)."
                                             .formatted(count(states, "state"))
                                     + " Strengthen the invariants to exclude it.");
-            case Reach.Unknown(var why) -> out.text("Reachability is unknown: " + why + ".");
+            case Reach.Unknown(var reason) -> out.text("Reachability is unknown: " + reason + ".");
         }
-        if (found.skeleton().isEmpty()) {
-            out.text(found.advice());
+        if (example.skeleton().isEmpty()) {
+            out.text(example.advice());
         } else {
             out.text("Suggested invariant, which holds in all explored states:");
-            out.code(found.skeleton());
+            out.code(example.skeleton());
         }
         out.gap();
     }
 
-    private static String relevant(RelevantPart part) {
+    private static String describeRelevantPart(RelevantPart part) {
         return switch (part) {
-            case RelevantPart.Part(var what, var value, var any) ->
+            case RelevantPart.Part(var what, var value, var irrelevantFields) ->
                     what
                             + " = "
                             + ValueText.of(value instanceof At<?> at ? at.state() : value)
-                            + forAny(any);
-            case RelevantPart.Present(var packet, var any) ->
-                    "in the network: " + ValueText.of(packet) + forAny(any);
+                            + describeIrrelevantFields(irrelevantFields);
+            case RelevantPart.Present(var packet, var irrelevantFields) ->
+                    "in the network: "
+                            + ValueText.of(packet)
+                            + describeIrrelevantFields(irrelevantFields);
             case RelevantPart.Missing(long candidates) ->
                     "absent: " + count(candidates, "candidate") + " that would satisfy the claim";
         };
     }
 
-    private static String forAny(Set<String> fields) {
+    private static String describeIrrelevantFields(Set<String> fields) {
         return fields.isEmpty()
                 ? ""
                 : ", for any value of " + Words.list(fields.stream().sorted().toList());
     }
 
     private Sentence verdict() {
-        var figures =
+        var statistics =
                 count(result.problems(), "solver call") + ", " + Words.duration(result.elapsed());
         if (result.isRefuted()) {
-            return Sentence.bad("not inductive", ": " + figures);
+            return Sentence.bad("not inductive", ": " + statistics);
         }
-        var assumed = result.assumptions().isEmpty() ? "" : ", under the listed assumptions";
+        var assumptionNote = result.assumptions().isEmpty() ? "" : ", under the listed assumptions";
         return result.isInductive()
                 ? Sentence.good(
                         "inductive",
                         " within the bounds"
                                 + qualifier(result.domains())
-                                + assumed
+                                + assumptionNote
                                 + ": "
-                                + figures)
-                : Sentence.careful("unknown", ": not everything was decided; " + figures);
+                                + statistics)
+                : Sentence.careful("unknown", ": not everything was decided; " + statistics);
     }
 
     static void domains(List<FieldDomain> domains, DocumentBuilder out) {
@@ -313,21 +320,23 @@ public record InductionDocument(InductionReport result) {
                                                 + " does not follow from these invariants"
                                                 + hint
                                                 + "to see why.");
-                        case InductionAnswer.Unknown(var why) ->
+                        case InductionAnswer.Unknown(var reason) ->
                                 out.text(
                                         "refinement "
                                                 + name
                                                 + " was not checked: "
-                                                + why.replaceFirst("\\.$", "")
+                                                + reason.replaceFirst("\\.$", "")
                                                 + ".");
                     }
                 });
     }
 
-    static void dependencies(Map<String, List<String>> needs, DocumentBuilder out) {
-        if (needs.values().stream().anyMatch(others -> !others.isEmpty())) {
+    static void dependencies(Map<String, List<String>> dependencies, DocumentBuilder out) {
+        if (dependencies.values().stream()
+                .anyMatch(requiredInvariants -> !requiredInvariants.isEmpty())) {
             out.heading("Dependencies");
-            needs.forEach((name, others) -> out.items(name + " needs", others));
+            dependencies.forEach(
+                    (name, requiredInvariants) -> out.items(name + " needs", requiredInvariants));
         }
     }
 }

@@ -42,15 +42,15 @@ public record InferenceCheck(Loaded loaded, Instance instance, List<String> prop
                         type -> source.filter(it -> it.imports(type)).isPresent());
         var outcome = Induction.infer(instance, request, control, progress);
         Optional<InductionReport> report = Optional.empty();
-        Optional<String> unconfirmed = Optional.empty();
-        if (outcome instanceof InferenceOutcome.Inductive found) {
+        Optional<String> unconfirmedReason = Optional.empty();
+        if (outcome instanceof InferenceOutcome.Inductive inductiveResult) {
             progress.accept("confirming the lemmas with induct");
-            var remaining = plan.maxTime().minus(stopwatch.elapsed());
+            var remainingTime = plan.maxTime().minus(stopwatch.elapsed());
             try {
-                report = Optional.of(confirm(found, remaining, control));
-                unconfirmed = report.get().undecided().keySet().stream().findFirst();
+                report = Optional.of(confirm(inductiveResult, remainingTime, control));
+                unconfirmedReason = report.get().undecided().keySet().stream().findFirst();
             } catch (InductionException e) {
-                unconfirmed = Optional.of(String.valueOf(e.getMessage()));
+                unconfirmedReason = Optional.of(String.valueOf(e.getMessage()));
             } catch (LoadException | MistakeException e) {
                 outcome = rejected("they do not compile or run in the model: " + e.getMessage());
             }
@@ -63,47 +63,47 @@ public record InferenceCheck(Loaded loaded, Instance instance, List<String> prop
                 request.properties(),
                 outcome,
                 report,
-                unconfirmed,
+                unconfirmedReason,
                 stopwatch.elapsed(),
                 control.stopped());
     }
 
-    private static InferenceOutcome rejected(String why) {
-        return new InferenceOutcome.Unknown("lemmas were found, but " + why, Optional.empty());
+    private static InferenceOutcome rejected(String reason) {
+        return new InferenceOutcome.Unknown("lemmas were found, but " + reason, Optional.empty());
     }
 
     private InductionReport confirm(
-            InferenceOutcome.Inductive found, Duration remaining, Control control) {
-        if (!remaining.isPositive() || control.stopped()) {
+            InferenceOutcome.Inductive inductiveResult, Duration remainingTime, Control control) {
+        if (!remainingTime.isPositive() || control.stopped()) {
             throw new InductionException(
                     control.stopped() ? "the check was interrupted" : "there was no time left");
         }
-        var extended = instance;
-        if (!found.lemmas().isEmpty()) {
-            var edited =
+        var instanceWithLemmas = instance;
+        if (!inductiveResult.lemmas().isEmpty()) {
+            var editedFile =
                     LemmaSource.of(loaded)
                             .orElseThrow(() ->
                                     new InductionException("the model's source is unavailable"))
-                            .with(found.lemmas());
+                            .with(inductiveResult.lemmas());
             var files =
                     loaded.sources().files().stream()
-                            .map(file -> file.name().equals(edited.name()) ? edited : file)
+                            .map(file -> file.name().equals(editedFile.name()) ? editedFile : file)
                             .toList();
             var settings = Maps.transformValues(ModelWords.bounds(instance), ModelWords::setting);
-            extended =
+            instanceWithLemmas =
                     Loader.recompile(loaded.model(), files)
                             .model()
                             .within(settings, Optional.of(instance.setup().network()));
         }
         var names = new ArrayList<>(properties);
-        found.lemmas().forEach(lemma -> names.add(lemma.name()));
+        inductiveResult.lemmas().forEach(lemma -> names.add(lemma.name()));
         var request =
                 new InductionRequest(
                         names,
                         List.of(),
-                        InductionLimits.DEFAULT.withTime(remaining),
-                        plan.withMaxTime(remaining),
+                        InductionLimits.DEFAULT.withTime(remainingTime),
+                        plan.withMaxTime(remainingTime),
                         false);
-        return Induction.decide(extended, request, control, Induction.Listener.SILENT);
+        return Induction.decide(instanceWithLemmas, request, control, Induction.Listener.SILENT);
     }
 }

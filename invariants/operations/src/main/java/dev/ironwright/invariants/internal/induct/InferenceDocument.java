@@ -27,77 +27,87 @@ public record InferenceDocument(InferenceResult result) {
 
     public Document full() {
         var out = new DocumentBuilder();
-        if (result.outcome() instanceof InferenceOutcome.Inductive found) {
-            if (!found.lemmas().isEmpty()) {
+        if (result.outcome() instanceof InferenceOutcome.Inductive inductiveResult) {
+            if (!inductiveResult.lemmas().isEmpty()) {
                 out.heading(
                         "Add these lemmas to " + result.instance().model().type().getSimpleName());
             }
-            for (var lemma : found.lemmas()) {
+            for (var lemma : inductiveResult.lemmas()) {
                 out.gap();
                 out.code(lemma.source());
             }
-            InductionDocument.dependencies(found.needs(), out);
+            InductionDocument.dependencies(inductiveResult.needs(), out);
         }
-        return finish(out);
+        return buildWithVerdict(out);
     }
 
     /// Returns the report without the lemmas.
     public Document summary() {
-        return finish(new DocumentBuilder());
+        return buildWithVerdict(new DocumentBuilder());
     }
 
     /// Describes one lemma: its source, its dependencies and the counterexample that it excludes.
     public Document lemma(InferenceOutcome.InferredLemma lemma) {
         var out = new DocumentBuilder();
         out.code(lemma.source());
-        if (result.outcome() instanceof InferenceOutcome.Inductive found) {
-            out.items("Needs", found.needs().getOrDefault(lemma.name(), List.of()));
+        if (result.outcome() instanceof InferenceOutcome.Inductive inductiveResult) {
+            out.items("Needs", inductiveResult.needs().getOrDefault(lemma.name(), List.of()));
             out.items(
                     "Needed by",
                     List.copyOf(
-                            Maps.filterValues(found.needs(), it -> it.contains(lemma.name()))
+                            Maps.filterValues(
+                                            inductiveResult.needs(),
+                                            it -> it.contains(lemma.name()))
                                     .keySet()));
         }
-        lemma.excludes().ifPresent(breach -> breach("Without this lemma, ", breach, out));
+        lemma.excludes()
+                .ifPresent(counterexample ->
+                        addCounterexample("Without this lemma, ", counterexample, out));
         return out.build();
     }
 
-    private Document finish(DocumentBuilder out) {
+    private Document buildWithVerdict(DocumentBuilder out) {
         var time = Words.duration(result.elapsed());
         var subject = Words.list(result.properties());
         return out.build(
                 List.of(
                         switch (result.outcome()) {
-                            case InferenceOutcome.Inductive found -> inductive(found, out);
+                            case InferenceOutcome.Inductive inductiveResult ->
+                                    describeInductive(inductiveResult, out);
                             case InferenceOutcome.Violated violated -> {
-                                violation(violated, out);
+                                addViolation(violated, out);
                                 yield Sentence.bad(
                                         "violated",
                                         ": %s is false in a reachable state, so no lemma can help; %s"
                                                 .formatted(violated.property(), time));
                             }
                             case InferenceOutcome.NoInvariant(
-                                            var breach,
-                                            var reach,
-                                            var unsafe) -> {
-                                breach("No lemma excludes the state from which ", breach, out);
-                                advice(reach, out);
-                                unsafe.stream()
+                                            var counterexample,
+                                            var reachability,
+                                            var unsafeInstances) -> {
+                                addCounterexample(
+                                        "No lemma excludes the state from which ",
+                                        counterexample,
+                                        out);
+                                addAdvice(reachability, out);
+                                unsafeInstances.stream()
                                         .limit(MAX_LISTED)
-                                        .forEach(each -> exploration(each, out));
+                                        .forEach(each -> addExploration(each, out));
                                 yield Sentence.bad(
                                         "not inductive",
                                         ": no lemmas of the supported form were found for %s%s; %s"
                                                 .formatted(
-                                                        subject, otherBoundsRemark(unsafe), time));
+                                                        subject,
+                                                        otherBoundsRemark(unsafeInstances),
+                                                        time));
                             }
-                            case InferenceOutcome.Unknown(var why, var breach) -> {
-                                breach.ifPresent(it ->
-                                        breach(
+                            case InferenceOutcome.Unknown(var reason, var counterexample) -> {
+                                counterexample.ifPresent(it ->
+                                        addCounterexample(
                                                 "No simple lemma excludes the state from which ",
                                                 it,
                                                 out));
-                                out.warn(why);
+                                out.warn(reason);
                                 yield Sentence.careful(
                                         "unknown", ": no inductive invariant was found; " + time);
                             }
@@ -105,15 +115,15 @@ public record InferenceDocument(InferenceResult result) {
     }
 
     /// Returns a remark for the verdict if a property is violated at other bounds.
-    private String otherBoundsRemark(List<InferenceOutcome.Exploration> explored) {
-        return explored.stream()
+    private String otherBoundsRemark(List<InferenceOutcome.Exploration> explorations) {
+        return explorations.stream()
                 .filter(it -> !Collections.disjoint(it.violated(), result.properties()))
                 .findFirst()
                 .map(it -> " (but violated at " + bounds(it.instance()) + ")")
                 .orElse("");
     }
 
-    private void violation(InferenceOutcome.Violated violated, DocumentBuilder out) {
+    private void addViolation(InferenceOutcome.Violated violated, DocumentBuilder out) {
         var instance = result.instance();
         var verdict = new Verdict.Violated(violated.property(), violated.tuple(), violated.trace());
         out.add(
@@ -124,36 +134,48 @@ public record InferenceDocument(InferenceResult result) {
         out.text(Severity.BAD, 1, "false: " + ModelWords.tuple(violated.tuple(), instance));
     }
 
-    private void breach(String lead, InferenceOutcome.Breach breach, DocumentBuilder out) {
+    private void addCounterexample(
+            String captionPrefix, InferenceOutcome.Breach counterexample, DocumentBuilder out) {
         var title =
                 "breaks %s by %s from a state that may be unreachable"
-                        .formatted(breach.claim(), breach.action());
+                        .formatted(counterexample.claim(), counterexample.action());
         var bounds =
-                breach.instance().bounds().equals(result.instance().bounds())
+                counterexample.instance().bounds().equals(result.instance().bounds())
                         ? ""
-                        : ", at " + bounds(breach.instance());
+                        : ", at " + bounds(counterexample.instance());
         out.add(
                 new DocumentBlock.Steps(
-                        lead + breach.action() + " breaks " + breach.claim() + bounds,
-                        breach.instance(),
+                        captionPrefix
+                                + counterexample.action()
+                                + " breaks "
+                                + counterexample.claim()
+                                + bounds,
+                        counterexample.instance(),
                         new TitledTrace(
-                                breach.trace(),
+                                counterexample.trace(),
                                 "not-inductive",
                                 title,
-                                breach.escape().orElse(""))));
-        breach.lemma()
+                                counterexample.escape().orElse(""))));
+        counterexample
+                .lemma()
                 .ifPresent(text ->
-                        out.text("%s was tried as a lemma: %s".formatted(breach.claim(), text)));
-        breach.escape().ifPresent(how -> out.text("The step leaves the domains: " + how + "."));
+                        out.text(
+                                "%s was tried as a lemma: %s"
+                                        .formatted(counterexample.claim(), text)));
+        counterexample
+                .escape()
+                .ifPresent(escapeDescription ->
+                        out.text("The step leaves the domains: " + escapeDescription + "."));
     }
 
-    private static void advice(Reach reach, DocumentBuilder out) {
-        switch (reach) {
+    private static void addAdvice(Reach reachability, DocumentBuilder out) {
+        switch (reachability) {
             case Reach.Unreachable(long states) ->
                     out.text(
                             "The properties hold in all %s."
                                     .formatted(Words.count(states, "reachable state")));
-            case Reach.Unknown(var why) -> out.text("No violation was found, but " + why + ".");
+            case Reach.Unknown(var reason) ->
+                    out.text("No violation was found, but " + reason + ".");
             case Reach.Reachable _ -> {}
         }
         out.text(
@@ -169,10 +191,11 @@ public record InferenceDocument(InferenceResult result) {
         return settings.isEmpty() ? "the only instance" : settings;
     }
 
-    private Sentence inductive(InferenceOutcome.Inductive found, DocumentBuilder out) {
-        var evidence = found.evidence();
+    private Sentence describeInductive(
+            InferenceOutcome.Inductive inductiveResult, DocumentBuilder out) {
+        var evidence = inductiveResult.evidence();
         out.heading("Evidence");
-        out.items("Inductive at", abridged(evidence.inductive()));
+        out.items("Inductive at", abridgedBounds(evidence.inductive()));
         evidence.refuted()
                 .ifPresent(it ->
                         out.warn(
@@ -188,7 +211,7 @@ public record InferenceDocument(InferenceResult result) {
                                                 .sum(),
                                         "state"),
                                 Words.count(evidence.learned().size(), "instance")));
-        evidence.validated().forEach(each -> exploration(each, out));
+        evidence.validated().forEach(each -> addExploration(each, out));
         if (evidence.validated().isEmpty()) {
             out.text("No further bounds were explored");
         }
@@ -202,12 +225,12 @@ public record InferenceDocument(InferenceResult result) {
                     InductionDocument.refinements(report, out);
                 });
         result.unconfirmed()
-                .ifPresent(why ->
+                .ifPresent(reason ->
                         out.warn(
                                 "induct did not confirm the printed lemmas: "
-                                        + why.replaceFirst("\\.$", "")));
-        out.items("Never in flight twice, by the lemmas", found.singleCopies());
-        InductionDocument.domains(found.domains(), out);
+                                        + reason.replaceFirst("\\.$", "")));
+        out.items("Never in flight twice, by the lemmas", inductiveResult.singleCopies());
+        InductionDocument.domains(inductiveResult.domains(), out);
         if (!evidence.minimal()) {
             out.warn("the search for unnecessary lemmas did not finish");
         }
@@ -215,23 +238,23 @@ public record InferenceDocument(InferenceResult result) {
                 "inductive",
                 " within the bounds%s, not proved for all sizes: %s with %s%s, %s"
                         .formatted(
-                                InductionDocument.qualifier(found.domains()),
+                                InductionDocument.qualifier(inductiveResult.domains()),
                                 Words.list(result.properties()),
-                                Words.count(found.lemmas().size(), "lemma"),
+                                Words.count(inductiveResult.lemmas().size(), "lemma"),
                                 otherBoundsRemark(evidence.validated()),
                                 Words.duration(result.elapsed())));
     }
 
-    private static List<String> abridged(List<Instance> all) {
-        var listed = new ArrayList<String>();
-        all.stream().limit(MAX_LISTED).forEach(each -> listed.add(bounds(each)));
-        if (all.size() > MAX_LISTED) {
-            listed.add(Words.count(all.size() - MAX_LISTED, "more instance"));
+    private static List<String> abridgedBounds(List<Instance> instances) {
+        var boundsTexts = new ArrayList<String>();
+        instances.stream().limit(MAX_LISTED).forEach(each -> boundsTexts.add(bounds(each)));
+        if (instances.size() > MAX_LISTED) {
+            boundsTexts.add(Words.count(instances.size() - MAX_LISTED, "more instance"));
         }
-        return listed;
+        return boundsTexts;
     }
 
-    private static void exploration(InferenceOutcome.Exploration each, DocumentBuilder out) {
+    private static void addExploration(InferenceOutcome.Exploration each, DocumentBuilder out) {
         if (each.violated().isEmpty()) {
             out.text(
                     "True in %s%s at %s, which was not used for learning"

@@ -23,7 +23,9 @@ public record InferenceResult(
         boolean cancelled) {
 
     public List<InferenceOutcome.InferredLemma> lemmas() {
-        return outcome instanceof InferenceOutcome.Inductive found ? found.lemmas() : List.of();
+        return outcome instanceof InferenceOutcome.Inductive inductiveResult
+                ? inductiveResult.lemmas()
+                : List.of();
     }
 
     /// Returns the claims that were shown to be violated or not preserved.

@@ -28,21 +28,23 @@ public record LemmaSource(Span span) {
     /// Returns the file with records added at the end of the protocol's class.
     public SourceFile with(List<InferenceOutcome.InferredLemma> lemmas) {
         var text = span.file().text();
-        var breaks = Pattern.compile("\r\n|\r|\n").matcher(text).results().toList();
-        int start = span.lastLine() == 1 ? 0 : breaks.get(span.lastLine() - 2).end();
+        var lineBreaks = Pattern.compile("\r\n|\r|\n").matcher(text).results().toList();
+        int start = span.lastLine() == 1 ? 0 : lineBreaks.get(span.lastLine() - 2).end();
         int end =
-                span.lastLine() > breaks.size()
+                span.lastLine() > lineBreaks.size()
                         ? text.length()
-                        : breaks.get(span.lastLine() - 1).start();
+                        : lineBreaks.get(span.lastLine() - 1).start();
         var line = text.substring(start, end).replaceFirst("}\\s*(//.*|/\\*[^}]*)$", "}");
-        int brace = line.lastIndexOf('}');
-        boolean braceOnOwnLine = line.substring(0, brace).isBlank();
+        int closingBraceIndex = line.lastIndexOf('}');
+        boolean braceOnOwnLine = line.substring(0, closingBraceIndex).isBlank();
         var records = new StringBuilder(braceOnOwnLine ? "" : "\n");
         lemmas.forEach(lemma ->
                 records.append('\n')
-                        .append(lemma.source().indent(4 + (braceOnOwnLine ? brace : 0))));
-        var separator = breaks.isEmpty() ? "\n" : breaks.getFirst().group();
-        int insertionPoint = braceOnOwnLine ? start : start + brace;
+                        .append(
+                                lemma.source()
+                                        .indent(4 + (braceOnOwnLine ? closingBraceIndex : 0))));
+        var separator = lineBreaks.isEmpty() ? "\n" : lineBreaks.getFirst().group();
+        int insertionPoint = braceOnOwnLine ? start : start + closingBraceIndex;
         return new SourceFile(
                 span.file().name(),
                 text.substring(0, insertionPoint)

@@ -35,8 +35,8 @@ public record MutationDocument(MutationReport result, Sources sources) {
         var out = new DocumentBuilder();
         var original = result.original();
         if (!result.originalPasses()) {
-            if (original.verdict() instanceof Verdict.Failed(var mistake, var _)) {
-                out.add(new DocumentBlock.ModelError(mistake, sources));
+            if (original.verdict() instanceof Verdict.Failed(var error, var _)) {
+                out.add(new DocumentBlock.ModelError(error, sources));
             }
             var remedy = "Mutation testing requires a passing model. Run a check for details.";
             return out.build(
@@ -50,19 +50,19 @@ public record MutationDocument(MutationReport result, Sources sources) {
                             + " so some survivors may be equivalent to it");
         }
         if (withDiffs) {
-            diffs("Undecided, because the check reached a limit", result.stopped(), out);
-            diffs("Survived", result.survived(), out);
+            addDiffs("Undecided, because the check reached a limit", result.stopped(), out);
+            addDiffs("Survived", result.survived(), out);
         }
         out.heading("Killed by");
-        var kills = result.kills();
-        kills.forEach((killer, mutants) ->
+        var mutantsByKiller = result.kills();
+        mutantsByKiller.forEach((killer, mutants) ->
                 out.items(
                         "%s (%d)".formatted(killer, mutants.size()),
                         mutants.stream().map(it -> "#" + it.id()).toList()));
         out.items(
                 "Never the first to kill a mutant",
                 ModelWords.properties(original.instance().model()).stream()
-                        .filter(claim -> !kills.containsKey(claim))
+                        .filter(claim -> !mutantsByKiller.containsKey(claim))
                         .toList());
         out.gap();
         return out.build(List.of(score()));
@@ -99,7 +99,7 @@ public record MutationDocument(MutationReport result, Sources sources) {
                     "killed by " + Words.list(goals) + ", not reached";
             case MutantOutcome.ByDeadlock(int steps) ->
                     "killed by a deadlock after " + count(steps, "step");
-            case MutantOutcome.ByMistake(var mistake) -> "killed by an error, " + mistake.what();
+            case MutantOutcome.ByMistake(var error) -> "killed by an error, " + error.what();
             case MutantOutcome.Survived(long states) -> "survived in " + count(states, "state");
             case MutantOutcome.Same _ -> "same behaviour";
             case MutantOutcome.Stopped(var _, long states) ->
@@ -108,7 +108,7 @@ public record MutationDocument(MutationReport result, Sources sources) {
         };
     }
 
-    private void diffs(String title, List<Trial> trials, DocumentBuilder out) {
+    private void addDiffs(String title, List<Trial> trials, DocumentBuilder out) {
         if (!trials.isEmpty()) {
             out.heading(title);
         }
@@ -144,7 +144,7 @@ public record MutationDocument(MutationReport result, Sources sources) {
         if (!result.stopped().isEmpty()) {
             var limits =
                     result.stopped().stream()
-                            .map(it -> limit(((MutantOutcome.Stopped) it.fate()).limit()))
+                            .map(it -> describeLimit(((MutantOutcome.Stopped) it.fate()).limit()))
                             .distinct()
                             .toList();
             text +=
@@ -163,7 +163,7 @@ public record MutationDocument(MutationReport result, Sources sources) {
         return new Sentence(allKilled ? Severity.GOOD : Severity.CAUTION, "Score: ", text + ".");
     }
 
-    private String limit(Verdict.Limit limit) {
+    private String describeLimit(Verdict.Limit limit) {
         return switch (limit) {
             case TIME -> "--budget " + Words.duration(result.plan().maxTime());
             case STATES -> "--max-states " + count(result.plan().maxStates());

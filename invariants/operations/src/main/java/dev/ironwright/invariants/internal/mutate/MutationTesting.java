@@ -49,28 +49,28 @@ public record MutationTesting(
 
     /// Checks the original model and, if it passes, each mutant.
     ///
-    /// @param search receives the progress of the original model's check
+    /// @param searchListener receives the progress of the original model's check
     /// @param progress receives a message before each mutant
-    /// @param tested receives the result of each mutant
+    /// @param onMutantTested receives the result of each mutant
     public MutationReport run(
             Control control,
-            Progress.Listener search,
+            Progress.Listener searchListener,
             Consumer<String> progress,
-            Consumer<Trial> tested) {
+            Consumer<Trial> onMutantTested) {
         var mutants =
                 Mutator.mutants(loaded).stream()
                         .filter(it -> kinds.contains(it.kind()))
                         .limit(limit)
                         .toList();
-        var original =
+        var originalReport =
                 new ModelCheck(
                                 instance,
                                 plan.withMaxTime(plan.maxTime().multipliedBy(10)).withAllCells())
-                        .run(control, search)
+                        .run(control, searchListener)
                         .report();
         var trials = new ArrayList<Trial>();
-        if (MutantRunner.isSound(original.verdict())) {
-            var runner = new MutantRunner(original, plan);
+        if (MutantRunner.isSound(originalReport.verdict())) {
+            var runner = new MutantRunner(originalReport, plan);
             for (var mutant : mutants) {
                 progress.accept(
                         "%s of %s tested · now #%d %s"
@@ -84,9 +84,9 @@ public record MutationTesting(
                     break;
                 }
                 trials.add(trial);
-                tested.accept(trial);
+                onMutantTested.accept(trial);
             }
         }
-        return new MutationReport(original, plan, mutants.size(), trials);
+        return new MutationReport(originalReport, plan, mutants.size(), trials);
     }
 }

@@ -29,38 +29,40 @@ public record SimulationDocument(Instance instance, Sources sources, WalkReport 
         new Counterexamples(instance, sources, out)
                 .add(result.verdict(), "Counterexample", result.shrunkFrom());
         var lengths = result.lengths();
-        var reach = result.reach();
-        var neverTaken =
-                reach.actions().entrySet().stream()
+        var coverage = result.reach();
+        var neverTakenActions =
+                coverage.actions().entrySet().stream()
                         .filter(it -> it.getValue() == 0)
                         .map(Map.Entry::getKey)
                         .toList();
-        int actions = reach.actions().size();
+        int actionCount = coverage.actions().size();
         out.items(
                 "",
                 List.of(
                         count(lengths.walks(), "walk"),
                         count(lengths.steps(), "step"),
-                        states(lengths),
+                        describeWalkLengths(lengths),
                         "seed " + result.plan().seed(),
                         Words.duration(result.elapsed())));
         out.items(
                 "Covered",
                 List.of(
-                        count(reach.hostStates(), "host state"),
-                        count(reach.localSteps(), "host step"),
-                        (actions - neverTaken.size()) + " of " + count(actions, "action")));
-        if (!neverTaken.isEmpty()) {
-            out.warn("these actions were never taken: " + Words.list(neverTaken));
+                        count(coverage.hostStates(), "host state"),
+                        count(coverage.localSteps(), "host step"),
+                        (actionCount - neverTakenActions.size())
+                                + " of "
+                                + count(actionCount, "action")));
+        if (!neverTakenActions.isEmpty()) {
+            out.warn("these actions were never taken: " + Words.list(neverTakenActions));
         }
-        var undecided = Undecided.of(instance.model(), reach.goals());
-        if (!undecided.isEmpty()) {
-            out.warn("the simulation did not decide " + Words.list(undecided));
+        var undecidedClaims = Undecided.of(instance.model(), coverage.goals());
+        if (!undecidedClaims.isEmpty()) {
+            out.warn("the simulation did not decide " + Words.list(undecidedClaims));
         }
         return out.build(List.of(verdict()));
     }
 
-    private static String states(WalkReport.Lengths lengths) {
+    private static String describeWalkLengths(WalkReport.Lengths lengths) {
         return lengths.shortest() == lengths.longest()
                 ? count(lengths.longest(), "state") + (lengths.walks() > 1 ? " each" : "")
                 : String.format(
@@ -72,7 +74,7 @@ public record SimulationDocument(Instance instance, Sources sources, WalkReport 
     }
 
     private Sentence verdict() {
-        var walk = count(result.lengths().walks());
+        var walkNumber = count(result.lengths().walks());
         return switch (result.verdict()) {
             case Verdict.Holds _,
                     Verdict.HoldsWithin _,
@@ -80,13 +82,13 @@ public record SimulationDocument(Instance instance, Sources sources, WalkReport 
                     Verdict.NotLive _,
                     Verdict.BrokenLink _ ->
                     noViolation();
-            case Verdict.Violated(var _, var tuple, var trace, var _) ->
+            case Verdict.Violated(var _, var claimInstance, var trace, var _) ->
                     Sentence.bad(
                             "Violated: ",
                             "%s is false at the end of walk %s, after %s%s."
                                             .formatted(
-                                                    ModelWords.tuple(tuple, instance),
-                                                    walk,
+                                                    ModelWords.tuple(claimInstance, instance),
+                                                    walkNumber,
                                                     Words.steps(trace),
                                                     Edge.beyond(
                                                             new StateClaims(instance)
@@ -96,10 +98,9 @@ public record SimulationDocument(Instance instance, Sources sources, WalkReport 
                     Sentence.bad(
                             "Deadlock: ",
                             "walk %s is stuck after %s, and the state is not declared Final."
-                                            .formatted(walk, Words.steps(trace))
+                                            .formatted(walkNumber, Words.steps(trace))
                                     + new ModelBounds(instance).afterSearch());
-            case Verdict.Failed(var mistake, var _) ->
-                    Sentence.bad("Error: ", mistake.what() + ".");
+            case Verdict.Failed(var error, var _) -> Sentence.bad("Error: ", error.what() + ".");
         };
     }
 

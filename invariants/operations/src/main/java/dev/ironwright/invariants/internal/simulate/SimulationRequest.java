@@ -28,11 +28,16 @@ public record SimulationRequest(
         var tables =
                 after.map(it -> Tables.after(instance, it)).orElseGet(() -> new Tables(instance));
         return new RandomWalks(tables, Monitors.of(tables), plan)
-                .run(control, time, done -> listener.accept(() -> progress(done)));
+                .run(
+                        control,
+                        time,
+                        completedWalks -> listener.accept(() -> progress(completedWalks)));
     }
 
-    private static String progress(WalkReport.Lengths done) {
+    private static String progress(WalkReport.Lengths completedWalks) {
         return "simulating: %s · %s"
-                .formatted(count(done.walks(), "walk"), count(done.steps(), "step"));
+                .formatted(
+                        count(completedWalks.walks(), "walk"),
+                        count(completedWalks.steps(), "step"));
     }
 }

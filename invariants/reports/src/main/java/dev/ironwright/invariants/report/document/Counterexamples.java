@@ -32,11 +32,13 @@ public record Counterexamples(Instance instance, Sources sources, DocumentBuilde
     ///
     /// @param continued whether the search started at the end of a given trace
     public void add(Report report, boolean continued) {
-        var shortest =
+        var shortestTitle =
                 continued ? "Given trace and shortest continuation" : "Shortest counterexample";
         add(
                 report.verdict(),
-                report.findsShortest() ? shortest : "Counterexample, possibly not the shortest",
+                report.findsShortest()
+                        ? shortestTitle
+                        : "Counterexample, possibly not the shortest",
                 report.remarks().shrunkFrom());
     }
 
@@ -59,8 +61,8 @@ public record Counterexamples(Instance instance, Sources sources, DocumentBuilde
                 DisabledActions.lines(instance, new Stepper(instance).disabled(trace.last()))
                         .forEach(out::text);
             }
-            case Verdict.Failed(var mistake, var _) ->
-                    out.add(new DocumentBlock.ModelError(mistake, sources));
+            case Verdict.Failed(var error, var _) ->
+                    out.add(new DocumentBlock.ModelError(error, sources));
             case Verdict.Violated violated -> new ViolationDetails(instance, out).brief(violated);
             case Verdict.Holds _,
                     Verdict.HoldsWithin _,
@@ -72,13 +74,13 @@ public record Counterexamples(Instance instance, Sources sources, DocumentBuilde
     }
 
     private static String caption(String title, Trace trace, OptionalInt shrunkFrom) {
-        var shrunk =
+        var shrinkNote =
                 shrunkFrom.isEmpty()
                         ? ""
                         : ", shrunk from %s to %s"
                                 .formatted(
                                         count(shrunkFrom.getAsInt(), "step"), Words.steps(trace));
-        return "%s (%s%s)".formatted(title, count(trace.length(), "state"), shrunk);
+        return "%s (%s%s)".formatted(title, count(trace.length(), "state"), shrinkNote);
     }
 
     /// Adds a liveness counterexample, and how it satisfies each fairness condition.
@@ -92,17 +94,17 @@ public record Counterexamples(Instance instance, Sources sources, DocumentBuilde
             return;
         }
         out.heading("The counterexample is fair");
-        for (var duty : lasso.duties()) {
-            int state = TraceTree.number(duty.state());
-            var how =
-                    switch (duty.how()) {
+        for (var fairnessEvidence : lasso.duties()) {
+            int state = TraceTree.number(fairnessEvidence.state());
+            var explanation =
+                    switch (fairnessEvidence.how()) {
                         case TAKEN -> "taken in step " + state;
                         case DISABLED -> "not enabled in state " + state;
                         case NEVER_ENABLED -> "never enabled in the loop";
                         case CHANGES_NOTHING ->
                                 "enabled in state " + state + ", but changes nothing there";
                     };
-            out.text(Severity.GOOD, 1, duty.condition() + ": " + how);
+            out.text(Severity.GOOD, 1, fairnessEvidence.condition() + ": " + explanation);
         }
     }
 

@@ -23,9 +23,11 @@ public record Document(
     }
 
     /// Returns a copy with more blocks at the end of the body.
-    public Document with(List<DocumentBlock> more) {
+    public Document with(List<DocumentBlock> additionalBlocks) {
         return new Document(
-                Stream.concat(body.stream(), more.stream()).toList(), warnings, conclusion);
+                Stream.concat(body.stream(), additionalBlocks.stream()).toList(),
+                warnings,
+                conclusion);
     }
 
     /// Returns a copy with the note, if present, at the end of the body.

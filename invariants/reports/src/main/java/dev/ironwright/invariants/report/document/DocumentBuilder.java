@@ -46,8 +46,8 @@ public final class DocumentBuilder {
     }
 
     public void table(List<String> header, List<List<DocumentBlock.Text>> rows) {
-        var first = header.stream().map(DocumentBlock.Text::of).toList();
-        add(new DocumentBlock.Table(Stream.concat(Stream.of(first), rows.stream()).toList()));
+        var headerRow = header.stream().map(DocumentBlock.Text::of).toList();
+        add(new DocumentBlock.Table(Stream.concat(Stream.of(headerRow), rows.stream()).toList()));
     }
 
     public void gap() {

@@ -36,27 +36,30 @@ public record TitledTrace(
 
     /// Returns the counterexample of a verdict, if it has one.
     public static Optional<TitledTrace> of(Instance instance, Verdict verdict) {
-        var calls = Calls.of(instance);
+        var callFormatter = Calls.of(instance);
         return switch (verdict) {
-            case Verdict.Violated(var claim, var tuple, var trace, var beside) ->
+            case Verdict.Violated(var claim, var claimInstance, var trace, var specificationRun) ->
                     Optional.of(
                             new TitledTrace(
                                     trace,
                                     "violated",
                                     "violates " + claim,
-                                    calls.text(tuple),
-                                    beside,
+                                    callFormatter.text(claimInstance),
+                                    specificationRun,
                                     OptionalInt.empty()));
             case Verdict.Deadlock(var trace) ->
                     Optional.of(new TitledTrace(trace, "deadlock", "deadlock", ""));
-            case Verdict.Failed(var mistake, var trace) ->
+            case Verdict.Failed(var error, var trace) ->
                     trace.map(it ->
-                            new TitledTrace(it, "error", "fails with an error", mistake.what()));
+                            new TitledTrace(it, "error", "fails with an error", error.what()));
             case Verdict.NotLive(var claim, var _, var lasso) -> Optional.of(of(claim, lasso));
-            case Verdict.BrokenLink(var claim, var tuple, var _, var _, var trace) ->
+            case Verdict.BrokenLink(var claim, var claimInstance, var _, var _, var trace) ->
                     Optional.of(
                             new TitledTrace(
-                                    trace, "violated", "violates " + claim, calls.text(tuple)));
+                                    trace,
+                                    "violated",
+                                    "violates " + claim,
+                                    callFormatter.text(claimInstance)));
             case Verdict.Holds _, Verdict.HoldsWithin _, Verdict.Unreached _ -> Optional.empty();
         };
     }

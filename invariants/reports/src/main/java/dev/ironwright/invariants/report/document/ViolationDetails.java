@@ -27,76 +27,79 @@ import java.util.List;
 /// Explains a safety violation: which claims are false, for which arguments, and why.
 public record ViolationDetails(Instance instance, DocumentBuilder out) {
 
-    private static final int BRIEF_TUPLES = 5;
+    private static final int MAX_BRIEF_FAILURES = 5;
 
     /// Adds the first few failing tuples of each claim, unless the verdict already covers them.
     void brief(Verdict.Violated violated) {
-        violated.beside().ifPresent(run -> refinement(run, violated.trace()));
-        var broken = new StateClaims(instance).broken(violated.trace());
+        violated.beside().ifPresent(run -> addRefinementTable(run, violated.trace()));
+        var brokenClaims = new StateClaims(instance).broken(violated.trace());
         boolean needsNoDetails =
-                broken.size() == 1
-                        && broken.getFirst().count() == 1
-                        && broken.getFirst().tuples().getFirst().why() instanceof Why.Plainly;
+                brokenClaims.size() == 1
+                        && brokenClaims.getFirst().count() == 1
+                        && brokenClaims.getFirst().tuples().getFirst().why() instanceof Why.Plainly;
         if (!needsNoDetails) {
-            broken.forEach(claim -> claim(claim, false));
+            brokenClaims.forEach(claim -> addBrokenClaim(claim, false));
         }
     }
 
     /// Adds every recorded tuple with its values, starting with those of the named claim.
-    public void full(Verdict.Violated violated, String first) {
+    public void full(Verdict.Violated violated, String firstClaimName) {
         violated.beside()
-                .filter(_ -> violated.property().equals(first))
-                .ifPresent(run -> refinement(run, violated.trace()));
+                .filter(_ -> violated.property().equals(firstClaimName))
+                .ifPresent(run -> addRefinementTable(run, violated.trace()));
         new StateClaims(instance)
                 .broken(violated.trace()).stream()
-                        .sorted(Comparator.comparing(claim -> !claim.property().equals(first)))
-                        .forEach(claim -> claim(claim, true));
+                        .sorted(
+                                Comparator.comparing(
+                                        claim -> !claim.property().equals(firstClaimName)))
+                        .forEach(claim -> addBrokenClaim(claim, true));
     }
 
-    private void claim(BrokenClaim claim, boolean full) {
+    private void addBrokenClaim(BrokenClaim claim, boolean full) {
         out.heading(
                 "%s is false for %s at the end of the trace"
                         .formatted(claim.property(), count(claim.count(), "tuple")));
-        var shown = full ? claim.tuples() : claim.tuples().stream().limit(BRIEF_TUPLES).toList();
-        for (var failing : shown) {
-            var values = Calls.of(instance).arguments(failing.tuple());
-            if (full && !values.isEmpty() && !(failing.why() instanceof Why.NoOrder)) {
+        var shownFailures =
+                full ? claim.tuples() : claim.tuples().stream().limit(MAX_BRIEF_FAILURES).toList();
+        for (var failure : shownFailures) {
+            var values = Calls.of(instance).arguments(failure.tuple());
+            if (full && !values.isEmpty() && !(failure.why() instanceof Why.NoOrder)) {
                 out.code(String.join("\n", values));
             } else {
-                out.text(ModelWords.tuple(failing.tuple(), instance));
+                out.text(ModelWords.tuple(failure.tuple(), instance));
             }
-            cause(failing.why());
+            addExplanation(failure.why());
         }
-        if (claim.count() > shown.size()) {
-            out.text("and " + count(claim.count() - shown.size(), "more tuple"));
+        if (claim.count() > shownFailures.size()) {
+            out.text("and " + count(claim.count() - shownFailures.size(), "more tuple"));
         }
     }
 
-    private void cause(Why why) {
-        switch (why) {
+    private void addExplanation(Why explanation) {
+        switch (explanation) {
             case Why.Plainly() -> {}
-            case Why.ByParts(var parts) -> parts.forEach(this::part);
-            case Why.WrongWitness(var chosen, var other) ->
+            case Why.ByParts(var parts) -> parts.forEach(this::addConjunctResult);
+            case Why.WrongWitness(var chosenWitness, var validWitness) ->
                     out.text(
                             Severity.BAD,
                             2,
                             "Wrong witness: the claim chose %s, but %s is a valid witness."
                                     .formatted(
-                                            chosen.map(ValueText::of).orElse("none"),
-                                            ValueText.of(other)));
-            case Why.NoWitness(var chosen, var candidates) ->
+                                            chosenWitness.map(ValueText::of).orElse("none"),
+                                            ValueText.of(validWitness)));
+            case Why.NoWitness(var chosenWitness, var candidates) ->
                     out.text(
                             Severity.BAD,
                             2,
                             "No witness: the claim chose %s, and a search of %s found no valid witness."
                                     .formatted(
-                                            chosen.map(ValueText::of).orElse("none"),
+                                            chosenWitness.map(ValueText::of).orElse("none"),
                                             count(candidates, "candidate")));
-            case Why.NoOrder history -> history(history);
+            case Why.NoOrder history -> addHistory(history);
         }
     }
 
-    private void part(Why.PartVerdict part) {
+    private void addConjunctResult(Why.PartVerdict part) {
         switch (part.answer()) {
             case FALSE -> out.text(Severity.BAD, 2, "false: " + part.name());
             case TRUE -> out.text(Severity.GOOD, 2, "true: " + part.name());
@@ -105,9 +108,10 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
         }
     }
 
-    private void history(Why.NoOrder history) {
+    private void addHistory(Why.NoOrder history) {
         var failingResponse = history.stuck();
-        var possible = history.possible().stream().map(ValueText::of).collect(joining(" or "));
+        var possibleResults =
+                history.possible().stream().map(ValueText::of).collect(joining(" or "));
         out.add(new DocumentBlock.History(history));
         out.text(
                 Severity.BAD,
@@ -117,9 +121,9 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
                                 failingResponse.client(),
                                 ValueText.call(failingResponse.call()),
                                 ValueText.of(failingResponse.result()),
-                                possible.isEmpty()
+                                possibleResults.isEmpty()
                                         ? "no result is valid"
-                                        : "could only return " + possible));
+                                        : "could only return " + possibleResults));
         var order =
                 history.order().stream()
                         .map(it ->
@@ -132,7 +136,7 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
         out.detail("The state at that point is " + ValueText.of(history.state()) + ".");
     }
 
-    private void refinement(AbstractRun run, Trace trace) {
+    private void addRefinementTable(AbstractRun run, Trace trace) {
         var states = run.states();
         var rows = new ArrayList<List<DocumentBlock.Text>>();
         for (int i = 0; i < states.size(); i++) {
@@ -141,8 +145,12 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
                             ? "start"
                             : TraceEvent.of(trace.transitions().get(i - 1).step(), instance)
                                     .words();
-            var mapped =
-                    i == 0 ? "start" : i <= run.steps().size() ? calls(run.steps().get(i - 1)) : "";
+            var specificationStep =
+                    i == 0
+                            ? "start"
+                            : i <= run.steps().size()
+                                    ? describeActions(run.steps().get(i - 1))
+                                    : "";
             boolean unchanged = i > 0 && states.get(i).equals(states.get(i - 1));
             rows.add(
                     List.of(
@@ -150,8 +158,8 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
                             DocumentBlock.Text.of(step),
                             i == states.size() - 1
                                     ? DocumentBlock.Text.of(Severity.BAD, "not allowed")
-                                    : DocumentBlock.Text.of(mapped),
-                            DocumentBlock.Text.of(unchanged ? "" : fields(states.get(i)))));
+                                    : DocumentBlock.Text.of(specificationStep),
+                            DocumentBlock.Text.of(unchanged ? "" : describeState(states.get(i)))));
         }
         out.heading("The trace mapped to the specification");
         out.table(List.of("", "protocol", "specification", "abstract state"), rows);
@@ -159,12 +167,15 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
                 run.beginsWrong()
                         ? "Closest initial states of the specification"
                         : "Steps that the specification allows instead, closest first");
-        for (var attempt : run.nearest()) {
-            var name = run.beginsWrong() ? fields(attempt.after()) : calls(attempt.actions());
+        for (var allowedStep : run.nearest()) {
+            var name =
+                    run.beginsWrong()
+                            ? describeState(allowedStep.after())
+                            : describeActions(allowedStep.actions());
             out.text(
                     name
                             + ": "
-                            + attempt.differences().stream()
+                            + allowedStep.differences().stream()
                                     .map(it ->
                                             "%s would be %s, not %s"
                                                     .formatted(
@@ -177,13 +188,13 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
         }
     }
 
-    private static String calls(List<Action<?>> actions) {
+    private static String describeActions(List<Action<?>> actions) {
         return actions.isEmpty()
                 ? "stutter"
                 : actions.stream().map(ValueText::call).collect(joining(", then "));
     }
 
-    private static String fields(Object state) {
+    private static String describeState(Object state) {
         return ValueText.loosely(Trees.of(state));
     }
 }

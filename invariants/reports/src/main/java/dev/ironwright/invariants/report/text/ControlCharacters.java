@@ -12,8 +12,8 @@ public final class ControlCharacters {
             "[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f\\x7f-\\x9f"
                 + "\\u061c\\u200e\\u200f\\u202a-\\u202e\\u2066-\\u2069\\p{Cs}]|\\r(?![\\r\\n]|$)";
 
-    private static final Pattern ALL = Pattern.compile(UNSAFE);
-    private static final Pattern ALL_BUT_COLOURS =
+    private static final Pattern UNSAFE_PATTERN = Pattern.compile(UNSAFE);
+    private static final Pattern UNSAFE_EXCEPT_COLOURS =
             Pattern.compile("(?!\\x1b\\[[0-9;]*m)(?:" + UNSAFE + ")");
 
     private ControlCharacters() {}
@@ -27,7 +27,7 @@ public final class ControlCharacters {
     ///
     /// @param style whether colour codes are preserved
     public static String text(String text, AnsiStyle style) {
-        var unsafe = style == AnsiStyle.NONE ? ALL : ALL_BUT_COLOURS;
+        var unsafe = style == AnsiStyle.NONE ? UNSAFE_PATTERN : UNSAFE_EXCEPT_COLOURS;
         return unsafe.matcher(text)
                 .replaceAll(match -> "\\\\u%04x".formatted((int) match.group().charAt(0)));
     }

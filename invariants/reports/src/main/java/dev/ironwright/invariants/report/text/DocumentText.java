@@ -20,8 +20,8 @@ public record DocumentText(AnsiStyle style) {
     public static final DocumentText PLAIN = new DocumentText(AnsiStyle.NONE);
 
     private static final String INDENT = "  ";
-    private static final int WIDEST_COLUMN = 40;
-    private static final int WIDEST_NAME = 62;
+    private static final int MAX_COLUMN_WIDTH = 40;
+    private static final int MAX_FIRST_COLUMN_WIDTH = 62;
 
     /// Returns the body, the warnings and the conclusion, in that order.
     public List<String> lines(Document document) {
@@ -45,7 +45,9 @@ public record DocumentText(AnsiStyle style) {
         return switch (block) {
             case DocumentBlock.Heading(var text) -> List.of("", style.strong(text + ":"));
             case DocumentBlock.Text(var severity, var depth, var text) ->
-                    fold(INDENT.repeat(depth) + mark(severity) + text, INDENT.repeat(depth + 1));
+                    fold(
+                            INDENT.repeat(depth) + severitySymbol(severity) + text,
+                            INDENT.repeat(depth + 1));
             case DocumentBlock.Items(var label, var items) ->
                     fold(label.isEmpty() ? INDENT : INDENT + label + ": ", " · ", items);
             case DocumentBlock.Code(var severity, var depth, var text) ->
@@ -57,13 +59,13 @@ public record DocumentText(AnsiStyle style) {
             case DocumentBlock.TraceLink(var depth, var text, var _) ->
                     lines(new DocumentBlock.Text(Severity.NEUTRAL, depth, text));
             case DocumentBlock.History(var history) -> TimelineText.lines(history);
-            case DocumentBlock.ModelError(var mistake, var sources) ->
-                    new MistakeText(Optional.of(sources), style).lines(mistake);
+            case DocumentBlock.ModelError(var error, var sources) ->
+                    new MistakeText(Optional.of(sources), style).lines(error);
             case DocumentBlock.Gap() -> List.of("");
         };
     }
 
-    private String mark(Severity severity) {
+    private String severitySymbol(Severity severity) {
         return switch (severity) {
             case GOOD -> style.good("✓ ");
             case BAD -> style.bad("✗ ");
@@ -82,10 +84,11 @@ public record DocumentText(AnsiStyle style) {
             var cells = row.stream().map(it -> style.coloured(it.mood(), it.text())).toList();
             var prefix = new StringBuilder(INDENT);
             for (int i = 0; i < widths.length; i++) {
-                int width = Math.min(i == 0 ? WIDEST_NAME : WIDEST_COLUMN, widths[i]);
+                int width = Math.min(i == 0 ? MAX_FIRST_COLUMN_WIDTH : MAX_COLUMN_WIDTH, widths[i]);
                 prefix.append(LineWrapper.padded(cells.get(i), width)).append(INDENT);
             }
-            boolean hasRoom = LineWrapper.visible(prefix) < LineWrapper.WIDTH - WIDEST_COLUMN / 2;
+            boolean hasRoom =
+                    LineWrapper.visible(prefix) < LineWrapper.WIDTH - MAX_COLUMN_WIDTH / 2;
             lines.addAll(
                     hasRoom
                             ? fold(prefix.toString(), "", List.of(cells.getLast()))

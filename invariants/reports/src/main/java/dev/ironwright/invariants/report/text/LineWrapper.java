@@ -10,16 +10,16 @@ public final class LineWrapper {
 
     public static final int WIDTH = 100;
 
-    private static final Pattern COLOUR = Pattern.compile("\033\\[[0-9;]*m");
+    private static final Pattern COLOUR_CODE = Pattern.compile("\033\\[[0-9;]*m");
 
     private LineWrapper() {}
 
     /// An unbreakable piece of text, with the separator that precedes it within a line.
     private record Piece(String joiner, String text) {}
 
-    /// Joins the parts after `head`, aligning continuation lines with the first part.
-    public static List<String> fold(String head, String separator, List<String> parts) {
-        return fold(head, " ".repeat(visible(head)), separator, parts);
+    /// Joins the parts after `prefix`, aligning continuation lines with the first part.
+    public static List<String> fold(String prefix, String separator, List<String> parts) {
+        return fold(prefix, " ".repeat(visible(prefix)), separator, parts);
     }
 
     /// A sentence or paragraph; later lines are indented.
@@ -28,9 +28,9 @@ public final class LineWrapper {
     }
 
     private static List<String> fold(
-            String head, String indent, String separator, List<String> parts) {
+            String prefix, String indent, String separator, List<String> parts) {
         var lines = new ArrayList<String>();
-        var line = new StringBuilder(head);
+        var line = new StringBuilder(prefix);
         var hasContent = false;
         for (var piece : pieces(separator, parts, WIDTH - indent.length())) {
             var overflows = visible(line) + piece.joiner().length() + visible(piece.text()) > WIDTH;
@@ -64,7 +64,7 @@ public final class LineWrapper {
 
     /// Returns the length of the text without its colour codes.
     public static int visible(CharSequence text) {
-        return COLOUR.matcher(text).replaceAll("").length();
+        return COLOUR_CODE.matcher(text).replaceAll("").length();
     }
 
     /// Pads the text with trailing spaces.

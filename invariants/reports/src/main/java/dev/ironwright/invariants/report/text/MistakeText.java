@@ -23,20 +23,20 @@ public final class MistakeText {
         this.style = style;
     }
 
-    public List<String> lines(Mistake mistake) {
-        var site = mistake.site();
+    public List<String> lines(Mistake error) {
+        var site = error.site();
         var lines = new ArrayList<String>();
-        lines.addAll(fold(style.strong(location(site)) + ": " + mistake.what(), "    "));
+        lines.addAll(fold(style.strong(location(site)) + ": " + error.what(), "    "));
         span(site).ifPresent(span -> lines.add(style.faint(sourceLine(span))));
-        site.action().ifPresent(action -> lines.addAll(labelled("action", action)));
-        site.state().ifPresent(state -> lines.addAll(labelled("state", state)));
-        if (!mistake.usualCause().isEmpty()) {
-            lines.addAll(fold("  hint: ", " ", List.of(mistake.usualCause())));
+        site.action().ifPresent(action -> lines.addAll(labelledLines("action", action)));
+        site.state().ifPresent(state -> lines.addAll(labelledLines("state", state)));
+        if (!error.usualCause().isEmpty()) {
+            lines.addAll(fold("  hint: ", " ", List.of(error.usualCause())));
         }
         return lines;
     }
 
-    private static List<String> labelled(String label, String text) {
+    private static List<String> labelledLines(String label, String text) {
         return fold("  " + label + ": ", " ", List.of(text));
     }
 
@@ -49,11 +49,11 @@ public final class MistakeText {
     private String location(Mistake.Site site) {
         return span(site)
                 .map(span -> span.file().name() + ":" + span.firstLine())
-                .orElseGet(() -> unlocated(site));
+                .orElseGet(() -> classAndMemberName(site));
     }
 
     /// Names the class and member, for use when the sources are unavailable.
-    private static String unlocated(Mistake.Site site) {
+    private static String classAndMemberName(Mistake.Site site) {
         var type = site.type().substring(site.type().lastIndexOf('.') + 1).replace('$', '.');
         return site.member().isEmpty() ? type : type + "." + site.member();
     }

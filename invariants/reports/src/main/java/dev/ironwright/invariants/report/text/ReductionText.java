@@ -16,44 +16,49 @@ import java.util.List;
 /// events, and the resulting atomic steps.
 public record ReductionText(AnsiStyle style) {
 
-    public List<String> lines(EventLog log, Reduced reduced) {
+    public List<String> lines(EventLog log, Reduced reduction) {
         var lines = new ArrayList<String>();
         lines.add("Interleaved events:");
         for (int i = 0; i < log.events().size(); i++) {
-            lines.addAll(fold("%4d  ".formatted(i + 1), "", List.of(words(log.events().get(i)))));
+            lines.addAll(
+                    fold(
+                            "%4d  ".formatted(i + 1),
+                            "",
+                            List.of(describeEvent(log.events().get(i)))));
         }
         lines.add("");
         lines.add(
-                reduced.moves().isEmpty()
+                reduction.moves().isEmpty()
                         ? "Every step is already atomic."
                         : "Commuting events are reordered:");
-        for (var move : reduced.moves()) {
-            var past = move.past().stream().map(it -> String.valueOf(number(it, log))).toList();
+        for (var move : reduction.moves()) {
+            var passedEventNumbers =
+                    move.past().stream().map(it -> String.valueOf(number(it, log))).toList();
             lines.addAll(
                     fold(
                             "%4d  %s moves %s, past "
                                     .formatted(
                                             number(move.event(), log),
-                                            words(move.event()),
+                                            describeEvent(move.event()),
                                             move.direction()),
                             ", ",
-                            past));
+                            passedEventNumbers));
         }
         lines.add("");
         lines.add("The same run in atomic steps:");
-        for (int i = 0; i < reduced.steps().size(); i++) {
-            lines.addAll(step(i + 1, reduced.steps().get(i)));
+        for (int i = 0; i < reduction.steps().size(); i++) {
+            lines.addAll(step(i + 1, reduction.steps().get(i)));
         }
         return lines;
     }
 
     private List<String> step(int number, AtomicStep step) {
         var events = step.events().stream().map(IoEvent::words).toList();
-        var head = "%4d  %s ".formatted(number, style.strong(step.host() + " #" + step.step()));
-        return fold(head, ", ", events);
+        var prefix = "%4d  %s ".formatted(number, style.strong(step.host() + " #" + step.step()));
+        return fold(prefix, ", ", events);
     }
 
-    private String words(IoEvent event) {
+    private String describeEvent(IoEvent event) {
         return style.strong(event.host() + " #" + event.step()) + " " + event.words();
     }
 
@@ -70,25 +75,25 @@ public record ReductionText(AnsiStyle style) {
                 fold(
                         "%4d  ".formatted(violation.place() + 1),
                         "",
-                        List.of(words(violation.first()))));
+                        List.of(describeEvent(violation.first()))));
         if (violation.otherPlace() != violation.place()) {
             lines.addAll(
                     fold(
                             "%4d  ".formatted(violation.otherPlace() + 1),
                             "",
-                            List.of(words(violation.second()))));
+                            List.of(describeEvent(violation.second()))));
         }
         return lines;
     }
 
     /// Summarises a successful reduction.
-    public String sentence(EventLog log, Reduced reduced) {
+    public String sentence(EventLog log, Reduced reduction) {
         return style.good("Reduced: ")
                 + count(log.events().size(), "event")
                 + ", "
-                + count(reduced.moves().size(), "move")
+                + count(reduction.moves().size(), "move")
                 + ", "
-                + count(reduced.steps().size(), "atomic step")
+                + count(reduction.steps().size(), "atomic step")
                 + "; the order of events on each host is unchanged.";
     }
 }

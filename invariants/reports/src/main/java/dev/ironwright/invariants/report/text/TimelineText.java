@@ -28,7 +28,9 @@ final class TimelineText {
         var columns = columns(history.events());
         for (int client = 0; client < history.clients(); client++) {
             lines.add(
-                    "    " + padded("client" + client, 10) + lane(bars(history, client, columns)));
+                    "    "
+                            + padded("client" + client, 10)
+                            + drawBars(bars(history, client, columns)));
         }
         return lines;
     }
@@ -39,7 +41,7 @@ final class TimelineText {
         for (int i = 0; i < events.size(); i++) {
             int column = i == 0 ? 0 : columns.getLast() + 2;
             if (events.get(i) instanceof Event.Returned returned) {
-                int begin = columns.get(invocation(events, i));
+                int begin = columns.get(invocationIndex(events, i));
                 column = Math.max(column, begin + label(returned).length() + 5);
             }
             columns.add(column);
@@ -47,7 +49,7 @@ final class TimelineText {
         return columns;
     }
 
-    private static int invocation(List<Event> events, int index) {
+    private static int invocationIndex(List<Event> events, int index) {
         int begin = index - 1;
         while (events.get(begin).client() != events.get(index).client()) {
             begin--;
@@ -76,7 +78,7 @@ final class TimelineText {
         return bars;
     }
 
-    private static String lane(List<Bar> bars) {
+    private static String drawBars(List<Bar> bars) {
         var line = new StringBuilder();
         for (var bar : bars) {
             line.append(" ".repeat(Math.max(0, bar.begin - line.length())));
@@ -90,20 +92,20 @@ final class TimelineText {
     private static String label(Event.Returned returned) {
         return returned.result() == Sequential.Done.DONE
                 ? call(returned.call())
-                : call(returned.call()) + " → " + shown(returned.result());
+                : call(returned.call()) + " → " + valueText(returned.result());
     }
 
     /// Formats an operation, such as `Write(A)`.
     private static String call(Object call) {
         if (!(call instanceof Record record)) {
-            return shown(call);
+            return valueText(call);
         }
         return Trees.fields(record).fields().values().stream()
                 .map(ValueText::shown)
                 .collect(joining(", ", call.getClass().getSimpleName() + "(", ")"));
     }
 
-    private static String shown(Object value) {
+    private static String valueText(Object value) {
         return ValueText.of(value);
     }
 }

@@ -43,13 +43,18 @@ public final class TraceText {
         }
         int start = loop.getAsInt();
         int last = trace.length() - 1;
-        var begin = start == last ? "the behaviour stays here forever" : "the loop begins here";
-        var end = "back to state %d: the loop repeats forever".formatted(TraceTree.number(start));
+        var loopStartNote =
+                start == last ? "the behaviour stays here forever" : "the loop begins here";
+        var loopEndNote =
+                "back to state %d: the loop repeats forever".formatted(TraceTree.number(start));
         return lines(
                 trace,
                 i ->
                         i == start || i == last
-                                ? List.of(INDENT + style.strong(i == start ? begin : end))
+                                ? List.of(
+                                        INDENT
+                                                + style.strong(
+                                                        i == start ? loopStartNote : loopEndNote))
                                 : List.of());
     }
 
@@ -81,9 +86,10 @@ public final class TraceText {
                 var parts = new ArrayList<String>();
                 host.ifPresent(name -> parts.add(style.host(name)));
                 parts.add(style.strong(ValueText.call(action, parameters)));
-                received.flatMap(Envelope::of).ifPresent(packet -> parts.add(received(packet)));
-                for (var letter : Envelope.letters(sent)) {
-                    parts.add(style.faint("sent ") + letter.sent());
+                received.flatMap(Envelope::of)
+                        .ifPresent(packet -> parts.add(describeReceived(packet)));
+                for (var packetGroup : Envelope.letters(sent)) {
+                    parts.add(style.faint("sent ") + packetGroup.sent());
                 }
                 yield fold(number(number), "  ", parts);
             }
@@ -92,7 +98,7 @@ public final class TraceText {
         };
     }
 
-    private String received(Envelope packet) {
+    private String describeReceived(Envelope packet) {
         return style.faint("received ")
                 + ValueText.shown(packet.message())
                 + style.faint(" from ")
@@ -105,10 +111,13 @@ public final class TraceText {
         var hosts = LinkedHashMultimap.<Tree, String>create();
         snapshot.hosts().forEach((name, state) -> hosts.put(state, name));
         hosts.asMap()
-                .forEach((state, all) -> parts.put(HostNames.brief(all), ValueText.loosely(state)));
-        var letters = Envelope.letters(snapshot.packets());
-        if (!letters.isEmpty()) {
-            parts.put("network", String.join(", ", letters.stream().map(String::valueOf).toList()));
+                .forEach((state, hostNames) ->
+                        parts.put(HostNames.brief(hostNames), ValueText.loosely(state)));
+        var packetGroups = Envelope.letters(snapshot.packets());
+        if (!packetGroups.isEmpty()) {
+            parts.put(
+                    "network",
+                    String.join(", ", packetGroups.stream().map(String::valueOf).toList()));
         }
         snapshot.shared().ifPresent(shared -> parts.put("shared", ValueText.loosely(shared)));
         snapshot.ghost().ifPresent(ghost -> parts.put("ghost", ValueText.loosely(ghost)));
@@ -116,8 +125,8 @@ public final class TraceText {
         var width = parts.keySet().stream().mapToInt(String::length).max().orElse(0);
         var lines = new ArrayList<String>();
         parts.forEach((name, value) -> {
-            var head = INDENT + padded(style.host(name), Math.min(width, 40)) + "  ";
-            lines.addAll(fold(head, "", List.of(value)));
+            var prefix = INDENT + padded(style.host(name), Math.min(width, 40)) + "  ";
+            lines.addAll(fold(prefix, "", List.of(value)));
         });
         return lines;
     }
@@ -127,14 +136,14 @@ public final class TraceText {
             return List.of(INDENT + style.faint("nothing changes"));
         }
         var lines = new ArrayList<String>();
-        changes.stream().filter(each -> !isOfNetwork(each)).forEach(c -> lines.addAll(line(c)));
+        changes.stream().filter(each -> !isNetworkChange(each)).forEach(c -> lines.addAll(line(c)));
         var removed = new ArrayList<Tree>();
         var added = new ArrayList<Tree>();
         for (var change : changes) {
             switch (change) {
-                case StateDifference.Added(var _, var packet) when isOfNetwork(change) ->
+                case StateDifference.Added(var _, var packet) when isNetworkChange(change) ->
                         added.add(packet);
-                case StateDifference.Removed(var _, var packet) when isOfNetwork(change) ->
+                case StateDifference.Removed(var _, var packet) when isNetworkChange(change) ->
                         removed.add(packet);
                 case StateDifference.Added _,
                         StateDifference.Removed _,
@@ -146,7 +155,7 @@ public final class TraceText {
         return lines;
     }
 
-    private static boolean isOfNetwork(StateDifference change) {
+    private static boolean isNetworkChange(StateDifference change) {
         return change.path().equals("network");
     }
 
@@ -155,22 +164,25 @@ public final class TraceText {
     }
 
     private List<String> line(StateDifference change) {
-        var head = INDENT + style.host(change.path()) + ": ";
+        var prefix = INDENT + style.host(change.path()) + ": ";
         return switch (change) {
             case StateDifference.Replaced(var _, var before, var after) ->
-                    fold(head, " ", List.of(style.gone(shown(before)), "→ " + fresh(after)));
+                    fold(
+                            prefix,
+                            " ",
+                            List.of(style.gone(valueText(before)), "→ " + styleAsAdded(after)));
             case StateDifference.Added(var _, var element) ->
-                    fold(head, "", List.of(style.fresh("+ " + shown(element))));
+                    fold(prefix, "", List.of(style.fresh("+ " + valueText(element))));
             case StateDifference.Removed(var _, var element) ->
-                    fold(head, "", List.of(style.gone("- " + shown(element))));
+                    fold(prefix, "", List.of(style.gone("- " + valueText(element))));
         };
     }
 
-    private String fresh(Tree tree) {
-        return style.fresh(shown(tree));
+    private String styleAsAdded(Tree tree) {
+        return style.fresh(valueText(tree));
     }
 
-    private static String shown(Tree tree) {
+    private static String valueText(Tree tree) {
         return ValueText.shown(tree);
     }
 }
