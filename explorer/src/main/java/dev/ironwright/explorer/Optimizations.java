@@ -8,8 +8,8 @@ public enum Optimizations {
     /// Every step and every claim is evaluated in every state. Use it to confirm a verdict.
     OFF,
 
-    /// All thresholds are at their minimum, so that small models exercise the optimized paths. Steps
-    /// are not evaluated directly.
+    /// All thresholds are at their minimum, so that small models exercise the optimized
+    /// paths. Steps are not evaluated directly.
     EAGER,
     /// Like `ON`, but never evaluates steps directly, for callers that read [Report#cells].
     TABLES,

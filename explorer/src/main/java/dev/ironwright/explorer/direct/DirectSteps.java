@@ -91,7 +91,8 @@ public final class DirectSteps {
     ///
     /// @param actingHost the index of the acting host, or -1
     /// @throws dev.ironwright.protocols.model.MistakeException if an action fails
-    /// @throws dev.ironwright.explorer.ids.PlainHash.NotPlainException if a value for a direct slot is not plain
+    /// @throws dev.ironwright.explorer.ids.PlainHash.NotPlainException if a value for a
+    ///   direct slot is not plain
     /// @throws MalformedOutcomeException if an outcome is not valid for its action
     public void evaluate(StepInput input, int actingHost, int[] from) {
         state = from;

@@ -8,7 +8,8 @@ import java.util.function.IntConsumer;
 
 /// The strongly connected components of a graph, by Tarjan's algorithm without recursion.
 ///
-/// They are numbered from 0 so that every edge leads to a component of the same or a smaller number.
+/// They are numbered from 0 so that every edge leads to a component of the same or a smaller
+/// number.
 final class StrongComponents {
 
     private final int[] index;

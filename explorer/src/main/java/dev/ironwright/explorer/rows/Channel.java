@@ -243,7 +243,8 @@ public final class Channel {
         return bundleNumbers.length == 1 ? bundleNumbers[0] : -1;
     }
 
-    /// Returns the packets with a bit that were ever sent here, as pairs of a word's index and a mask.
+    /// Returns the packets with a bit that were ever sent here, as pairs of a word's index
+    /// and a mask.
     long[] everSentBits() {
         return everSentBits;
     }

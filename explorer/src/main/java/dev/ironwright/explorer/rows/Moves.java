@@ -30,7 +30,8 @@ public abstract sealed class Moves permits Bundle, DirectMoves {
                 | bit;
     }
 
-    /// Returns the number of the packet that a move sends, if it has a bit and nothing else makes the move open; otherwise -1.
+    /// Returns the number of the packet that a move sends, if it has a bit and nothing else
+    /// makes the move open; otherwise -1.
     public final int onlyPacket(int move) {
         return ((int) words[2 * move + 1] >>> PACKET_SHIFT) - 1;
     }

@@ -98,8 +98,8 @@ public final class PacketBits {
         return true;
     }
 
-    /// Replaces the contents of a set by the packets that only `stateAfter` has. Both states must be
-    /// in bit form.
+    /// Replaces the contents of a set by the packets that only `stateAfter` has. Both states
+    /// must be in bit form.
     public void loadDifference(int[] stateAfter, int[] stateBefore, PacketSet into) {
         var words = into.overwrite(numbers.words());
         for (int i = 0; i < words.length; i++) {

@@ -17,7 +17,8 @@ public final class MemoryLimit {
     private final OptionalLong configuredLimit;
     private volatile long limit;
 
-    /// @param configuredLimit the limit for the whole process in bytes; if empty, 75% of physical memory
+    /// @param configuredLimit the limit for the whole process in bytes; if empty, 75% of
+    ///   physical memory
     public MemoryLimit(OptionalLong configuredLimit) {
         this.configuredLimit = configuredLimit;
         limit = configuredLimit.isPresent() ? configuredLimit.getAsLong() - JVM_OVERHEAD : 0;

@@ -38,7 +38,8 @@ final class RowCache {
     private int enabled;
     private int words;
 
-    /// Returns [#ABSENT], a positive entry for an enabled row, or a negative one for a disabled row.
+    /// Returns [#ABSENT], a positive entry for an enabled row, or a negative one for a
+    /// disabled row.
     int get(int a, int b) {
         if (b < DENSE) {
             var entries = a < denseTable.length ? denseTable[a] : NONE;
@@ -57,8 +58,8 @@ final class RowCache {
         return bundles[entry];
     }
 
-    /// Returns an entry for a row that is absent, and caches it if its ids are small enough. Earlier
-    /// entries may become invalid.
+    /// Returns an entry for a row that is absent, and caches it if its ids are small enough.
+    /// Earlier entries may become invalid.
     int put(int a, int b, Row row) {
         assert get(a, b) == ABSENT;
         if (words > MAX_WORDS) {

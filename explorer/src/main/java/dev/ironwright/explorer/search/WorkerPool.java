@@ -26,8 +26,8 @@ public final class WorkerPool implements AutoCloseable {
     /// The number of unfinished tasks, plus one until the pool is closed.
     private final AtomicInteger unfinishedCount = new AtomicInteger(1);
 
-    /// @param onTermination runs once the pool is closed and all tasks have finished; never runs if a
-    ///   step hangs
+    /// @param onTermination runs once the pool is closed and all tasks have finished; never
+    ///   runs if a step hangs
     public WorkerPool(Tables tables, Plan plan, Runnable onTermination) {
         this.tables = tables;
         this.plan = plan;

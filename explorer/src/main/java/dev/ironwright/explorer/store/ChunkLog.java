@@ -43,7 +43,8 @@ public final class ChunkLog implements AutoCloseable {
 
     /// Creates a log that is discarded when closed.
     ///
-    /// @param memoryBudget the memory budget in bytes, beyond which chunks spill to a temporary file
+    /// @param memoryBudget the memory budget in bytes, beyond which chunks spill to a
+    ///   temporary file
     public static ChunkLog temporary(long memoryBudget) {
         return new ChunkLog(null, memoryBudget);
     }

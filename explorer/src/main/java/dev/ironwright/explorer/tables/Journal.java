@@ -13,8 +13,8 @@ import java.util.List;
 /// identical transition tables.
 ///
 /// Ids depend on evaluation order, so replaying the log reproduces them. Each entry includes
-/// hashes of its results, which detect changes to the model. The public methods take the lock on the
-/// tables, and all others require it.
+/// hashes of its results, which detect changes to the model. The public methods take the lock
+/// on the tables, and all others require it.
 public final class Journal {
 
     /// The kinds of computation recorded in the checkpoint journal. Ordinals are stored on

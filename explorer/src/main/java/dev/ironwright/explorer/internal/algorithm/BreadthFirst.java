@@ -45,7 +45,8 @@ import java.util.stream.Stream;
 /// the number of workers or on their scheduling.
 final class BreadthFirst implements SearchAlgorithm {
 
-    /// Narrow levels are split into small chunks, so that all workers finish at about the same time.
+    /// Narrow levels are split into small chunks, so that all workers finish at about the
+    /// same time.
     private static final int CHUNKS_PER_WORKER = 8;
 
     private static final int MIN_CHUNK = 64;

@@ -24,8 +24,8 @@ final class RestartableReduction implements StateReduction {
     private boolean restartDecided;
     private boolean restartRequested;
 
-    /// @param worthRestarting decides whether to restart; called once, with the cumulative state count
-    ///   of each level
+    /// @param worthRestarting decides whether to restart; called once, with the cumulative
+    ///   state count of each level
     RestartableReduction(
             StateReduction delegate, long threshold, Predicate<List<Long>> worthRestarting) {
         this.delegate = delegate;
