@@ -43,7 +43,8 @@ public final class Main {
                 .run(List.of(args));
     }
 
-    /// Wraps an output in a buffered stream that uses UTF-8 in every locale, as JSON requires.
+    /// Returns a buffered stream for the output. It writes UTF-8 in every locale, because JSON
+    /// requires that encoding.
     private static PrintStream utf8Stream(ProcessOutput output) {
         return new PrintStream(
                 new BufferedOutputStream(output, BUFFER), true, StandardCharsets.UTF_8);

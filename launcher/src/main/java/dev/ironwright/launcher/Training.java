@@ -27,7 +27,7 @@ public final class Training {
     }
 
     private static int check(String... options) {
-        var words = Stream.concat(Stream.of("check"), Stream.of(options));
-        return Main.run(words.toArray(String[]::new), System.out, System.err);
+        var commandLine = Stream.concat(Stream.of("check"), Stream.of(options));
+        return Main.run(commandLine.toArray(String[]::new), System.out, System.err);
     }
 }

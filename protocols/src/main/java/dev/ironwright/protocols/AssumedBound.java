@@ -38,7 +38,7 @@ public record AssumedBound(Optional<Class<? extends Claim>> constraint, String r
     }
 
     private static Optional<String> find(Setup setup, Optional<?> constraint) {
-        return setup.assumed(AssumedBound.class).stream()
+        return setup.assumptionsOfType(AssumedBound.class).stream()
                 .filter(bound -> bound.constraint.equals(constraint))
                 .map(AssumedBound::reason)
                 .findFirst();

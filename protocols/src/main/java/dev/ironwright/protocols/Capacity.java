@@ -14,7 +14,9 @@ public record Capacity(int packets) implements Assumption {
 
     /// Returns the capacity that the setup declared last, or empty if channels are unbounded.
     public static OptionalInt of(Setup setup) {
-        var all = setup.assumed(Capacity.class);
-        return all.isEmpty() ? OptionalInt.empty() : OptionalInt.of(all.getLast().packets);
+        var capacities = setup.assumptionsOfType(Capacity.class);
+        return capacities.isEmpty()
+                ? OptionalInt.empty()
+                : OptionalInt.of(capacities.getLast().packets);
     }
 }

@@ -44,9 +44,12 @@ public enum Colour {
         return Arrays.asList(constant.getDeclaringClass().getEnumConstants()).indexOf(constant);
     }
 
-    /// Returns gray for 0, and cycles through the other colours for all other numbers.
+    /// Maps a number to a colour. Zero is gray, and other numbers cycle through the remaining
+    /// colours.
     private static Colour forNumber(long number) {
-        var others = Arrays.asList(values()).subList(1, values().length);
-        return number == 0 ? GRAY : others.get(Math.floorMod(number - 1, others.size()));
+        var nonGrayColours = Arrays.asList(values()).subList(1, values().length);
+        return number == 0
+                ? GRAY
+                : nonGrayColours.get(Math.floorMod(number - 1, nonGrayColours.size()));
     }
 }

@@ -42,13 +42,13 @@ public record Environment(
         if (faults.clocks().isPresent()) {
             hosts.forEach(host -> clocks.put(host, new Clock(0)));
         }
-        var left =
+        var budget =
                 new Budget(
                         crashes.buildOrThrow(),
                         faults.drops(),
                         faults.duplicates(),
                         faults.partitions());
-        return new Environment(left, Set.of(), Set.of(), clocks.buildOrThrow());
+        return new Environment(budget, Set.of(), Set.of(), clocks.buildOrThrow());
     }
 
     /// True when the host has not crashed, or has restarted since.

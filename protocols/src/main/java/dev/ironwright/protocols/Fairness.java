@@ -31,13 +31,13 @@ public sealed interface Fairness extends Assumption {
             actions = List.copyOf(actions);
         }
 
-        /// Returns fairness for the steps of `action` that satisfy `when`.
-        @SuppressWarnings("unchecked") // it is asked of this action alone, which moves such a state
+        /// Returns fairness for the steps of `action` that satisfy `condition`.
+        @SuppressWarnings("unchecked") // evaluated only for this action, whose state type is S
         static <S, A extends Action<S>> OneOf when(
-                Class<A> action, BiPredicate<A, S> when, boolean strong) {
-            BiPredicate<Action<?>, Object> asked =
-                    (taken, state) -> when.test(action.cast(taken), (S) state);
-            return new OneOf(List.of(action), strong, Optional.of(asked));
+                Class<A> action, BiPredicate<A, S> condition, boolean strong) {
+            BiPredicate<Action<?>, Object> untypedCondition =
+                    (taken, state) -> condition.test(action.cast(taken), (S) state);
+            return new OneOf(List.of(action), strong, Optional.of(untypedCondition));
         }
 
         /// Returns true if this assumption covers the action in the state `self`.

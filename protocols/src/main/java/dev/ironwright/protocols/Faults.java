@@ -65,11 +65,11 @@ public record Faults(
 
         /// Returns the distinct states in which a crash can leave a host.
         public List<H> outcomes(H before) {
-            var all =
+            var states =
                     choices.isPresent()
                             ? choices.get().apply(before).stream()
                             : Stream.of(survives.apply(before));
-            return all.map(it ->
+            return states.map(it ->
                             Objects.requireNonNull(
                                     it, "the state after a crash is null; return a host state"))
                     .distinct()
@@ -131,10 +131,10 @@ public record Faults(
                         state, most, it -> outcomes.apply(it).getFirst(), Optional.of(outcomes)));
     }
 
-    private Faults withCrashes(Crashes<?> added) {
-        var all = new ArrayList<>(crashes);
-        all.add(added);
-        return new Faults(all, drops, duplicates, partitions, clocks, kinds);
+    private Faults withCrashes(Crashes<?> newCrashes) {
+        var allCrashes = new ArrayList<>(crashes);
+        allCrashes.add(newCrashes);
+        return new Faults(allCrashes, drops, duplicates, partitions, clocks, kinds);
     }
 
     /// Allows `most` lost packets. Has no effect on lossy or duplicating networks.
@@ -161,20 +161,20 @@ public record Faults(
         return partitions(most, EnumSet.of(first, more));
     }
 
-    private Faults partitions(int most, Set<Partition> added) {
+    private Faults partitions(int most, Set<Partition> newKinds) {
         requireNonNegative("partitions", most);
-        if (partitions == 0 || added.containsAll(kinds)) {
+        if (partitions == 0 || newKinds.containsAll(kinds)) {
             RepeatedSettings.replaces(most < partitions, "partitions");
-            return new Faults(crashes, drops, duplicates, most, clocks, added);
+            return new Faults(crashes, drops, duplicates, most, clocks, newKinds);
         }
         int budget = Math.max(most, partitions);
-        var all = most == 0 ? kinds : Sets.union(kinds, added);
+        var allKinds = most == 0 ? kinds : Sets.union(kinds, newKinds);
         RepeatedSettings.report(
                 true,
                 "partitions",
                 "is combined with the first: %s share a budget of %s. List all kinds in one call"
-                        .formatted(all, budget));
-        return new Faults(crashes, drops, duplicates, budget, clocks, all);
+                        .formatted(allKinds, budget));
+        return new Faults(crashes, drops, duplicates, budget, clocks, allKinds);
     }
 
     /// Returns the faults of `later`, and those of this for which `later` has no budget.
@@ -182,33 +182,37 @@ public record Faults(
         var allCrashes = new ArrayList<Crashes<?>>(later.crashes);
         for (var earlier : crashes) {
             if (earlier.most > 0 && !later.crashes.contains(earlier)) {
-                boolean replaced =
+                boolean isReplaced =
                         later.crashes.stream()
                                 .anyMatch(it -> it.state == earlier.state && it.most > 0);
-                RepeatedSettings.replaces(replaced, "crashes");
-                if (!replaced) {
+                RepeatedSettings.replaces(isReplaced, "crashes");
+                if (!isReplaced) {
                     allCrashes.removeIf(it -> it.state == earlier.state && it.most == 0);
                     allCrashes.add(earlier);
                 }
             }
         }
-        var all = new Faults(allCrashes, drops, duplicates, partitions, later.clocks, kinds);
-        all = later.drops > 0 ? all.drops(later.drops) : all;
-        all = later.duplicates > 0 ? all.duplicates(later.duplicates) : all;
+        var combinedFaults =
+                new Faults(allCrashes, drops, duplicates, partitions, later.clocks, kinds);
+        combinedFaults = later.drops > 0 ? combinedFaults.drops(later.drops) : combinedFaults;
+        combinedFaults =
+                later.duplicates > 0 ? combinedFaults.duplicates(later.duplicates) : combinedFaults;
         if (later.partitions > 0 || partitions == 0) {
-            all = all.partitions(later.partitions, later.kinds);
+            combinedFaults = combinedFaults.partitions(later.partitions, later.kinds);
         }
         RepeatedSettings.report(
-                happen() && !all.equals(later),
+                happen() && !combinedFaults.equals(later),
                 "faults",
                 "is combined with the first. Declare all faults in one call, or call"
                         + " .withoutFaults() first to replace them");
-        return later.clocks.isEmpty() && clocks.isPresent() ? all.clocks(clocks.get()) : all;
+        return later.clocks.isEmpty() && clocks.isPresent()
+                ? combinedFaults.clocks(clocks.get())
+                : combinedFaults;
     }
 
-    Faults clocks(Clocks all) {
-        RepeatedSettings.replaces(clocks.isPresent() && !clocks.get().equals(all), "clocks");
-        return new Faults(crashes, drops, duplicates, partitions, Optional.of(all), kinds);
+    Faults clocks(Clocks newClocks) {
+        RepeatedSettings.replaces(clocks.isPresent() && !clocks.get().equals(newClocks), "clocks");
+        return new Faults(crashes, drops, duplicates, partitions, Optional.of(newClocks), kinds);
     }
 
     /// Returns true if any fault or clock tick can occur.

@@ -21,11 +21,11 @@ public interface Local {
     ///
     /// @throws NotOneHostException if the role does not have exactly one host
     default HostId host(Class<?> role) {
-        var all = hosts(role);
-        if (all.size() != 1) {
-            throw new NotOneHostException(role, all);
+        var roleHosts = hosts(role);
+        if (roleHosts.size() != 1) {
+            throw new NotOneHostException(role, roleHosts);
         }
-        return all.getFirst();
+        return roleHosts.getFirst();
     }
 
     /// The hosts of the acting host's own role.

@@ -35,9 +35,9 @@ public sealed interface Outcome<S> {
 
         /// Also sends this message to each of these hosts.
         public Move<S> broadcast(Iterable<HostId> to, Message message) {
-            var all = new ArrayList<>(sent);
-            to.forEach(host -> all.add(new Send(host, message)));
-            return new Move<>(next, all, shared);
+            var allSends = new ArrayList<>(sent);
+            to.forEach(host -> allSends.add(new Send(host, message)));
+            return new Move<>(next, allSends, shared);
         }
 
         /// Also sends these messages, in order. This is faster than repeated calls to [#send].
@@ -45,9 +45,9 @@ public sealed interface Outcome<S> {
             if (sent.isEmpty()) {
                 return new Move<>(next, messages, shared);
             }
-            var all = new ArrayList<>(sent);
-            all.addAll(messages);
-            return new Move<>(next, all, shared);
+            var allSends = new ArrayList<>(sent);
+            allSends.addAll(messages);
+            return new Move<>(next, allSends, shared);
         }
 
         /// Also sets the shared variables, or the state of the other host in a [PairAction].

@@ -61,8 +61,8 @@ public record Setup(
         }
 
         static String nameOf(Class<?> state) {
-            var simple = state.getSimpleName();
-            return Character.toLowerCase(simple.charAt(0)) + simple.substring(1);
+            var simpleName = state.getSimpleName();
+            return Character.toLowerCase(simpleName.charAt(0)) + simpleName.substring(1);
         }
     }
 
@@ -139,9 +139,9 @@ public record Setup(
     /// Adds a role with `count` hosts. `start` returns each host's initial state, or several
     /// with [Outcome#oneOf].
     public <H> Setup hosts(Class<H> state, int count, Function<Local, Outcome<H>> start) {
-        var all = new ArrayList<>(roles);
-        all.add(new Role<>(state, count, start));
-        return new Setup(all, network, shared, ghost, agreements, assumptions);
+        var allRoles = new ArrayList<>(roles);
+        allRoles.add(new Role<>(state, count, start));
+        return new Setup(allRoles, network, shared, ghost, agreements, assumptions);
     }
 
     /// Sets the network model.
@@ -159,10 +159,10 @@ public record Setup(
     /// Declares shared variables and their possible initial values.
     public Setup shared(Object first, Object... others) {
         RepeatedSettings.replaces(!shared.isEmpty(), "shared");
-        var all = new ArrayList<>();
-        all.add(first);
-        all.addAll(List.of(others));
-        return new Setup(roles, network, all, ghost, agreements, assumptions);
+        var variables = new ArrayList<>();
+        variables.add(first);
+        variables.addAll(List.of(others));
+        return new Setup(roles, network, variables, ghost, agreements, assumptions);
     }
 
     /// Declares ghost variables and their initial value.
@@ -182,9 +182,9 @@ public record Setup(
     /// If the roles are the same, each pair is tested in both orders. Either class may also be
     /// that of the shared variables.
     public <A, B> Setup where(Class<A> one, Class<B> other, BiPredicate<A, B> holds) {
-        var all = new ArrayList<>(agreements);
-        all.add(new Agreement<>(one, other, holds, caller()));
-        return new Setup(roles, network, shared, ghost, all, assumptions);
+        var allAgreements = new ArrayList<>(agreements);
+        allAgreements.add(new Agreement<>(one, other, holds, caller()));
+        return new Setup(roles, network, shared, ghost, allAgreements, assumptions);
     }
 
     /// Restricts the initial states to those in which `holds` is true for every pair of hosts
@@ -193,7 +193,7 @@ public record Setup(
         return withAssumptions(List.of(new PairAgreement<>(role, holds, caller())));
     }
 
-    /// Returns the source location of the model's call to this class.
+    /// Returns the stack frame of the model code that called the current `Setup` method.
     private static Optional<StackTraceElement> caller() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.skip(2).findFirst())
@@ -218,7 +218,7 @@ public record Setup(
 
     /// Returns the declared symmetries.
     public List<Symmetry> symmetries() {
-        return assumed(Symmetry.class);
+        return assumptionsOfType(Symmetry.class);
     }
 
     /// Assumes weak fairness for each action on each host: if it stays enabled, it is
@@ -306,12 +306,12 @@ public record Setup(
 
     /// Returns the fairness assumptions.
     public List<Fairness> fairness() {
-        return assumed(Fairness.class);
+        return assumptionsOfType(Fairness.class);
     }
 
     /// Adds these faults to those of earlier calls. A positive budget replaces an earlier one.
-    public Setup faults(Faults possible) {
-        return withFaults(faults().and(possible));
+    public Setup faults(Faults faults) {
+        return withFaults(faults().and(faults));
     }
 
     /// Removes the faults of earlier calls, for a model that adapts another. Clocks remain.
@@ -319,10 +319,11 @@ public record Setup(
         return withFaults(faults().clocks().map(new Faults()::clocks).orElseGet(Faults::new));
     }
 
-    private Setup withFaults(Faults all) {
-        var others = assumptions.stream().filter(each -> !(each instanceof Faults)).toList();
-        return new Setup(roles, network, shared, ghost, agreements, others)
-                .withAssumptions(List.of(all));
+    private Setup withFaults(Faults faults) {
+        var otherAssumptions =
+                assumptions.stream().filter(each -> !(each instanceof Faults)).toList();
+        return new Setup(roles, network, shared, ghost, agreements, otherAssumptions)
+                .withAssumptions(List.of(faults));
     }
 
     /// Gives each host a clock that runs from 0 to `last`, with unlimited skew.
@@ -359,7 +360,7 @@ public record Setup(
 
     /// Returns whether [#handlingRetries] was declared.
     public boolean handlesRetries() {
-        return !assumed(Deployment.HandlesRetries.class).isEmpty();
+        return !assumptionsOfType(Deployment.HandlesRetries.class).isEmpty();
     }
 
     /// Returns whether a running server may receive a client's request more than once.
@@ -375,7 +376,7 @@ public record Setup(
 
     /// Returns whether [#boundingSessions] was declared.
     public boolean boundsSessions() {
-        return !assumed(Deployment.BoundsSessions.class).isEmpty();
+        return !assumptionsOfType(Deployment.BoundsSessions.class).isEmpty();
     }
 
     /// Makes generated clients reject requests with more characters than this `int` parameter.
@@ -386,14 +387,14 @@ public record Setup(
 
     /// Returns the name of the parameter that limits the length of requests.
     public Optional<String> requestLimit() {
-        return assumed(Deployment.RequestLimit.class).stream()
+        return assumptionsOfType(Deployment.RequestLimit.class).stream()
                 .map(Deployment.RequestLimit::parameter)
                 .findFirst();
     }
 
     /// Returns the declaration of clients with custom logic, if any.
     public Optional<Programs> programs() {
-        return assumed(Programs.class).stream().findFirst();
+        return assumptionsOfType(Programs.class).stream().findFirst();
     }
 
     /// Returns true if the role represents external clients.
@@ -409,21 +410,21 @@ public record Setup(
 
     /// Returns the declaration of request-reply clients, if any.
     public Optional<Clients> clients() {
-        return assumed(Clients.class).stream().findFirst();
+        return assumptionsOfType(Clients.class).stream().findFirst();
     }
 
     /// Returns the fault model, including the clocks.
     public Faults faults() {
-        return assumed(Faults.class).stream().findFirst().orElseGet(Faults::new);
+        return assumptionsOfType(Faults.class).stream().findFirst().orElseGet(Faults::new);
     }
 
-    private Setup withAssumptions(List<? extends Assumption> more) {
-        var all = new ArrayList<>(assumptions);
-        all.addAll(more);
-        return new Setup(roles, network, shared, ghost, agreements, all);
+    private Setup withAssumptions(List<? extends Assumption> newAssumptions) {
+        var allAssumptions = new ArrayList<>(assumptions);
+        allAssumptions.addAll(newAssumptions);
+        return new Setup(roles, network, shared, ghost, agreements, allAssumptions);
     }
 
-    <T> List<T> assumed(Class<T> kind) {
+    <T> List<T> assumptionsOfType(Class<T> kind) {
         return assumptions.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 

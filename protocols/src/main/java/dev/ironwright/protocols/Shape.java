@@ -57,9 +57,9 @@ public record Shape(
         return strong(true);
     }
 
-    /// Returns a copy that is highlighted if `wanted` is true.
-    public Shape strong(boolean wanted) {
-        return new Shape(form, label, parts, colour, wanted, place);
+    /// Returns a copy that is highlighted if `highlighted` is true.
+    public Shape strong(boolean highlighted) {
+        return new Shape(form, label, parts, colour, highlighted, place);
     }
 
     /// Returns a copy at a 0-based grid position, which may be fractional.
@@ -72,7 +72,7 @@ public record Shape(
         return withPlace(new Place.Ring());
     }
 
-    private Shape withPlace(Place wanted) {
-        return new Shape(form, label, parts, colour, filled, Optional.of(wanted));
+    private Shape withPlace(Place newPlace) {
+        return new Shape(form, label, parts, colour, filled, Optional.of(newPlace));
     }
 }

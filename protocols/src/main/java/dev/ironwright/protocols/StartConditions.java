@@ -48,15 +48,17 @@ record StartConditions(Setup setup) {
     }
 
     private static <A, B> boolean holds(Setup.Agreement<A, B> agreement, List<?> starts) {
-        var one = agreement.one();
-        var other = agreement.other();
+        var firstRole = agreement.one();
+        var secondRole = agreement.other();
         for (int i = 0; i < starts.size(); i++) {
-            for (int j = 0; j < starts.size() && one.isInstance(starts.get(i)); j++) {
+            for (int j = 0; j < starts.size() && firstRole.isInstance(starts.get(i)); j++) {
                 if (j != i
-                        && other.isInstance(starts.get(j))
+                        && secondRole.isInstance(starts.get(j))
                         && !agreement
                                 .holds()
-                                .test(one.cast(starts.get(i)), other.cast(starts.get(j)))) {
+                                .test(
+                                        firstRole.cast(starts.get(i)),
+                                        secondRole.cast(starts.get(j)))) {
                     return false;
                 }
             }
@@ -66,15 +68,16 @@ record StartConditions(Setup setup) {
 
     private static <H> boolean holds(
             Setup.PairAgreement<H> agreement, List<HostId> hosts, List<?> starts) {
-        var all = new ArrayList<At<H>>();
+        var hostStates = new ArrayList<At<H>>();
         for (int i = 0; i < hosts.size(); i++) {
             if (hosts.get(i).role().equals(Setup.Role.nameOf(agreement.role()))) {
-                all.add(new At<>(hosts.get(i), agreement.role().cast(starts.get(i))));
+                hostStates.add(new At<>(hosts.get(i), agreement.role().cast(starts.get(i))));
             }
         }
-        return IntStream.range(0, all.size())
+        return IntStream.range(0, hostStates.size())
                 .allMatch(i ->
-                        all.subList(i + 1, all.size()).stream()
-                                .allMatch(later -> agreement.holds().test(all.get(i), later)));
+                        hostStates.subList(i + 1, hostStates.size()).stream()
+                                .allMatch(
+                                        later -> agreement.holds().test(hostStates.get(i), later)));
     }
 }

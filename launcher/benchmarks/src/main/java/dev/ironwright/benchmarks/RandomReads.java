@@ -60,9 +60,9 @@ public final class RandomReads {
         return randomState == 0 ? 0 : reads / seconds;
     }
 
-    private static long read(long[] table, long from) {
+    private static long read(long[] table, long seed) {
         int mask = table.length - 1;
-        long randomState = from;
+        long randomState = seed;
         long checksum = 0;
         for (int i = 0; i < BATCH; i++) {
             randomState = randomState * 0x5851F42D4C957F2DL + 0x14057B7EF767814FL;

@@ -30,9 +30,9 @@ final class Placement {
 
     /// Returns the executor for a partition's tasks, or empty while there are no executors.
     synchronized Optional<Executor> owner(int partition) {
-        var current = liveExecutors.get();
-        if (!current.equals(executors)) {
-            executors = current;
+        var currentExecutors = liveExecutors.get();
+        if (!currentExecutors.equals(executors)) {
+            executors = currentExecutors;
             rebalance();
         }
         return Optional.ofNullable(owners.get(partition));

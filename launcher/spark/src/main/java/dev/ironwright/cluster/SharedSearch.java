@@ -29,9 +29,9 @@ record SharedSearch(String id, PortableInstance protocol, SerializableConfigurat
     /// Returns this process's worker, creating it on first use and discarding those of earlier
     /// searches.
     LocalWorker localWorker() {
-        var known = WORKERS.get(id);
-        if (known != null) {
-            return known;
+        var cachedWorker = WORKERS.get(id);
+        if (cachedWorker != null) {
+            return cachedWorker;
         }
         synchronized (SharedSearch.class) {
             WORKERS.keySet().removeIf(each -> !each.equals(id));

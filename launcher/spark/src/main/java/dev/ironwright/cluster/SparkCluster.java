@@ -120,20 +120,21 @@ final class SparkCluster implements Cluster {
 
     @Override
     public CompletableFuture<List<Merged>> run(LevelTask task) {
-        var shared = search;
+        var sharedSearch = search;
         int partitions = task.partitions();
         var owners = placement(partitions);
         var indices =
                 spark.parallelize(IntStream.range(0, partitions).boxed().toList(), partitions);
         var successors =
                 PlacedRdd.of(indices, owners)
-                        .flatMapToPair(partition -> expand(shared.value(), task, partition))
+                        .flatMapToPair(partition -> expand(sharedSearch.value(), task, partition))
                         .partitionBy(new HashPartitioner(partitions))
                         .values();
         var job =
                 PlacedRdd.of(successors, owners)
                         .mapPartitionsWithIndex(
-                                (partition, found) -> merge(shared.value(), task, partition, found),
+                                (partition, found) ->
+                                        merge(sharedSearch.value(), task, partition, found),
                                 true)
                         .collectAsync();
         var future =
@@ -165,10 +166,14 @@ final class SparkCluster implements Cluster {
     }
 
     private static Iterator<Result> merge(
-            SharedSearch search, LevelTask task, int partition, Iterator<PartitionData> found) {
+            SharedSearch search,
+            LevelTask task,
+            int partition,
+            Iterator<PartitionData> discoveredStates) {
         var worker = search.localWorker();
-        var merged = worker.coding().write(worker.member().merge(task, partition, found));
-        return List.of(new Result(partition, SparkEnv.get().executorId(), merged)).iterator();
+        var mergedData =
+                worker.coding().write(worker.member().merge(task, partition, discoveredStates));
+        return List.of(new Result(partition, SparkEnv.get().executorId(), mergedData)).iterator();
     }
 
     @Override

@@ -27,8 +27,8 @@ final class SparkSettings {
                         .setIfMissing("spark.locality.wait.rack", "0");
         var existingListeners = settings.contains(LISTENERS) ? settings.get(LISTENERS) + "," : "";
         settings.set(LISTENERS, existingListeners + ExecutorListener.class.getName());
-        var effective = settings.get("spark.master");
-        if (effective.startsWith("local")) {
+        var effectiveMaster = settings.get("spark.master");
+        if (effectiveMaster.startsWith("local")) {
             // All processes run on this machine, so they can share its class path.
             settings.setIfMissing("spark.driver.host", "127.0.0.1")
                     .setIfMissing(

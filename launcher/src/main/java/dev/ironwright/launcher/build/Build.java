@@ -138,8 +138,8 @@ public final class Build {
     private int build() throws IOException, InterruptedException {
         resetFutureTimestamps();
         var startTime = FileTime.from(Instant.now());
-        for (var old : List.of(stamp, app.resolve(CHECK_CACHE), app.resolve(WINDOW_CACHE))) {
-            Files.deleteIfExists(old);
+        for (var staleFile : List.of(stamp, app.resolve(CHECK_CACHE), app.resolve(WINDOW_CACHE))) {
+            Files.deleteIfExists(staleFile);
         }
         clear(app.resolve("lib"));
         clear(app.resolve("javafx"));

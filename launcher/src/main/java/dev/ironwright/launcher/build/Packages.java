@@ -106,8 +106,8 @@ public final class Packages {
     private void stageFiles() throws IOException, InterruptedException {
         copy(sources.resolve("ironwright"), folder.resolve("bin/ironwright"));
         copy(root.resolve("ironwright.cmd"), folder.resolve("bin/ironwright.cmd"));
-        for (var part : List.of("ironwright.jar", "lib", "javafx", "maven")) {
-            copy(buildOutput.resolve(part), folder.resolve("app").resolve(part));
+        for (var entryName : List.of("ironwright.jar", "lib", "javafx", "maven")) {
+            copy(buildOutput.resolve(entryName), folder.resolve("app").resolve(entryName));
         }
         copy(root.resolve(SPARK_JAR), folder.resolve("app/spark/ironwright-cluster.jar"));
         for (var option :
@@ -183,9 +183,10 @@ public final class Packages {
                 sources.resolve("ironwright.desktop"),
                 tree.resolve("usr/share/applications/ironwright.desktop"));
         var documentation = Files.createDirectories(tree.resolve("usr/share/doc/ironwright"));
-        for (var part : List.of("course", "docs", "samples", "NOTICE")) {
+        for (var entryName : List.of("course", "docs", "samples", "NOTICE")) {
             Files.createSymbolicLink(
-                    documentation.resolve(part), Path.of("../../../lib/ironwright", part));
+                    documentation.resolve(entryName),
+                    Path.of("../../../lib/ironwright", entryName));
         }
         run(tree, "gzip", "-n9", "usr/share/man/man1/ironwright.1");
         var bin = Files.createDirectories(tree.resolve("usr/bin"));

@@ -24,11 +24,11 @@ final class StackMaps {
 
     /// Adds stack map frames to the classes of a jar, in place.
     static void add(Path library) throws IOException {
-        var rewritten = library.resolveSibling(library.getFileName() + ".part");
+        var temporaryJar = library.resolveSibling(library.getFileName() + ".part");
         var classPath = new URL[] {library.toUri().toURL()};
         try (var jar = new JarFile(library.toFile());
                 var loader = new URLClassLoader(classPath);
-                var out = new JarOutputStream(Files.newOutputStream(rewritten), manifest(jar))) {
+                var out = new JarOutputStream(Files.newOutputStream(temporaryJar), manifest(jar))) {
             var classes = classFile(loader);
             for (var entry : jar.stream().toList()) {
                 if (entry.getName().equals(JarFile.MANIFEST_NAME)) {
@@ -44,7 +44,7 @@ final class StackMaps {
                                 : content);
             }
         }
-        Files.move(rewritten, library, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(temporaryJar, library, StandardCopyOption.REPLACE_EXISTING);
     }
 
     private static Manifest manifest(JarFile jar) throws IOException {
@@ -63,14 +63,14 @@ final class StackMaps {
     }
 
     private static byte[] upgradeClass(ClassFile classes, byte[] content) {
-        var old = classes.parse(content);
-        if (old.majorVersion() >= ClassFile.JAVA_6_VERSION) {
+        var originalClass = classes.parse(content);
+        if (originalClass.majorVersion() >= ClassFile.JAVA_6_VERSION) {
             return content;
         }
         // Stack maps are generated only for rewritten methods.
         var methods = ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL);
         return classes.transformClass(
-                old,
+                originalClass,
                 methods.andThen((to, element) -> {
                     if (element instanceof ClassFileVersion) {
                         to.withVersion(ClassFile.JAVA_8_VERSION, 0);

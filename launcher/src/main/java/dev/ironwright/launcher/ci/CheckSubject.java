@@ -22,16 +22,16 @@ public record CheckSubject(String model, List<String> arguments) {
     String automationId() {
         var choices = new ArrayList<String>();
         for (int i = 0; i < arguments.size(); i++) {
-            var parts = arguments.get(i).split("=", 2);
-            if (DISTINGUISHING.contains(parts[0]) && parts.length == 2) {
-                choices.add(parts[1]);
-            } else if (DISTINGUISHING.contains(parts[0]) && i + 1 < arguments.size()) {
+            var nameAndValue = arguments.get(i).split("=", 2);
+            if (DISTINGUISHING.contains(nameAndValue[0]) && nameAndValue.length == 2) {
+                choices.add(nameAndValue[1]);
+            } else if (DISTINGUISHING.contains(nameAndValue[0]) && i + 1 < arguments.size()) {
                 choices.add(arguments.get(i + 1));
             }
         }
         var suffix = choices.stream().sorted().map(choice -> "," + choice).toList();
         return "ironwright/"
-                + portable(model).replaceAll("^/+|/+$", "")
+                + portablePath(model).replaceAll("^/+|/+$", "")
                 + String.join("", suffix)
                 + "/";
     }
@@ -42,7 +42,7 @@ public record CheckSubject(String model, List<String> arguments) {
     }
 
     /// Returns a path with forward slashes and without a leading `./`.
-    static String portable(String path) {
+    static String portablePath(String path) {
         return path.replace('\\', '/').replaceFirst("^(\\./+)+(?=.)", "");
     }
 }

@@ -110,7 +110,7 @@ public record SarifJson(@SerializedName("$schema") String schema, String version
     private static Result result(Finding finding, int ruleIndex, Span model) {
         boolean hasTrace = !finding.steps().isEmpty();
         var span = hasTrace ? finding.steps().getLast().span() : finding.claim().orElse(model);
-        var related =
+        var claimLocation =
                 finding.claim()
                         .filter(_ -> hasTrace)
                         .map(claim -> location(claim, "The claim " + finding.name()));
@@ -121,7 +121,7 @@ public record SarifJson(@SerializedName("$schema") String schema, String version
                 message(finding.message()),
                 hasTrace ? Optional.of(List.of(codeFlow(finding))) : Optional.empty(),
                 List.of(new Location(physicalLocation(span), Optional.empty())),
-                related.stream().toList());
+                claimLocation.stream().toList());
     }
 
     private static CodeFlow codeFlow(Finding finding) {
@@ -145,7 +145,7 @@ public record SarifJson(@SerializedName("$schema") String schema, String version
 
     /// Converts a path to a URI. Relative paths stay relative to the repository's root.
     private static String uri(String path) {
-        var name = CheckSubject.portable(path).replaceFirst("^(?=[A-Za-z]:/)", "/");
+        var name = CheckSubject.portablePath(path).replaceFirst("^(?=[A-Za-z]:/)", "/");
         try {
             return name.startsWith("/")
                     ? new URI("file", "", name, null).toASCIIString()

@@ -115,17 +115,17 @@ public final class Commands {
         }
     }
 
-    private ExitCode report(Throwable thrown, List<String> arguments) {
+    private ExitCode report(Throwable exception, List<String> arguments) {
         var failure =
-                thrown instanceof OutOfMemoryError error
+                exception instanceof OutOfMemoryError error
                         ? Failure.outOfMemory(error, hasMemoryOption(arguments))
-                        : Failure.of(thrown);
+                        : Failure.of(exception);
         var rawArguments = new RawArguments(arguments);
         new FailureReport(failure)
                 .report(rawArguments.format(), rawArguments.model(), arguments, console);
         var debug = arguments.contains("--debug") || console.processEnvironment().isDebugEnabled();
         if (failure.exit() == ExitCode.SYSTEM && debug) {
-            thrown.printStackTrace(console.err());
+            exception.printStackTrace(console.err());
         }
         return failure.exit();
     }
@@ -158,7 +158,7 @@ public final class Commands {
 
     private ExitCode run(String name, List<String> commandArguments) throws IOException {
         var factory = Optional.ofNullable(COMMANDS.get(name));
-        var command = factory.orElseThrow(() -> UsageErrors.unknown(name)).get();
+        var command = factory.orElseThrow(() -> UsageErrors.unknownCommandError(name)).get();
         var commandLine = new CommandLine(specOf(name, command));
         try {
             var parsed = commandLine.parseArgs(commandArguments.toArray(String[]::new));
@@ -184,20 +184,20 @@ public final class Commands {
     }
 
     private static CommandSpec specOf(String name, Command command) {
-        var spec = command.spec().name("ironwright " + name);
-        spec.usageMessage().width(100).synopsisHeading("").abbreviateSynopsis(true);
+        var commandSpec = command.spec().name("ironwright " + name);
+        commandSpec.usageMessage().width(100).synopsisHeading("").abbreviateSynopsis(true);
         if (ClassPathOption.COMMANDS.contains(name)) {
-            spec.addOption(ClassPathOption.spec());
+            commandSpec.addOption(ClassPathOption.spec());
         }
-        spec.addOption(
+        commandSpec.addOption(
                 OptionSpec.builder("-h", "--help")
                         .usageHelp(true)
                         .type(boolean.class)
                         .arity("0")
                         .description("shows this help")
                         .build());
-        spec.addOption(
+        commandSpec.addOption(
                 OptionSpec.builder("--debug").hidden(true).type(boolean.class).arity("0").build());
-        return spec;
+        return commandSpec;
     }
 }

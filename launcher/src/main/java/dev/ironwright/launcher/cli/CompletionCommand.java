@@ -78,8 +78,8 @@ final class CompletionCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions parsed, Console console) {
-        var shell = parsed.parameter(0).orElseThrow();
+    public ExitCode run(ParsedOptions parsedOptions, Console console) {
+        var shell = parsedOptions.parameter(0).orElseThrow();
         switch (shell) {
             case "bash" -> console.out().print(bash());
             case "zsh" -> console.print(new ZshCompletion(commands()).lines());
@@ -90,9 +90,9 @@ final class CompletionCommand implements Command {
     }
 
     private static String bash() {
-        var all = CommandSpec.create().name("ironwright");
-        commands().forEach((name, spec) -> all.addSubcommand(name, spec.name(name)));
-        return AutoComplete.bash("ironwright", new CommandLine(all)) + COLON_SUPPORT;
+        var rootCommand = CommandSpec.create().name("ironwright");
+        commands().forEach((name, spec) -> rootCommand.addSubcommand(name, spec.name(name)));
+        return AutoComplete.bash("ironwright", new CommandLine(rootCommand)) + COLON_SUPPORT;
     }
 
     private static Map<String, CommandSpec> commands() {
@@ -115,10 +115,10 @@ final class CompletionCommand implements Command {
     private static CommandSpec withCandidates(
             Map<String, List<String>> candidatesByLabel, CommandSpec spec) {
         for (var parameter : List.copyOf(spec.positionalParameters())) {
-            var words = candidatesByLabel.get(parameter.paramLabel());
-            if (words != null) {
+            var candidates = candidatesByLabel.get(parameter.paramLabel());
+            if (candidates != null) {
                 spec.remove(parameter);
-                spec.addPositional(parameter.toBuilder().completionCandidates(words).build());
+                spec.addPositional(parameter.toBuilder().completionCandidates(candidates).build());
             }
         }
         return spec;

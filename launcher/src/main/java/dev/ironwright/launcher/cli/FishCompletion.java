@@ -16,7 +16,7 @@ record FishCompletion(Map<String, CommandSpec> commands) {
         var lines = new ArrayList<String>();
         commands.forEach((name, spec) -> {
             var summary = quoted(spec.usageMessage().description()[0]);
-            lines.add(complete("__fish_use_subcommand", "-f -a " + name, summary));
+            lines.add(completeCommand("__fish_use_subcommand", "-f -a " + name, summary));
         });
         commands.forEach((name, spec) -> lines.addAll(lines(name, spec)));
         return lines;
@@ -28,13 +28,15 @@ record FishCompletion(Map<String, CommandSpec> commands) {
         for (var option : spec.options()) {
             if (!option.hidden()) {
                 var description = quoted(String.join(" ", option.description()));
-                lines.add(complete(condition, option(option), description));
+                lines.add(completeCommand(condition, option(option), description));
             }
         }
         for (var parameter : spec.positionalParameters()) {
             if (parameter.completionCandidates() != null) {
-                var words = "-a " + quoteList(parameter.completionCandidates());
-                lines.add(complete(condition, words, quoted(parameter.paramLabel())));
+                var candidatesOption = "-a " + quoteList(parameter.completionCandidates());
+                lines.add(
+                        completeCommand(
+                                condition, candidatesOption, quoted(parameter.paramLabel())));
             }
         }
         return lines;
@@ -51,12 +53,12 @@ record FishCompletion(Map<String, CommandSpec> commands) {
     }
 
     private static String quoteList(Iterable<String> candidates) {
-        var words = new ArrayList<String>();
-        candidates.forEach(words::add);
-        return words.stream().collect(joining(" ", "'", "'"));
+        var flags = new ArrayList<String>();
+        candidates.forEach(flags::add);
+        return flags.stream().collect(joining(" ", "'", "'"));
     }
 
-    private static String complete(String condition, String arguments, String description) {
+    private static String completeCommand(String condition, String arguments, String description) {
         return "complete -c ironwright -n %s %s -d %s".formatted(condition, arguments, description);
     }
 

@@ -38,12 +38,12 @@ final class ListCommand implements Command {
     @Override
     public ExitCode run(ParsedOptions options, Console console) {
         if (options.parameter(0).isPresent()) {
-            var found =
+            var discoveredModels =
                     Loader.discover(
                             Path.of(options.parameter(0).get()), ClassPathOption.of(options));
             switch (options.format()) {
-                case TEXT -> found.forEach(console::print);
-                default -> console.print(Json.write(new ListJson.Protocols(found)));
+                case TEXT -> discoveredModels.forEach(console::print);
+                default -> console.print(Json.write(new ListJson.Protocols(discoveredModels)));
             }
             return ExitCode.OK;
         }

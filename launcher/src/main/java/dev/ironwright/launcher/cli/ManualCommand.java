@@ -26,7 +26,7 @@ final class ManualCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions parsed, Console console) {
+    public ExitCode run(ParsedOptions parsedOptions, Console console) {
         var page = new ArrayList<String>();
         page.add(".TH IRONWRIGHT 1 \"\" \"Ironwright " + Version.NUMBER + "\"");
         page.add(".SH NAME");

@@ -46,9 +46,9 @@ final class NewCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions parsed, Console console) throws IOException {
-        var folder = folder(parsed.parameter(0).orElseThrow());
-        var template = Template.of(parsed.choice("--template", Template.labels()));
+    public ExitCode run(ParsedOptions parsedOptions, Console console) throws IOException {
+        var folder = folder(parsedOptions.parameter(0).orElseThrow());
+        var template = Template.of(parsedOptions.choice("--template", Template.labels()));
         var project = new NewProject(name(folder), template, Version.NUMBER);
         requireEmptyOrAbsent(folder);
         project.writeTo(folder);

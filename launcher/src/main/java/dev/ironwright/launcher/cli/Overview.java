@@ -57,7 +57,7 @@ final class Overview {
         return lines;
     }
 
-    /// Formats the help line of a command that only a checkout's start script provides.
+    /// Formats the help line of a command that is available only in a source checkout.
     private static String checkoutCommandLine(AnsiStyle style, String name, String summary) {
         return "  " + style.strong(padded(name, 10)) + "  " + summary;
     }

@@ -12,14 +12,15 @@ record RawArguments(List<String> words) {
 
     Format format() {
         var formatIndex = words.indexOf("--format");
-        var next =
+        var formatValue =
                 formatIndex >= 0 && formatIndex + 1 < words.size()
                         ? words.get(formatIndex + 1)
                         : "";
         return Arrays.stream(Format.values())
                 .filter(format -> format == Format.JSON || format.isReport() && isCheck())
                 .filter(format ->
-                        next.equals(format.word()) || words.contains("--format=" + format.word()))
+                        formatValue.equals(format.word())
+                                || words.contains("--format=" + format.word()))
                 .findFirst()
                 .orElse(Format.TEXT);
     }

@@ -59,40 +59,47 @@ final class ResumeCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions parsed, Console console) {
-        var location = parsed.parameter(0).orElseThrow();
+    public ExitCode run(ParsedOptions parsedOptions, Console console) {
+        var location = parsedOptions.parameter(0).orElseThrow();
         if (Locations.isUrl(location) && ClusterProvider.find().isEmpty()) {
-            return new ClusterProcess(console).run("resume", parsed);
+            return new ClusterProcess(console).run("resume", parsedOptions);
         }
         var folder = Locations.path(location);
-        var saved = CheckpointFolder.read(folder);
-        var type = saved.subject().getOrDefault("model", "");
-        var words = CheckpointArguments.words(saved.request(), type, parsed.options());
+        var checkpoint = CheckpointFolder.read(folder);
+        var type = checkpoint.subject().getOrDefault("model", "");
+        var savedArguments =
+                CheckpointArguments.savedArguments(
+                        checkpoint.request(), type, parsedOptions.options());
         var line = new CommandLine(Commands.specOf("check")).setOverwrittenOptionsAllowed(true);
-        var effectiveOptions = new ParsedOptions(line.parseArgs(words.toArray(String[]::new)));
+        var effectiveOptions =
+                new ParsedOptions(line.parseArgs(savedArguments.toArray(String[]::new)));
         if (ClusterProcess.isNeeded(effectiveOptions)) {
-            return new ClusterProcess(console).run("resume", parsed, effectiveOptions);
+            return new ClusterProcess(console).run("resume", parsedOptions, effectiveOptions);
         }
         var request = CheckArguments.of(effectiveOptions);
-        var resumed = request.resuming(folder, words, effectiveOptions);
+        var resumedRequest = request.resuming(folder, savedArguments, effectiveOptions);
         try {
-            return CheckCommand.run(resumed, effectiveOptions, console);
+            return CheckCommand.run(resumedRequest, effectiveOptions, console);
         } catch (CheckpointException e) {
             if (!e.isOfChange()
-                    || Library.builtIn().entry(withoutVariant(words.getFirst())).isEmpty()) {
+                    || Library.builtIn()
+                            .entry(withoutVariant(savedArguments.getFirst()))
+                            .isEmpty()) {
                 throw e;
             }
             console.printErr(
                     ("The built-in model %s has changed since the checkpoint, so the"
                                     + " search starts again.")
-                            .formatted(words.getFirst()));
+                            .formatted(savedArguments.getFirst()));
             return CheckCommand.run(
-                    request.restarting(folder, words, effectiveOptions), effectiveOptions, console);
+                    request.restarting(folder, savedArguments, effectiveOptions),
+                    effectiveOptions,
+                    console);
         }
     }
 
     /// Returns a model argument without its `:variant` suffix.
-    private static String withoutVariant(String spec) {
-        return spec.split(":", 2)[0];
+    private static String withoutVariant(String modelName) {
+        return modelName.split(":", 2)[0];
     }
 }

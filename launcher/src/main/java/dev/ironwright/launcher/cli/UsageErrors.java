@@ -16,7 +16,7 @@ final class UsageErrors {
 
     private UsageErrors() {}
 
-    static Failure unknown(String name) {
+    static Failure unknownCommandError(String name) {
         var message =
                 "no such command: %s; choose from %s"
                         .formatted(name, String.join(", ", Commands.names()));
@@ -52,16 +52,16 @@ final class UsageErrors {
     }
 
     /// Returns the failure for a command whose arguments cannot be parsed.
-    static Failure of(String command, ParameterException thrown) {
+    static Failure of(String command, ParameterException exception) {
         var help = "./ironwright " + command + " --help explains the options.";
-        if (thrown instanceof UnmatchedArgumentException unmatched) {
+        if (exception instanceof UnmatchedArgumentException unmatched) {
             var argument = unmatched.getUnmatched().getFirst();
             return argument.startsWith("-")
-                    ? noSuchOption(command, argument, optionsOf(thrown))
+                    ? noSuchOption(command, argument, optionsOf(exception))
                     : Failure.refused(
                             "too many arguments for %s: %s".formatted(command, argument), help);
         }
-        return Failure.refused(String.valueOf(thrown.getMessage()), help);
+        return Failure.refused(String.valueOf(exception.getMessage()), help);
     }
 
     private static Failure noSuchOption(
@@ -74,8 +74,8 @@ final class UsageErrors {
                         .orElse("./ironwright " + command + " --help explains the options."));
     }
 
-    private static Collection<String> optionsOf(ParameterException thrown) {
-        return thrown.getCommandLine().getCommandSpec().options().stream()
+    private static Collection<String> optionsOf(ParameterException exception) {
+        return exception.getCommandLine().getCommandSpec().options().stream()
                 .filter(option -> !option.hidden())
                 .flatMap(option -> Stream.of(option.names()))
                 .toList();

@@ -73,17 +73,17 @@ final class WindowCommand implements Command {
 
     /// Opens the window and returns when it is closed.
     ///
-    /// @param words the arguments for [WorkbenchApp]
-    static ExitCode open(List<String> words, Console console) {
+    /// @param arguments the arguments for [WorkbenchApp]
+    static ExitCode open(List<String> arguments, Console console) {
         if (console.processEnvironment().display() == ProcessEnvironment.Display.MISSING) {
             return reportCannotOpen(missingDisplayMessage(console.processEnvironment()), console);
         }
         try {
-            WorkbenchApp.main(words.toArray(String[]::new));
+            WorkbenchApp.main(arguments.toArray(String[]::new));
             return ExitCode.OK;
         } catch (RuntimeException | LinkageError e) {
             var cause = Throwables.getRootCause(e);
-            if (!isOfToolkit(cause)) {
+            if (!isJavaFxStartupFailure(cause)) {
                 throw e;
             }
             return reportCannotOpen(withoutToolkit(String.valueOf(cause.getMessage())), console);
@@ -92,10 +92,10 @@ final class WindowCommand implements Command {
 
     /// Returns true if JavaFX threw the exception because it cannot open the display or load
     /// its libraries.
-    static boolean isOfToolkit(Throwable thrown) {
-        var frames = thrown.getStackTrace();
+    static boolean isJavaFxStartupFailure(Throwable exception) {
+        var frames = exception.getStackTrace();
         var throwingClass = frames.length == 0 ? "" : frames[0].getClassName();
-        return thrown instanceof UnsatisfiedLinkError
+        return exception instanceof UnsatisfiedLinkError
                 || throwingClass.startsWith("com.sun.glass.")
                 || throwingClass.startsWith("com.sun.prism.")
                 || throwingClass.startsWith("com.sun.javafx.tk.");
@@ -119,8 +119,8 @@ final class WindowCommand implements Command {
                 + " Ubuntu) or gtk3 (Fedora, Arch).";
     }
 
-    private static ExitCode reportCannotOpen(String why, Console console) {
-        console.printErr(LineWrapper.fold(why, "  "));
+    private static ExitCode reportCannotOpen(String reason, Console console) {
+        console.printErr(LineWrapper.fold(reason, "  "));
         console.printErr(
                 List.of(
                         "These commands need no window:",

@@ -52,28 +52,30 @@ record ZshCompletion(Map<String, CommandSpec> commands) {
     }
 
     private static String option(OptionSpec option) {
-        var repeated = option.isMultiValue() ? "*" : "";
+        var repeatMarker = option.isMultiValue() ? "*" : "";
         var description = "[" + escaped(String.join(" ", option.description())) + "]";
         if (option.arity().max() == 0) {
-            return repeated + option.longestName() + description;
+            return repeatMarker + option.longestName() + description;
         }
         var values = option.completionCandidates();
         var label = option.paramLabel();
         var files = label.startsWith("FILE") || label.equals("DIR") ? "_files" : " ";
         return "%s%s=%s:%s:%s"
                 .formatted(
-                        repeated,
+                        repeatMarker,
                         option.longestName(),
                         description,
                         escaped(label),
                         values == null ? files : "(" + String.join(" ", values) + ")");
     }
 
-    /// Returns the `_arguments` specification of a positional parameter, which completes its
-    /// candidates and, unless it is a fixed choice, file names.
+    /// Returns the zsh completion rule (in `_arguments` syntax) for a positional parameter.
+    /// The rule offers the parameter's known values. It also offers file names, unless the
+    /// parameter accepts only fixed values.
     private static String parameter(PositionalParamSpec parameter) {
-        var words = parameter.completionCandidates();
-        var addCandidates = words == null ? "" : "compadd -- " + String.join(" ", words) + "; ";
+        var candidates = parameter.completionCandidates();
+        var addCandidates =
+                candidates == null ? "" : "compadd -- " + String.join(" ", candidates) + "; ";
         var files = parameter.paramLabel().contains("|") ? "" : "_files ";
         return "*:" + escaped(parameter.paramLabel()) + ":{ " + addCandidates + files + "}";
     }

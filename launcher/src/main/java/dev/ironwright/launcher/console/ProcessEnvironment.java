@@ -22,11 +22,11 @@ public record ProcessEnvironment(
         /// Checks for X11 on Linux, and assumes a display on other systems.
         static Display of(Map<String, String> environment, String system, String platform) {
             var hasDisplayVariable = !environment.getOrDefault("DISPLAY", "").isEmpty();
-            var available =
+            var hasDisplay =
                     hasDisplayVariable
                             || !system.startsWith("Linux")
                             || platform.equals("Headless");
-            return available ? THERE : MISSING;
+            return hasDisplay ? THERE : MISSING;
         }
     }
 
@@ -104,10 +104,10 @@ public record ProcessEnvironment(
 
     /// Returns the colours for a stream: none if it is redirected or the user disabled them.
     public AnsiStyle style(Stream stream) {
-        var plain =
+        var isColourDisabled =
                 !environment.getOrDefault("NO_COLOR", "").isEmpty()
                         || isDumb()
                         || !hasTerminal(stream);
-        return plain ? AnsiStyle.NONE : AnsiStyle.ANSI;
+        return isColourDisabled ? AnsiStyle.NONE : AnsiStyle.ANSI;
     }
 }

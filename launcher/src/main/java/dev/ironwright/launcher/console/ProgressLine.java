@@ -21,7 +21,7 @@ public final class ProgressLine {
     private final boolean inPlace;
     private final LongSupplier nanoTime;
     private long lastUpdateNanos;
-    private boolean shown;
+    private boolean isVisible;
 
     public ProgressLine(Console console, LongSupplier nanoTime) {
         this.console = console;
@@ -43,7 +43,7 @@ public final class ProgressLine {
         if (inPlace) {
             console.err().print(CLEAR_LINE + WITHOUT_WRAPPING + line.get() + WITH_WRAPPING);
             console.err().flush();
-            shown = true;
+            isVisible = true;
         } else {
             console.printErr(line.get());
         }
@@ -51,10 +51,10 @@ public final class ProgressLine {
 
     /// Erases the progress line.
     public synchronized void done() {
-        if (shown) {
+        if (isVisible) {
             console.err().print(CLEAR_LINE);
             console.err().flush();
-            shown = false;
+            isVisible = false;
         }
     }
 }

@@ -24,10 +24,11 @@ public record Batch(Grader grader, int parallelism) {
             throws IOException {
         var grades = new ArrayList<Grade>();
         try (var threads = Executors.newFixedThreadPool(parallelism)) {
-            var all = new ArrayList<Future<Grade>>();
-            submissions.forEach(each -> all.add(threads.submit(() -> grader.grade(each))));
+            var pendingGrades = new ArrayList<Future<Grade>>();
+            submissions.forEach(
+                    each -> pendingGrades.add(threads.submit(() -> grader.grade(each))));
             try {
-                for (var each : all) {
+                for (var each : pendingGrades) {
                     var grade = result(each);
                     if (grader.isStopped()) {
                         break;

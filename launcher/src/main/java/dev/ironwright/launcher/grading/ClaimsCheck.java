@@ -28,12 +28,12 @@ import java.util.stream.Stream;
 /// a correct protocol earn no points.
 record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
 
-    Outcome outcome(Level level, Task.Claims task, Loaded submitted) {
+    Outcome outcome(Level level, Task.Claims task, Loaded submittedModel) {
         int bugs = task.bugs().size();
-        if (submittedClaims(submitted).isEmpty()) {
+        if (submittedClaims(submittedModel).isEmpty()) {
             return Outcome.of(0, bugs, "The submission declares no claims.", "", List.of());
         }
-        var correctModels = new ArrayList<>(List.of(submitted));
+        var correctModels = new ArrayList<>(List.of(submittedModel));
         task.right().forEach(name -> correctModels.add(withVariant(name)));
         for (var model : correctModels) {
             for (var bounds : level.configurations()) {
@@ -62,27 +62,29 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
 
     private Outcome gradeBugDetection(Level level, List<String> bugs) {
         var detail = new ArrayList<String>();
-        var missed = new ArrayList<String>();
+        var missedBugs = new ArrayList<String>();
         for (var bug : bugs) {
             var detectingClaims = failingClaims(level, withVariant(bug));
             if (detectingClaims.isEmpty()) {
-                missed.add(bug);
+                missedBugs.add(bug);
                 detail.add("  missed   " + bug);
             } else {
                 detail.add(
                         "  noticed  %s, by %s".formatted(bug, String.join(", ", detectingClaims)));
             }
         }
-        int detected = bugs.size() - missed.size();
+        int detectedCount = bugs.size() - missedBugs.size();
         return Outcome.of(
-                detected,
+                detectedCount,
                 bugs.size(),
-                "The claims detect %d of %d bugs.".formatted(detected, bugs.size()),
-                level.hint(missed),
-                level.hidden() || missed.isEmpty() ? List.of() : detail);
+                "The claims detect %d of %d bugs.".formatted(detectedCount, bugs.size()),
+                level.hint(missedBugs),
+                level.hidden() || missedBugs.isEmpty() ? List.of() : detail);
     }
 
-    /// Returns the claims that fail in the first configuration in which any does.
+    /// Checks the model with each of the level's sets of bounds in turn, until some claim
+    /// fails. Returns the names of the claims that failed in that check, or an empty list if
+    /// every check passes.
     private List<String> failingClaims(Level level, Loaded model) {
         return level.configurations().stream()
                 .map(bounds -> new Feedback(check(level, bounds, model), model.sources()).names())
@@ -91,8 +93,8 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
                 .orElse(List.of());
     }
 
-    /// Model-checks the submitted claims with the given bounds. Deadlock detection is off,
-    /// because only those claims may earn points.
+    /// Model-checks the student's claims with the given bounds. Deadlock detection is off, so
+    /// that a bug counts as detected only if one of those claims fails.
     private LivenessReport check(Level level, Map<String, String> bounds, Loaded model) {
         return new ModelCheck(
                         instantiate(level, bounds, model),
@@ -100,9 +102,9 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
                 .run(new Control(), Progress.Listener.SILENT);
     }
 
-    private Instance instantiate(Level level, Map<String, String> bounds, Loaded loaded) {
-        var model = loaded.model();
-        var claims = submittedClaims(loaded);
+    private Instance instantiate(Level level, Map<String, String> bounds, Loaded loadedModel) {
+        var model = loadedModel.model();
+        var claims = submittedClaims(loadedModel);
         try {
             return new Model(model.type(), model.bounds(), model.actions(), claims, model.limits())
                     .within(bounds, Optional.empty());
@@ -112,23 +114,25 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
     }
 
     /// Returns the claims that the submitted files declare.
-    private List<ClaimType> submittedClaims(Loaded loaded) {
-        var types = new ModelTypes(loaded);
-        return loaded.model().claims().stream()
+    private List<ClaimType> submittedClaims(Loaded loadedModel) {
+        var types = new ModelTypes(loadedModel);
+        return loadedModel.model().claims().stream()
                 .filter(claim -> lab.files().contains(types.fileOf(claim.record())))
                 .toList();
     }
 
-    /// Applies a seeded bug to the course's files only, and compiles them with the submission.
+    /// Injects the named bug into the source files that the course provides, and compiles them
+    /// together with the student's unchanged files.
     private Loaded withVariant(String name) {
-        var all = lab.sources(submission.files());
-        var course = all.stream().filter(file -> !lab.files().contains(file.name())).toList();
+        var allSources = lab.sources(submission.files());
+        var courseFiles =
+                allSources.stream().filter(file -> !lab.files().contains(file.name())).toList();
         try {
-            var changed = Loader.seeded(course, variant(name));
+            var patchedFiles = Loader.seeded(courseFiles, variant(name));
             return Loader.compile(
-                    all.stream()
+                    allSources.stream()
                             .map(file ->
-                                    changed.stream()
+                                    patchedFiles.stream()
                                             .filter(each -> each.name().equals(file.name()))
                                             .findFirst()
                                             .orElse(file))
@@ -143,10 +147,10 @@ record ClaimsCheck(Lab lab, Submission submission, Plan plan) {
         var file = name + ".variant";
         for (var folder : List.of("hidden", "handout")) {
             var directory = lab.folder().resolve(folder);
-            try (var all =
+            try (var entries =
                     Files.isDirectory(directory) ? Files.list(directory) : Stream.<Path>empty()) {
                 var result =
-                        all.filter(each ->
+                        entries.filter(each ->
                                         Lab.nameOf(each).equals(file)
                                                 || Lab.nameOf(each).endsWith("." + file))
                                 .findFirst();

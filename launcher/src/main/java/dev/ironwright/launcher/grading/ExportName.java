@@ -48,8 +48,8 @@ record ExportName(
                                 group(match, "file")));
     }
 
-    /// Returns the student's prefix without Canvas's `LATE` marker, so that late and earlier
-    /// uploads share it.
+    /// Returns the part of a Canvas file name that identifies the student. The `LATE` marker
+    /// is removed, so that a student's late and on-time uploads have the same prefix.
     private static String prefix(Matcher match) {
         var prefix = group(match, "prefix");
         return group(match, "late").isEmpty()

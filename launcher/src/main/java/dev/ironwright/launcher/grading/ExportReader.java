@@ -18,13 +18,13 @@ import java.util.TreeMap;
 final class ExportReader {
 
     private final Lab lab;
-    private final List<RequiredFile> required;
+    private final List<RequiredFile> requiredFiles;
     private final List<Submission> submissions = new ArrayList<>();
     private final List<FileReport> unassigned = new ArrayList<>();
 
     ExportReader(Lab lab) {
         this.lab = lab;
-        this.required = RequiredFile.of(lab).toList();
+        this.requiredFiles = RequiredFile.of(lab).toList();
     }
 
     ClassExport result() {
@@ -33,8 +33,8 @@ final class ExportReader {
 
     /// Reads the uploads of a class.
     ///
-    /// @param zipped whether the uploads are an archive's entries, which often share one folder
-    void read(List<Upload> uploads, boolean zipped) {
+    /// @param isZipped whether the uploads are an archive's entries, which often share one folder
+    void read(List<Upload> uploads, boolean isZipped) {
         var groups = new TreeMap<String, List<Upload>>();
         for (var upload : uploads) {
             var entry = entry(upload);
@@ -54,8 +54,8 @@ final class ExportReader {
         }
         for (var group : groups.entrySet()) {
             var isOnly = groups.size() == 1;
-            if (isOnly && zipped && isClassFolder(group.getValue())) {
-                read(unwrapped(group.getValue()), false);
+            if (isOnly && isZipped && isClassFolder(group.getValue())) {
+                read(withoutTopFolder(group.getValue()), false);
             } else if (areDifferentStudents(group.getValue())) {
                 var byEntry =
                         group.getValue().stream()
@@ -72,19 +72,19 @@ final class ExportReader {
     private void readGroup(String key, List<Upload> group, boolean isOnly) {
         var entries = entries(group);
         var name = entries.size() == 1 ? entries.getFirst() : key;
-        var exported = ExportName.parse(entries.getFirst()).filter(it -> it.prefix().equals(key));
+        var exportName = ExportName.parse(entries.getFirst()).filter(it -> it.prefix().equals(key));
         var author =
-                exported.isPresent()
-                        ? Student.of(latest(entries))
+                exportName.isPresent()
+                        ? Student.of(latestEntry(entries))
                         : Student.named(Student.withoutExtension(key));
         try (var scanner = new UploadScanner()) {
             var isArchive = group.size() == 1 && group.getFirst().isZip();
             var files = isArchive ? scanner.entries(group.getFirst()) : group;
-            if (exported.isPresent() || exportedStudents(unwrapped(files)) < 2) {
+            if (exportName.isPresent() || exportedStudents(withoutTopFolder(files)) < 2) {
                 var selection = new FileSelection(lab, scanner.expand(files), false);
                 submissions.add(selection.submission(name, author));
             } else if (isOnly) {
-                read(unwrapped(files), false);
+                read(withoutTopFolder(files), false);
             } else {
                 var reason = "holds an export of several students; pass it to --all";
                 unassigned.add(new FileReport(name, FileReport.Status.REJECTED, reason));
@@ -92,31 +92,33 @@ final class ExportReader {
         }
     }
 
-    private static String latest(List<String> entries) {
+    private static String latestEntry(List<String> entries) {
         return Collections.max(
                 entries,
                 Comparator.comparingLong(
                         entry -> ExportName.parse(entry).map(ExportName::attachment).orElse(0L)));
     }
 
-    /// Returns the key that the uploads of one student share, or empty for a stray file.
+    /// Returns the key by which uploads are grouped per student, or empty if the upload cannot
+    /// be attributed to a student.
     private Optional<String> key(Upload upload) {
         var entry = entry(upload);
-        var exported = ExportName.parse(entry);
-        if (exported.isPresent()) {
-            return exported.map(ExportName::prefix);
+        var exportName = ExportName.parse(entry);
+        if (exportName.isPresent()) {
+            return exportName.map(ExportName::prefix);
         }
         if (upload.names().size() > 1 || upload.isZip() || upload.isOtherArchive()) {
             return Optional.of(entry);
         }
-        return required.stream()
+        return requiredFiles.stream()
                 .flatMap(file -> file.owner(entry).stream())
                 .findFirst()
-                .map(owner -> required.size() == 1 ? entry : owner);
+                .map(owner -> requiredFiles.size() == 1 ? entry : owner);
     }
 
-    /// Tests whether names only resemble those of one Canvas user, as `cs_101_7_anna.java` and
-    /// `cs_101_8_ben.java` do. Merging them would cost a student their grade.
+    /// Returns true if a group of uploads actually comes from several students. For example,
+    /// `cs_101_7_anna.java` and `cs_101_8_ben.java` look like Canvas's names for two files of
+    /// one student. Merging them would leave one student without a grade.
     private boolean areDifferentStudents(List<Upload> group) {
         if (ExportName.parse(entry(group.getFirst())).filter(ExportName::isCanvas).isEmpty()) {
             return false;
@@ -126,14 +128,15 @@ final class ExportReader {
         var sources = files.stream().filter(file -> !matches(file).isEmpty()).toList();
         var archives = files.stream().filter(Upload::isZip).toList();
         return sources.stream().allMatch(file -> matches(file).equals(Set.of(Match.EXTENSION)))
-                && (folders > 1 || stems(archives) > 1 || stems(sources) > required.size());
+                && (folders > 1 || stems(archives) > 1 || stems(sources) > requiredFiles.size());
     }
 
     private Set<Match> matches(Upload upload) {
-        return required.stream().flatMap(file -> file.match(upload).stream()).collect(toSet());
+        return requiredFiles.stream().flatMap(file -> file.match(upload).stream()).collect(toSet());
     }
 
-    /// Counts the distinct file names, without their extensions and copy suffixes.
+    /// Counts the distinct file names, ignoring extensions and duplicate-file suffixes such as
+    /// `-1` or ` (2)`.
     private static long stems(List<Upload> files) {
         return files.stream()
                 .map(file -> Student.withoutExtension(file.fileName()))
@@ -142,15 +145,17 @@ final class ExportReader {
                 .count();
     }
 
-    /// Tests whether a zipped folder holds the class rather than one student's project.
+    /// Returns true if a folder in a zip file contains the submissions of several students,
+    /// rather than one student's project.
     private boolean isClassFolder(List<Upload> group) {
-        var content = unwrapped(group);
+        var content = withoutTopFolder(group);
         return ExportName.parse(entry(group.getFirst())).isEmpty()
                 && content.stream().flatMap(each -> key(each).stream()).distinct().count() > 1
                 && entries(content).stream().noneMatch(lab.files()::contains);
     }
 
-    /// Counts the students who have an upload that is named as in an export.
+    /// Counts the distinct students among the uploads whose names were generated by a learning
+    /// platform such as Canvas.
     private long exportedStudents(List<Upload> uploads) {
         return uploads.stream()
                 .filter(upload -> !Upload.isMetadata(entry(upload)))
@@ -162,7 +167,7 @@ final class ExportReader {
                 .count();
     }
 
-    private static List<Upload> unwrapped(List<Upload> uploads) {
+    private static List<Upload> withoutTopFolder(List<Upload> uploads) {
         return uploads.stream()
                 .filter(upload -> upload.names().size() > 1)
                 .map(Upload::unwrapped)
@@ -170,7 +175,8 @@ final class ExportReader {
                 .toList();
     }
 
-    /// Returns the name of the export's top-level file or folder that holds an upload.
+    /// Returns the first element of an upload's path, which is a top-level file or folder of
+    /// the exported submissions.
     private static String entry(Upload upload) {
         return upload.names().getFirst();
     }

@@ -43,12 +43,12 @@ final class FileSelection {
     /// @param anyName whether to accept an upload regardless of its name
     FileSelection(Lab lab, List<Upload> uploads, boolean anyName) {
         this.uploads = uploads.stream().filter(upload -> !upload.isFolder()).toList();
-        RequiredFile.of(lab).forEach(required -> select(required, anyName));
+        RequiredFile.of(lab).forEach(requiredFile -> select(requiredFile, anyName));
     }
 
     Submission submission(String name, Student student) {
-        var all = uploads.stream().map(this::report).toList();
-        return new Submission(name, texts, problems, student, all);
+        var reports = uploads.stream().map(this::report).toList();
+        return new Submission(name, texts, problems, student, reports);
     }
 
     private FileReport report(Upload upload) {
@@ -60,11 +60,12 @@ final class FileSelection {
                 .orElseGet(() -> FileReport.ignored(upload, "not required by the lab"));
     }
 
-    private void select(RequiredFile required, boolean anyName) {
+    private void select(RequiredFile requiredFile, boolean anyName) {
         var matches = new ArrayList<Map.Entry<Upload, Match>>();
         for (var upload : uploads) {
             if (!upload.isMetadata() && upload.problem().isEmpty()) {
-                required.match(upload)
+                requiredFile
+                        .match(upload)
                         .or(() -> anyName ? Optional.of(Match.EXTENSION) : Optional.empty())
                         .ifPresent(match -> matches.add(Map.entry(upload, match)));
             }
@@ -75,33 +76,36 @@ final class FileSelection {
             var upload = matches.get(i).getKey();
             var match = matches.get(i).getValue();
             if (i >= MAX_CANDIDATES) {
-                reject(upload, "too many files could be " + required.name());
+                reject(upload, "too many files could be " + requiredFile.name());
             } else {
-                read(required, upload, match != Match.EXTENSION || uploads.size() == 1)
-                        .filter(text -> !isOtherSource(required, match, text))
+                read(requiredFile, upload, match != Match.EXTENSION || uploads.size() == 1)
+                        .filter(text -> !isOtherSource(requiredFile, match, text))
                         .ifPresent(text -> candidates.add(new Candidate(upload, match, text)));
             }
         }
         if (candidates.isEmpty()) {
-            problems.putIfAbsent(required.name(), required.name() + " is missing");
+            problems.putIfAbsent(requiredFile.name(), requiredFile.name() + " is missing");
         } else {
-            problems.remove(required.name());
-            choose(required, withoutStarters(required, candidates));
+            problems.remove(requiredFile.name());
+            choose(requiredFile, withoutStarters(requiredFile, candidates));
         }
     }
 
-    /// Tests whether a Java file with an unrelated name is a helper, such as a test, that does not
-    /// declare the required type. A student's only file is always graded.
-    private boolean isOtherSource(RequiredFile required, Match match, SubmittedText content) {
+    /// Returns true if an uploaded Java file is an extra file, such as a test, and not the
+    /// required file under another name. Always returns false if the student uploaded only one
+    /// file.
+    private boolean isOtherSource(RequiredFile requiredFile, Match match, SubmittedText content) {
         return match == Match.EXTENSION
                 && uploads.size() > 1
-                && !required.isDeclaredIn(content.text());
+                && !requiredFile.isDeclaredIn(content.text());
     }
 
-    /// Reads a candidate, or rejects it.
+    /// Reads an upload that may be the required file. Returns empty if the upload is
+    /// unreadable, too large or blank.
     ///
     /// @param isIntended whether the student clearly meant the upload to be the required file
-    private Optional<SubmittedText> read(RequiredFile required, Upload upload, boolean isIntended) {
+    private Optional<SubmittedText> read(
+            RequiredFile requiredFile, Upload upload, boolean isIntended) {
         String problem;
         try (var in = upload.content().openStream()) {
             var bytes = in.readNBytes(MAX_BYTES + 1);
@@ -111,7 +115,7 @@ final class FileSelection {
                 var content = SubmittedText.decode(bytes);
                 if (!content.text().isBlank()) {
                     return Optional.of(
-                            required.starter().map(content::inPackageOf).orElse(content));
+                            requiredFile.starter().map(content::inPackageOf).orElse(content));
                 }
                 problem = "is empty";
             }
@@ -119,18 +123,19 @@ final class FileSelection {
             problem = "cannot be read: " + e.getMessage();
         }
         if (isIntended) {
-            problems.putIfAbsent(required.name(), required.name() + " " + problem);
+            problems.putIfAbsent(requiredFile.name(), requiredFile.name() + " " + problem);
         }
         reject(upload, "the file " + problem);
         return Optional.empty();
     }
 
-    /// Drops unchanged copies of the starter file, unless there is nothing else.
-    private List<Candidate> withoutStarters(RequiredFile required, List<Candidate> candidates) {
+    /// Removes the candidates that are unchanged copies of the starter file. If all candidates
+    /// are such copies, keeps them all.
+    private List<Candidate> withoutStarters(RequiredFile requiredFile, List<Candidate> candidates) {
         var starters =
                 candidates.stream()
                         .filter(each ->
-                                required.starter().filter(each.content::isSameAs).isPresent())
+                                requiredFile.starter().filter(each.content::isSameAs).isPresent())
                         .toList();
         if (starters.size() == candidates.size()) {
             return candidates;
@@ -139,38 +144,42 @@ final class FileSelection {
         return candidates.stream().filter(each -> !starters.contains(each)).toList();
     }
 
-    private void choose(RequiredFile required, List<Candidate> candidates) {
-        var best = candidates.stream().min(PREFERENCE).orElseThrow();
-        var tied = candidates.stream().filter(each -> PREFERENCE.compare(each, best) == 0).toList();
-        if (!tied.stream().allMatch(each -> each.content.isSameAs(best.content.text()))) {
+    private void choose(RequiredFile requiredFile, List<Candidate> candidates) {
+        var bestCandidate = candidates.stream().min(PREFERENCE).orElseThrow();
+        var tiedCandidates =
+                candidates.stream()
+                        .filter(each -> PREFERENCE.compare(each, bestCandidate) == 0)
+                        .toList();
+        if (!tiedCandidates.stream()
+                .allMatch(each -> each.content.isSameAs(bestCandidate.content.text()))) {
             problems.put(
-                    required.name(),
+                    requiredFile.name(),
                     "%s was found %d times; submit only one copy: %s"
                             .formatted(
-                                    required.name(),
-                                    tied.size(),
-                                    tied.stream()
+                                    requiredFile.name(),
+                                    tiedCandidates.size(),
+                                    tiedCandidates.stream()
                                             .map(each -> each.upload.path())
                                             .collect(joining(", "))));
-            candidates.forEach(
-                    each -> reject(each.upload, "one of several versions of " + required.name()));
+            candidates.forEach(each ->
+                    reject(each.upload, "one of several versions of " + requiredFile.name()));
             return;
         }
-        var path = best.upload.path();
-        for (var other : candidates) {
-            if (other.content.isSameAs(best.content.text())) {
-                ignore(other.upload, "identical to " + path);
+        var path = bestCandidate.upload.path();
+        for (var candidate : candidates) {
+            if (candidate.content.isSameAs(bestCandidate.content.text())) {
+                ignore(candidate.upload, "identical to " + path);
             } else {
-                reject(other.upload, "differs from %s, which was graded".formatted(path));
+                reject(candidate.upload, "differs from %s, which was graded".formatted(path));
             }
         }
-        var notes = new ArrayList<>(best.content.notes());
-        if (best.match.compareTo(Match.SIMILAR) >= 0) {
-            notes.addFirst("read as " + required.name());
+        var notes = new ArrayList<>(bestCandidate.content.notes());
+        if (bestCandidate.match.compareTo(Match.SIMILAR) >= 0) {
+            notes.addFirst("read as " + requiredFile.name());
         }
-        texts.put(required.name(), best.content.text());
+        texts.put(requiredFile.name(), bestCandidate.content.text());
         reports.put(
-                best.upload,
+                bestCandidate.upload,
                 new FileReport(path, FileReport.Status.GRADED, String.join("; ", notes)));
     }
 

@@ -31,34 +31,34 @@ final class Gaps {
     SourceFile cut(SourceFile file) {
         var output = new ArrayList<String>();
         var lines = file.lines();
-        int begin = -1;
+        int beginLine = -1;
         for (int i = 0; i < lines.size(); i++) {
             var beginMarker = BEGIN.matcher(lines.get(i));
             var end = END.matcher(lines.get(i));
-            if (beginMarker.matches() && (begin < 0 || isBeginMarker(lines.get(i - 1)))) {
-                var first = begin < 0;
-                begin = i;
-                count += first ? 1 : 0;
+            if (beginMarker.matches() && (beginLine < 0 || isBeginMarker(lines.get(i - 1)))) {
+                var startsGap = beginLine < 0;
+                beginLine = i;
+                count += startsGap ? 1 : 0;
                 output.add(
                         beginMarker.group(1)
                                 + "// "
-                                + (first ? "Gap " + count + ". " : "")
+                                + (startsGap ? "Gap " + count + ". " : "")
                                 + beginMarker.group(2));
             } else if (beginMarker.matches()) {
-                throw missingEndMarker(file, begin);
-            } else if (end.matches() && begin >= 0) {
+                throw missingEndMarker(file, beginLine);
+            } else if (end.matches() && beginLine >= 0) {
                 var code =
                         end.group(1) == null
                                 ? "return skip(\"gap %d is open\");".formatted(count)
                                 : end.group(1);
-                output.add(indent(lines.get(begin)) + code);
-                begin = -1;
-            } else if (begin < 0) {
+                output.add(indent(lines.get(beginLine)) + code);
+                beginLine = -1;
+            } else if (beginLine < 0) {
                 output.add(lines.get(i));
             }
         }
-        if (begin >= 0) {
-            throw missingEndMarker(file, begin);
+        if (beginLine >= 0) {
+            throw missingEndMarker(file, beginLine);
         }
         return output.equals(lines)
                 ? file

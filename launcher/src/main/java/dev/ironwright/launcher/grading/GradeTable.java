@@ -38,11 +38,11 @@ public record GradeTable(Lab lab, List<Grade> grades) {
         var lines = new ArrayList<>(List.of(fileCounts(unassigned), ""));
         for (int i = 0; i < lab.levels().size(); i++) {
             int level = i;
-            long passed =
+            long passedCount =
                     grades.stream().filter(each -> each.outcomes().get(level).passed()).count();
             lines.add(
                     "%4d of %3d passed   %s"
-                            .formatted(passed, grades.size(), lab.levels().get(i).name()));
+                            .formatted(passedCount, grades.size(), lab.levels().get(i).name()));
         }
         var average = grades.stream().mapToInt(Grade::points).average().orElse(0);
         lines.add("");

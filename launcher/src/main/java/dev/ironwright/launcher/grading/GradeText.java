@@ -37,11 +37,11 @@ public record GradeText(Grade grade, AnsiStyle style) {
                     lines.addAll(grade.outcomes().get(index).detail());
                     lines.add("");
                 });
-        var printed = new HashSet<String>();
+        var printedTexts = new HashSet<String>();
         for (int i = 0; i < grade.outcomes().size(); i++) {
             lines.add(level(i));
             for (var line : remarks(grade.outcomes().get(i))) {
-                if (printed.add(line)) {
+                if (printedTexts.add(line)) {
                     lines.addAll(LineWrapper.fold(INDENT + line, INDENT));
                 }
             }

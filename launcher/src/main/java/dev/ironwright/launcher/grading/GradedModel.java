@@ -35,9 +35,9 @@ record GradedModel(Lab lab, Loaded handout, Loaded submitted, List<String> broke
     /// @throws MistakeException if the submission has a modelling error
     static GradedModel of(Lab lab, Map<String, String> texts) {
         var handout = handout(lab.sources(Map.of()));
-        var submitted = Loader.compile(lab.sources(texts));
+        var submittedModel = Loader.compile(lab.sources(texts));
         var rules = new SubmissionRules(Set.copyOf(lab.files()), handout);
-        return new GradedModel(lab, handout, submitted, rules.broken(submitted));
+        return new GradedModel(lab, handout, submittedModel, rules.violations(submittedModel));
     }
 
     private static Loaded handout(List<SourceFile> sources) {
@@ -67,8 +67,8 @@ record GradedModel(Lab lab, Loaded handout, Loaded submitted, List<String> broke
                     level.hidden() ? feedback.hidden(level) : feedback.withCounterexample(level);
             if (!outcome.passed() || count == 1) {
                 boolean hangs =
-                        result.report().verdict() instanceof Verdict.Failed(var mistake, var _)
-                                && mistake.kind() == Mistake.Kind.STEP_HANGS;
+                        result.report().verdict() instanceof Verdict.Failed(var error, var _)
+                                && error.kind() == Mistake.Kind.STEP_HANGS;
                 return new Checked(level.labelWithBounds(bounds, outcome), hangs);
             }
         }
@@ -84,8 +84,8 @@ record GradedModel(Lab lab, Loaded handout, Loaded submitted, List<String> broke
         }
     }
 
-    /// Instantiates the submission with the lab's claims only. A student's own claims neither earn
-    /// nor cost points.
+    /// Instantiates the submitted model with only the claims that the course provides. Claims
+    /// that the student added do not affect the grade.
     private Instance instantiate(Level level, Map<String, String> bounds) {
         var types = new ModelTypes(submitted);
         var model = submitted.model();

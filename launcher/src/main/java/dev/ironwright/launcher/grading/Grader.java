@@ -71,8 +71,8 @@ public final class Grader {
             }
         }
         while (outcomes.size() < lab.levels().size()) {
-            var last = outcomes.getLast();
-            outcomes.add(Outcome.of(last.verdict(), last.message()));
+            var lastOutcome = outcomes.getLast();
+            outcomes.add(Outcome.of(lastOutcome.verdict(), lastOutcome.message()));
         }
         var time = Duration.ofNanos(System.nanoTime() - start);
         return new Grade(lab, submission, outcomes, time);

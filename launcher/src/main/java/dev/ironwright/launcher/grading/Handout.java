@@ -73,8 +73,9 @@ public record Handout(Map<String, byte[]> files, List<String> notes) {
     }
 
     private static void rejectLinkToHidden(Lab lab, Path file) throws IOException {
-        var hidden = lab.folder().resolve("hidden");
-        if (Files.isDirectory(hidden) && file.toRealPath().startsWith(hidden.toRealPath())) {
+        var hiddenFolder = lab.folder().resolve("hidden");
+        if (Files.isDirectory(hiddenFolder)
+                && file.toRealPath().startsWith(hiddenFolder.toRealPath())) {
             throw new LabException(
                     "%s links to a hidden file; replace the link with a public version"
                             .formatted(file));
@@ -85,8 +86,8 @@ public record Handout(Map<String, byte[]> files, List<String> notes) {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
-        try (var all = Files.walk(folder)) {
-            return all.filter(Files::isRegularFile)
+        try (var paths = Files.walk(folder)) {
+            return paths.filter(Files::isRegularFile)
                     .filter(file ->
                             Streams.stream(folder.relativize(file))
                                     .noneMatch(name -> PRIVATE.matcher(name.toString()).matches()))
@@ -118,11 +119,11 @@ public record Handout(Map<String, byte[]> files, List<String> notes) {
         try {
             Loader.compile(withGaps);
         } catch (LoadException e) {
-            var first = e.diagnostics().stream().findFirst().map(each -> each.render());
+            var firstError = e.diagnostics().stream().findFirst().map(each -> each.render());
             throw new LabException(
                     "the handout does not compile with its gaps; specify a"
                             + " placeholder with `// end: return …;`. First error: "
-                            + first.orElse(String.valueOf(e.getMessage())));
+                            + firstError.orElse(String.valueOf(e.getMessage())));
         } catch (MistakeException e) {
             throw new LabException(
                     "the handout is not a valid model once its solutions are removed: "

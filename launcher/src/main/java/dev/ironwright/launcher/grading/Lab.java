@@ -76,16 +76,16 @@ public record Lab(
     /// versions. The course's protocol comes first, because the loader uses the first protocol
     /// it finds.
     ///
-    /// @param submitted the submitted texts by file name
-    List<SourceFile> sources(Map<String, String> submitted) {
-        var all = new ArrayList<>(hidden);
-        handout.stream().filter(file -> !isHidden(file.name())).forEach(all::add);
-        all.sort(
+    /// @param submittedTexts the submitted texts by file name
+    List<SourceFile> sources(Map<String, String> submittedTexts) {
+        var allSources = new ArrayList<>(hidden);
+        handout.stream().filter(file -> !isHidden(file.name())).forEach(allSources::add);
+        allSources.sort(
                 Comparator.comparing((SourceFile file) -> !PROTOCOL.matcher(file.text()).find())
                         .thenComparing(SourceFile::name));
-        all.replaceAll(file ->
-                new SourceFile(file.name(), submitted.getOrDefault(file.name(), file.text())));
-        return all;
+        allSources.replaceAll(file ->
+                new SourceFile(file.name(), submittedTexts.getOrDefault(file.name(), file.text())));
+        return allSources;
     }
 
     /// Returns true if a hidden file has this name.
@@ -118,8 +118,8 @@ public record Lab(
             return List.of();
         }
         var sources = new ArrayList<SourceFile>();
-        try (var all = Files.list(folder)) {
-            for (var file : all.filter(Lab::isJava).toList()) {
+        try (var paths = Files.list(folder)) {
+            for (var file : paths.filter(Lab::isJava).toList()) {
                 sources.add(new SourceFile(nameOf(file), TextFile.read(file)));
             }
         }

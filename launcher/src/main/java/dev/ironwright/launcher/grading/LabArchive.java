@@ -54,10 +54,10 @@ public record LabArchive(String name, Handout handout, Optional<Path> program) {
         Files.setPosixFilePermissions(start, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.writeString(root.resolve("ironwright.cmd"), WINDOWS_START_SCRIPT);
         if (Lab.nameOf(archive).endsWith(".zip")) {
-            try (var from =
+            try (var zipFileSystem =
                     FileSystems.newFileSystem(
                             archive, Map.of("enablePosixFileAttributes", "true"))) {
-                copy(from.getPath("/ironwright"), root.resolve(PROGRAM));
+                copy(zipFileSystem.getPath("/ironwright"), root.resolve(PROGRAM));
             }
             return;
         }
@@ -85,8 +85,8 @@ public record LabArchive(String name, Handout handout, Optional<Path> program) {
                             + " this one lacks "
                             + from);
         }
-        try (var all = Files.walk(from)) {
-            for (var file : all.toList()) {
+        try (var paths = Files.walk(from)) {
+            for (var file : paths.toList()) {
                 var copy = to.resolve(from.relativize(file).toString());
                 if (Files.isDirectory(file)) {
                     Files.createDirectories(copy);

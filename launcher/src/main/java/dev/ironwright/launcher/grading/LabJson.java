@@ -36,7 +36,7 @@ final class LabJson {
         try {
             this.lab = object("the file", JsonParser.parseString(text));
         } catch (JsonParseException e) {
-            throw invalid("the file", "JSON: " + e.getMessage());
+            throw invalidValueError("the file", "JSON: " + e.getMessage());
         }
         rejectUnknownKeys(lab, Set.of("title", "files", "levels"));
     }
@@ -48,7 +48,7 @@ final class LabJson {
     List<String> files() {
         var files = names(lab, "files");
         if (files.isEmpty()) {
-            throw invalid("files", "a non-empty list of the files that students submit");
+            throw invalidValueError("files", "a non-empty list of the files that students submit");
         }
         return files;
     }
@@ -56,7 +56,7 @@ final class LabJson {
     List<Level> levels() {
         var levels = elements(lab, "levels").stream().map(this::level).toList();
         if (levels.isEmpty()) {
-            throw invalid("levels", "a non-empty list of levels");
+            throw invalidValueError("levels", "a non-empty list of levels");
         }
         return levels;
     }
@@ -76,21 +76,23 @@ final class LabJson {
                 configurations(level),
                 time(level),
                 level.has("depth") ? count(level, "depth", Integer.MAX_VALUE) : Integer.MAX_VALUE,
-                texts(level, "hints"));
+                optionalStringMap(level, "hints"));
     }
 
-    /// Reads a level's `bounds`, which is one JSON object or a list of objects.
+    /// Reads the `bounds` field of a lab level. Its value is either one JSON object or a list
+    /// of objects.
     private List<Map<String, String>> configurations(JsonObject level) {
         if (!(level.get("bounds") instanceof JsonArray list)) {
-            return List.of(texts(level, "bounds"));
+            return List.of(optionalStringMap(level, "bounds"));
         }
         if (level.has(QUESTIONS) || level.has(EXECUTION)) {
-            throw invalid("bounds", "a single JSON object in a level that replays a scenario");
+            throw invalidValueError(
+                    "bounds", "a single JSON object in a level that replays a scenario");
         }
         if (list.isEmpty()) {
-            throw invalid("bounds", "a JSON object or a non-empty list of objects");
+            throw invalidValueError("bounds", "a JSON object or a non-empty list of objects");
         }
-        return list.asList().stream().map(each -> entries("bounds", each)).toList();
+        return list.asList().stream().map(each -> stringMap("bounds", each)).toList();
     }
 
     private Task task(JsonObject level) {
@@ -100,7 +102,7 @@ final class LabJson {
         if (level.has(BUGS)) {
             var bugs = names(level, BUGS);
             if (bugs.isEmpty()) {
-                throw invalid(BUGS, "a non-empty list of seeded bug names");
+                throw invalidValueError(BUGS, "a non-empty list of seeded bug names");
             }
             return new Task.Claims(bugs, level.has(RIGHT) ? names(level, RIGHT) : List.of());
         }
@@ -117,7 +119,7 @@ final class LabJson {
     private String submittedScenario(JsonObject level, String key) {
         var name = text(level, key);
         if (!name.endsWith(".scenario") || !files().contains(name)) {
-            throw invalid(key, "a .scenario file that is also listed in `files`");
+            throw invalidValueError(key, "a .scenario file that is also listed in `files`");
         }
         return name;
     }
@@ -126,7 +128,7 @@ final class LabJson {
         try {
             return Math.toIntExact(OptionValues.count(key, text(level, key), max));
         } catch (OptionException _) {
-            throw invalid(key, "a whole number, at least 1");
+            throw invalidValueError(key, "a whole number, at least 1");
         }
     }
 
@@ -136,7 +138,7 @@ final class LabJson {
                     ? OptionValues.time("time", text(level, "time"))
                     : Duration.ofSeconds(10);
         } catch (OptionException e) {
-            throw invalid("time", e.reason());
+            throw invalidValueError("time", e.reason());
         }
     }
 
@@ -144,14 +146,14 @@ final class LabJson {
         if (element.isJsonPrimitive() && element.getAsJsonPrimitive().isBoolean()) {
             return element.getAsBoolean();
         }
-        throw invalid("hidden", "true or false");
+        throw invalidValueError("hidden", "true or false");
     }
 
-    private Map<String, String> texts(JsonObject level, String key) {
-        return level.has(key) ? entries(key, level.get(key)) : Map.of();
+    private Map<String, String> optionalStringMap(JsonObject level, String key) {
+        return level.has(key) ? stringMap(key, level.get(key)) : Map.of();
     }
 
-    private Map<String, String> entries(String key, JsonElement element) {
+    private Map<String, String> stringMap(String key, JsonElement element) {
         var texts = new LinkedHashMap<String, String>();
         object(key, element)
                 .entrySet()
@@ -166,7 +168,7 @@ final class LabJson {
     private List<JsonElement> elements(JsonObject parent, String key) {
         var value = parent.get(key);
         if (value == null || !value.isJsonArray()) {
-            throw invalid(key, "a list");
+            throw invalidValueError(key, "a list");
         }
         return new ArrayList<>(value.getAsJsonArray().asList());
     }
@@ -174,34 +176,35 @@ final class LabJson {
     private String text(JsonObject parent, String key) {
         var value = parent.get(key);
         if (value == null) {
-            throw invalid(key, "given");
+            throw invalidValueError(key, "given");
         }
         return text(key, value);
     }
 
     private String text(String key, JsonElement element) {
         if (!element.isJsonPrimitive()) {
-            throw invalid(key, "a string, number or boolean");
+            throw invalidValueError(key, "a string, number or boolean");
         }
         return element.getAsString();
     }
 
     private JsonObject object(String key, JsonElement element) {
         if (!element.isJsonObject()) {
-            throw invalid(key, "a JSON object");
+            throw invalidValueError(key, "a JSON object");
         }
         return element.getAsJsonObject();
     }
 
-    private void rejectUnknownKeys(JsonObject object, Set<String> known) {
+    private void rejectUnknownKeys(JsonObject object, Set<String> knownKeys) {
         for (var key : object.keySet()) {
-            if (!known.contains(key)) {
-                throw invalid(key, "one of the keys " + known.stream().sorted().toList());
+            if (!knownKeys.contains(key)) {
+                throw invalidValueError(
+                        key, "one of the keys " + knownKeys.stream().sorted().toList());
             }
         }
     }
 
-    private LabException invalid(String key, String expected) {
+    private LabException invalidValueError(String key, String expected) {
         return new LabException(
                 "invalid lab definition in %s: %s must be %s".formatted(file, key, expected));
     }

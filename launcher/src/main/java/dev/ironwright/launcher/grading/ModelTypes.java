@@ -19,10 +19,10 @@ record ModelTypes(Loaded model) {
 
     /// Returns the types that the given files declare, including nested types.
     Set<Class<?>> in(Set<String> files) {
-        var all = new LinkedHashSet<Class<?>>();
-        roots().forEach(root -> collect(root, all, new HashSet<>()));
-        all.removeIf(type -> !files.contains(fileOf(type)));
-        return all;
+        var types = new LinkedHashSet<Class<?>>();
+        roots().forEach(root -> collect(root, types, new HashSet<>()));
+        types.removeIf(type -> !files.contains(fileOf(type)));
+        return types;
     }
 
     /// Returns the name of the file that declares a type, or an empty string.
@@ -49,11 +49,12 @@ record ModelTypes(Loaded model) {
                                 definition.limits().stream().map(StepLimit::record))
                         .flatMap(each -> each)
                         .<Class<?>>map(Class::getNestHost);
-        var named =
+        var classesNamedAfterFiles =
                 model.sources().files().stream()
                         .map(file -> file.name().substring(0, file.name().lastIndexOf('.')))
                         .flatMap(this::loadClass);
-        return Stream.of(Stream.of(definition.type()), records, named).flatMap(each -> each);
+        return Stream.of(Stream.of(definition.type()), records, classesNamedAfterFiles)
+                .flatMap(each -> each);
     }
 
     /// Loads the class with this simple name from the model's package, or returns an empty
@@ -69,12 +70,12 @@ record ModelTypes(Loaded model) {
         }
     }
 
-    private static void collect(Class<?> type, Set<Class<?>> all, Set<Class<?>> seen) {
+    private static void collect(Class<?> type, Set<Class<?>> types, Set<Class<?>> seen) {
         if (!seen.add(type) || type.getPackage().equals(Protocol.class.getPackage())) {
             return;
         }
-        all.add(type);
-        Arrays.stream(type.getDeclaredClasses()).forEach(each -> collect(each, all, seen));
-        Arrays.stream(type.getInterfaces()).forEach(each -> collect(each, all, seen));
+        types.add(type);
+        Arrays.stream(type.getDeclaredClasses()).forEach(each -> collect(each, types, seen));
+        Arrays.stream(type.getInterfaces()).forEach(each -> collect(each, types, seen));
     }
 }

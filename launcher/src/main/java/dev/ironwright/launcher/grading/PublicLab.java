@@ -35,16 +35,16 @@ public final class PublicLab {
             new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
 
     private final Lab lab;
-    private final Set<String> packed;
+    private final Set<String> packedPaths;
     private final List<SourceFile> sources;
     private final JsonObject definition;
     private final List<String> notes = new ArrayList<>();
 
-    /// @param packed the paths of the files that students receive
+    /// @param packedPaths the paths of the files that students receive
     /// @param sources the Java files among them
-    PublicLab(Lab lab, Set<String> packed, List<SourceFile> sources) throws IOException {
+    PublicLab(Lab lab, Set<String> packedPaths, List<SourceFile> sources) throws IOException {
         this.lab = lab;
-        this.packed = Set.copyOf(packed);
+        this.packedPaths = Set.copyOf(packedPaths);
         this.sources = List.copyOf(sources);
         this.definition = parse(lab.folder());
         var levels = new JsonArray();
@@ -100,7 +100,7 @@ public final class PublicLab {
     }
 
     private String submission() {
-        return lab.files().stream().allMatch(file -> packed.contains("handout/" + file))
+        return lab.files().stream().allMatch(file -> packedPaths.contains("handout/" + file))
                 ? "handout"
                 : ".";
     }
@@ -113,11 +113,12 @@ public final class PublicLab {
         return JsonParser.parseString(text).getAsJsonObject();
     }
 
-    /// Removes a level's references to private files, and returns whether it can still be graded.
+    /// Removes references to instructor-only files from a level's JSON definition. Returns
+    /// true if the level can still be graded without those files.
     private boolean restrict(Level level, JsonObject json) {
         return switch (level.task()) {
             case Task.Model _ -> true;
-            case Task.Questions(var file) -> packed.contains("handout/" + file);
+            case Task.Questions(var file) -> packedPaths.contains("handout/" + file);
             case Task.Claims claims -> restrictVariants(level, claims, json);
             case Task.Execution task -> restrictModel(task.model(), json);
         };
@@ -125,43 +126,46 @@ public final class PublicLab {
 
     private boolean restrictVariants(Level level, Task.Claims claims, JsonObject json) {
         var bugs = claims.bugs().stream().filter(this::isPublicVariant).toList();
-        var right = claims.right().stream().filter(this::isPublicVariant).toList();
+        var correctVariants = claims.right().stream().filter(this::isPublicVariant).toList();
         long points = (long) level.points() * bugs.size() / claims.bugs().size();
         json.add("bugs", GSON.toJsonTree(bugs));
-        json.add("right", GSON.toJsonTree(right));
+        json.add("right", GSON.toJsonTree(correctVariants));
         json.addProperty(POINTS, points);
         return points > 0;
     }
 
     private boolean isPublicVariant(String name) {
         var path = Pattern.compile("handout/([^/]*\\.)?" + Pattern.quote(name) + "\\.variant");
-        return packed.stream().anyMatch(path.asMatchPredicate());
+        return packedPaths.stream().anyMatch(path.asMatchPredicate());
     }
 
     private boolean restrictModel(String model, JsonObject json) {
         if (model.contains("*")) {
             // Each student receives only their own model, separately from the archive.
-            var own = OWN_MODEL + model.substring(model.lastIndexOf('*') + 1);
-            json.addProperty("model", "../" + own);
-            notes.add("Students must copy their own model to %s, next to lab.md.".formatted(own));
+            var studentModelPath = OWN_MODEL + model.substring(model.lastIndexOf('*') + 1);
+            json.addProperty("model", "../" + studentModelPath);
+            notes.add(
+                    "Students must copy their own model to %s, next to lab.md."
+                            .formatted(studentModelPath));
             return true;
         }
         if (ModelPlace.isBuiltIn(model)) {
             return true;
         }
-        var parts = model.replaceFirst("^\\./", "").split(":", 2);
-        var path = parts[0].replaceFirst("/$", "");
-        return packed.stream().anyMatch(file -> (file + "/").startsWith(path + "/"))
-                && (parts.length == 1 || isPublicVariant(parts[1]));
+        var pathAndVariant = model.replaceFirst("^\\./", "").split(":", 2);
+        var path = pathAndVariant[0].replaceFirst("/$", "");
+        return packedPaths.stream().anyMatch(file -> (file + "/").startsWith(path + "/"))
+                && (pathAndVariant.length == 1 || isPublicVariant(pathAndVariant[1]));
     }
 
-    /// Removes the hints for hidden claims and hidden bugs, whose keys and texts describe them.
+    /// Removes the hints about claims and bugs that are hidden from students, because these
+    /// hints would reveal them.
     private void removeHiddenHints(Level level, JsonObject json) {
         var variants =
                 lab.levels().stream()
                         .flatMap(each ->
-                                each.task() instanceof Task.Claims(var bugs, var right)
-                                        ? Stream.concat(bugs.stream(), right.stream())
+                                each.task() instanceof Task.Claims(var bugs, var correctVariants)
+                                        ? Stream.concat(bugs.stream(), correctVariants.stream())
                                         : Stream.empty())
                         .toList();
         for (var key : level.hints().keySet()) {

@@ -27,9 +27,9 @@ final class RequiredFile {
 
     private final Lab lab;
     private final String name;
-    private final Pattern similar;
-    private final Pattern prefixed;
-    private final Pattern sameType;
+    private final Pattern similarNamePattern;
+    private final Pattern prefixedNamePattern;
+    private final Pattern sameExtensionPattern;
 
     RequiredFile(Lab lab, String name) {
         this.lab = lab;
@@ -37,9 +37,10 @@ final class RequiredFile {
         var stem = Pattern.quote(Files.getNameWithoutExtension(name));
         var extension = Pattern.quote(Files.getFileExtension(name));
         var variant = "%s%s(?:\\.(?:%s|txt)%2$s)++".formatted(stem, COPY, extension);
-        this.similar = Pattern.compile("(?iu)(?:copy of )?" + variant);
-        this.prefixed = Pattern.compile("(?iu)(.+?)[ _-]" + variant);
-        this.sameType = Pattern.compile("(?iu)(.+?)\\.%s(?:%s\\.txt)?".formatted(extension, COPY));
+        this.similarNamePattern = Pattern.compile("(?iu)(?:copy of )?" + variant);
+        this.prefixedNamePattern = Pattern.compile("(?iu)(.+?)[ _-]" + variant);
+        this.sameExtensionPattern =
+                Pattern.compile("(?iu)(.+?)\\.%s(?:%s\\.txt)?".formatted(extension, COPY));
     }
 
     static Stream<RequiredFile> of(Lab lab) {
@@ -58,13 +59,13 @@ final class RequiredFile {
         if (belongsToLab(file)) {
             return Optional.empty();
         }
-        if (similar.matcher(file).matches()) {
+        if (similarNamePattern.matcher(file).matches()) {
             return Optional.of(Match.SIMILAR);
         }
         var type = "." + Files.getFileExtension(name);
         var isOnlyOfType = lab.files().stream().filter(each -> each.endsWith(type)).count() == 1;
-        return prefixed.matcher(file).matches()
-                        || (isOnlyOfType && sameType.matcher(file).matches())
+        return prefixedNamePattern.matcher(file).matches()
+                        || (isOnlyOfType && sameExtensionPattern.matcher(file).matches())
                 ? Optional.of(Match.EXTENSION)
                 : Optional.empty();
     }
@@ -72,7 +73,7 @@ final class RequiredFile {
     /// Returns the student's name in a file name such as `anna_Rules.java` or `anna.java`, or
     /// empty if the file has another type.
     Optional<String> owner(String file) {
-        return Stream.of(prefixed, sameType)
+        return Stream.of(prefixedNamePattern, sameExtensionPattern)
                 .map(pattern -> pattern.matcher(file))
                 .filter(match -> match.matches())
                 .map(match -> match.group(1))
@@ -97,7 +98,7 @@ final class RequiredFile {
                         .find();
     }
 
-    /// Tests whether the name is that of another file of the lab.
+    /// Returns true if the lab has a file with this name, other than this required file.
     private boolean belongsToLab(String file) {
         return Stream.concat(lab.files().stream(), lab.handout().stream().map(SourceFile::name))
                 .anyMatch(other -> !other.equals(name) && other.equalsIgnoreCase(file));

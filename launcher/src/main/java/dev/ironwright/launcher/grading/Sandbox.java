@@ -44,7 +44,7 @@ public record Sandbox(List<String> commandPrefix) {
                                 "/dev",
                                 "--proc",
                                 "/proc"));
-        return sandbox.works() ? sandbox : NONE;
+        return sandbox.canRunCommands() ? sandbox : NONE;
     }
 
     public boolean isAvailable() {
@@ -65,7 +65,7 @@ public record Sandbox(List<String> commandPrefix) {
                 .toList();
     }
 
-    private boolean works() {
+    private boolean canRunCommands() {
         try {
             var command = Stream.concat(commandPrefix.stream(), Stream.of("--", "true")).toList();
             var process =

@@ -33,7 +33,7 @@ record ScenarioCheck(Lab lab, Submission submission) {
     Outcome questions(Level level, String file) {
         return parseAndGrade(
                 file,
-                submitted -> {
+                submittedScenario -> {
                     var path = lab.folder().resolve("handout").resolve(file);
                     var labScenario = readLabScenario(path);
                     var settings = new LinkedHashMap<>(labScenario.settings());
@@ -46,23 +46,23 @@ record ScenarioCheck(Lab lab, Submission submission) {
                                     labScenario.model(),
                                     settings,
                                     labScenario.network(),
-                                    insertAnswers(labScenario, submitted));
-                    var replayed = replay(path.resolveSibling(""), withAnswers);
-                    if (replayed.problems().size() > replayed.count(AnswerGrade.WRONG)) {
+                                    insertAnswers(labScenario, submittedScenario));
+                    var replayResult = replay(path.resolveSibling(""), withAnswers);
+                    if (replayResult.problems().size() > replayResult.count(AnswerGrade.WRONG)) {
                         throw new LabException(
                                 "the questions cannot be replayed: "
-                                        + String.join("\n", replayed.problems()));
+                                        + String.join("\n", replayResult.problems()));
                     }
-                    return gradeAnswers(level, replayed);
+                    return gradeAnswers(level, replayResult);
                 });
     }
 
-    /// Inserts the submitted answers into the lab's lines. Repeated questions about the same path
-    /// are matched in order.
-    private static List<Line> insertAnswers(Scenario labScenario, Scenario submitted) {
+    /// Returns the lines of the lab's scenario with the student's answers filled in. If the
+    /// same question occurs several times, the answers are assigned in order.
+    private static List<Line> insertAnswers(Scenario labScenario, Scenario submittedScenario) {
         var answers =
                 new ArrayList<>(
-                        submitted.lines().stream()
+                        submittedScenario.lines().stream()
                                 .filter(Line.Ask.class::isInstance)
                                 .map(Line.Ask.class::cast)
                                 .toList());
@@ -82,37 +82,37 @@ record ScenarioCheck(Lab lab, Submission submission) {
         return lines;
     }
 
-    private static Outcome gradeAnswers(Level level, ReplayResult replayed) {
+    private static Outcome gradeAnswers(Level level, ReplayResult replayResult) {
         var detail = new ArrayList<String>();
-        var missed = new ArrayList<String>();
-        for (var question : replayed.questions()) {
+        var missedQuestions = new ArrayList<String>();
+        for (var question : replayResult.questions()) {
             var result = question.answer().name().toLowerCase(Locale.ROOT);
             detail.add("  %-5s  %s".formatted(result, question.line().toString().substring(5)));
             if (question.answer() != AnswerGrade.RIGHT) {
-                missed.add(question.line().place());
-                missed.add(result);
+                missedQuestions.add(question.line().place());
+                missedQuestions.add(result);
             }
         }
-        int correct = replayed.count(AnswerGrade.RIGHT);
-        int all = replayed.questions().size();
-        if (all == 0) {
+        int correctCount = replayResult.count(AnswerGrade.RIGHT);
+        int questionCount = replayResult.questions().size();
+        if (questionCount == 0) {
             throw new LabException(
                     "the scenario has no questions; add `ask:` lines for the level "
                             + level.name());
         }
         return Outcome.of(
-                correct,
-                all,
-                "%d of %d answers are correct.".formatted(correct, all),
-                level.hint(missed),
-                level.hidden() || correct == all ? List.of() : detail);
+                correctCount,
+                questionCount,
+                "%d of %d answers are correct.".formatted(correctCount, questionCount),
+                level.hint(missedQuestions),
+                level.hidden() || correctCount == questionCount ? List.of() : detail);
     }
 
     /// Checks whether the submitted execution violates a claim.
     Outcome execution(Level level, Task.Execution task) {
         return parseAndGrade(
                 task.file(),
-                submitted -> {
+                submittedScenario -> {
                     var model = task.model().replace("*", submission.student());
                     if (ModelPlace.in(lab.folder(), model).isEmpty()) {
                         return Outcome.refused(
@@ -124,43 +124,43 @@ record ScenarioCheck(Lab lab, Submission submission) {
                     var execution =
                             new Scenario(
                                     task.file(),
-                                    submitted.title(),
-                                    submitted.story(),
+                                    submittedScenario.title(),
+                                    submittedScenario.story(),
                                     model,
                                     level.bounds(),
                                     Optional.empty(),
-                                    submitted.lines());
-                    var replayed = replay(lab.folder(), execution);
-                    return gradeExecution(level, task.claim(), replayed);
+                                    submittedScenario.lines());
+                    var replayResult = replay(lab.folder(), execution);
+                    return gradeExecution(level, task.claim(), replayResult);
                 });
     }
 
     private static Outcome gradeExecution(
-            Level level, Optional<String> claim, ReplayResult replayed) {
+            Level level, Optional<String> claim, ReplayResult replayResult) {
         var violated =
                 Stream.concat(
-                                replayed.broken().stream().map(ReplayResult.Broken::claim),
-                                replayed.checks().stream()
+                                replayResult.broken().stream().map(ReplayResult.Broken::claim),
+                                replayResult.checks().stream()
                                         .filter(ReplayResult.CheckResult::passed)
                                         .flatMap(each -> violatedClaim(each.line().assertion())))
                         .toList();
-        var found =
+        var matchingViolation =
                 violated.stream()
                         .filter(each -> claim.isEmpty() || claim.get().equals(each))
                         .findFirst();
-        if (found.isPresent()) {
+        if (matchingViolation.isPresent()) {
             return Outcome.of(
                     1,
                     1,
-                    "The scenario violates %s, as required.".formatted(found.get()),
+                    "The scenario violates %s, as required.".formatted(matchingViolation.get()),
                     "",
                     List.of());
         }
-        var detail = replayed.problems();
+        var detail = replayResult.problems();
         return Outcome.of(
                 0,
                 1,
-                replayed.stop().isPresent()
+                replayResult.stop().isPresent()
                         ? "The model does not allow this execution."
                         : "The scenario must violate %s, but does not."
                                 .formatted(claim.orElse("a claim")),
@@ -176,7 +176,7 @@ record ScenarioCheck(Lab lab, Submission submission) {
 
     /// Computes the outcome for a submitted scenario.
     private interface Grading {
-        Outcome of(Scenario submitted);
+        Outcome of(Scenario submittedScenario);
     }
 
     private Outcome parseAndGrade(String file, Grading grading) {
@@ -186,12 +186,12 @@ record ScenarioCheck(Lab lab, Submission submission) {
                     List.of(submission.problems().getOrDefault(file, file + " is missing")));
         }
         try {
-            var submitted = Scenario.parse(file, text);
-            return submitted.stepsWithinBounds().isPresent()
+            var submittedScenario = Scenario.parse(file, text);
+            return submittedScenario.stepsWithinBounds().isPresent()
                     ? Outcome.refused(
                             "The scenario leaves the bounds of the model.",
                             List.of("Remove its `lift bounds` line and the steps after it."))
-                    : grading.of(submitted);
+                    : grading.of(submittedScenario);
         } catch (ScenarioException e) {
             return Outcome.refused(
                     "The scenario cannot be parsed.", List.of(String.valueOf(e.getMessage())));
@@ -206,7 +206,8 @@ record ScenarioCheck(Lab lab, Submission submission) {
         }
     }
 
-    /// Replays a scenario, resolving its model against the folder.
+    /// Replays a scenario. A relative path to the scenario's model is resolved against
+    /// `folder`.
     private static ReplayResult replay(Path folder, Scenario scenario) {
         try {
             var loaded = loadModel(folder, scenario.model());

@@ -38,9 +38,9 @@ public record Submission(
     /// @param path a folder, a zip archive, or the lab's only required file under any name
     public static Submission read(Path path, Lab lab) {
         var uploads = UploadScanner.list(path);
-        var first = uploads.getFirst();
-        var anyName = lab.files().size() == 1 && Files.isRegularFile(path) && !first.isZip();
-        var name = first.names().getFirst();
+        var firstUpload = uploads.getFirst();
+        var anyName = lab.files().size() == 1 && Files.isRegularFile(path) && !firstUpload.isZip();
+        var name = firstUpload.names().getFirst();
         try (var scanner = new UploadScanner()) {
             return new FileSelection(lab, scanner.expand(uploads), anyName)
                     .submission(name, Student.of(name));

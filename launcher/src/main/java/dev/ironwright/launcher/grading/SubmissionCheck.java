@@ -63,13 +63,13 @@ final class SubmissionCheck {
     }
 
     private Outcome compileAndGrade(Level level, Function<GradedModel, Outcome> grading) {
-        var missing =
+        var fileProblems =
                 submission.problems().entrySet().stream()
                         .filter(each -> each.getKey().endsWith(".java"))
                         .map(Map.Entry::getValue)
                         .toList();
-        if (!missing.isEmpty()) {
-            return applyToRemainingLevels(Outcome.incomplete(missing));
+        if (!fileProblems.isEmpty()) {
+            return applyToRemainingLevels(Outcome.incomplete(fileProblems));
         }
         try {
             var model = loaded.orElseGet(() -> GradedModel.of(lab, submission.files()));
@@ -92,29 +92,31 @@ final class SubmissionCheck {
     }
 
     private Outcome check(Level level, GradedModel model) {
-        var checked = model.check(level, plan);
-        return checked.hangs() ? applyToRemainingLevels(checked.outcome()) : checked.outcome();
+        var checkResult = model.check(level, plan);
+        return checkResult.hangs()
+                ? applyToRemainingLevels(checkResult.outcome())
+                : checkResult.outcome();
     }
 
-    /// Returns the outcome, and records it for the remaining levels that need the compiled
-    /// model.
+    /// Returns the given outcome, and saves it as the outcome of all later levels that need
+    /// the compiled model.
     private Outcome applyToRemainingLevels(Outcome outcome) {
         sharedOutcome = Optional.of(Outcome.of(outcome.verdict(), outcome.message()));
         return outcome;
     }
 
-    /// Returns the compiler errors in submitted files, or else those in the visible course
-    /// files.
-    private List<String> formatCompilerErrors(List<Diagnostic> all) {
-        var visible = all.stream().filter(each -> !lab.isHidden(each.file())).toList();
+    /// Formats the compiler errors in the student's files. If there are none, formats the
+    /// errors in the course files that students may see.
+    private List<String> formatCompilerErrors(List<Diagnostic> diagnostics) {
+        var visible = diagnostics.stream().filter(each -> !lab.isHidden(each.file())).toList();
         var inSubmittedFiles =
                 visible.stream().filter(each -> lab.files().contains(each.file())).toList();
         return (inSubmittedFiles.isEmpty() ? visible : inSubmittedFiles)
                 .stream().flatMap(each -> each.render().lines()).toList();
     }
 
-    private static List<String> lines(List<Mistake> mistakes) {
+    private static List<String> lines(List<Mistake> errors) {
         var text = new MistakeText(Optional.empty(), AnsiStyle.NONE);
-        return mistakes.stream().flatMap(each -> text.lines(each).stream()).toList();
+        return errors.stream().flatMap(each -> text.lines(each).stream()).toList();
     }
 }

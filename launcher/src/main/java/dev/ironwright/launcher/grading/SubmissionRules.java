@@ -46,18 +46,18 @@ record SubmissionRules(Set<String> files, Loaded handout) {
     }
 
     /// Returns one sentence for each violation of the rules.
-    List<String> broken(Loaded submitted) {
-        var broken = new ArrayList<String>();
-        var types = new ModelTypes(submitted);
-        var allowed = new HashSet<Class<?>>();
+    List<String> violations(Loaded submittedModel) {
+        var violations = new ArrayList<String>();
+        var types = new ModelTypes(submittedModel);
+        var allowedInterfaces = new HashSet<Class<?>>();
         new ModelTypes(handout)
                 .in(files)
-                .forEach(type -> restrictedInterface(type).ifPresent(allowed::add));
+                .forEach(type -> restrictedInterface(type).ifPresent(allowedInterfaces::add));
         for (var type : types.in(files)) {
             restrictedInterface(type)
-                    .filter(kind -> !allowed.contains(kind))
+                    .filter(kind -> !allowedInterfaces.contains(kind))
                     .ifPresent(kind ->
-                            broken.add(
+                            violations.add(
                                     "%s: %s is a %s, which %s; remove it from the submission"
                                             .formatted(
                                                     types.fileOf(type),
@@ -65,21 +65,22 @@ record SubmissionRules(Set<String> files, Loaded handout) {
                                                     kind.getSimpleName(),
                                                     RESTRICTED_INTERFACES.get(kind))));
         }
-        return broken.isEmpty() ? shadowingViolations(types) : broken;
+        return violations.isEmpty() ? shadowingViolations(types) : violations;
     }
 
     /// Returns a message for each course class whose bytecode changes when it is compiled with
     /// the submission. This happens if a submitted declaration shadows a name that the class
     /// uses.
-    private List<String> shadowingViolations(ModelTypes submitted) {
-        var original = new ModelTypes(handout);
+    private List<String> shadowingViolations(ModelTypes submittedTypes) {
+        var handoutTypes = new ModelTypes(handout);
         var courseFiles = new HashSet<String>();
         handout.sources().files().forEach(file -> courseFiles.add(file.name()));
         courseFiles.removeAll(files);
-        return original.in(courseFiles).stream()
+        return handoutTypes.in(courseFiles).stream()
                 .filter(type ->
                         !Arrays.equals(
-                                original.code(type.getName()), submitted.code(type.getName())))
+                                handoutTypes.code(type.getName()),
+                                submittedTypes.code(type.getName())))
                 .map(type ->
                         ("a name used by the course's %s is shadowed by a declaration"
                                         + " in %s; rename that declaration")

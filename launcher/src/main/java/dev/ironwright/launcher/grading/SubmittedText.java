@@ -42,18 +42,18 @@ record SubmittedText(String text, List<String> notes) {
         }
     }
 
-    /// Guesses UTF-16 if many alternate bytes are zero, as in ASCII text, and otherwise
-    /// Windows-1252.
+    /// Guesses the character encoding: UTF-16 if most bytes at even or at odd positions are
+    /// zero, and Windows-1252 otherwise.
     private static Charset guessEncoding(byte[] bytes) {
-        if (zeros(bytes, 1) > bytes.length / 4) {
+        if (countZeroBytes(bytes, 1) > bytes.length / 4) {
             return StandardCharsets.UTF_16LE;
         }
-        return zeros(bytes, 0) > bytes.length / 4
+        return countZeroBytes(bytes, 0) > bytes.length / 4
                 ? StandardCharsets.UTF_16BE
                 : Charset.forName("windows-1252");
     }
 
-    private static long zeros(byte[] bytes, int parity) {
+    private static long countZeroBytes(byte[] bytes, int parity) {
         return IntStream.range(0, bytes.length)
                 .filter(i -> i % 2 == parity && bytes[i] == 0)
                 .count();
@@ -61,14 +61,14 @@ record SubmittedText(String text, List<String> notes) {
 
     /// Moves Java source to the package of its starter file, preserving line numbers.
     SubmittedText inPackageOf(String starter) {
-        var expected = packageOf(starter);
+        var expectedPackage = packageOf(starter);
         var actual = packageOf(text);
-        if (expected.equals(actual)) {
+        if (expectedPackage.equals(actual)) {
             return this;
         }
-        var declaration = expected.map(name -> "package " + name + ";").orElse("");
+        var declaration = expectedPackage.map(name -> "package " + name + ";").orElse("");
         var match = PACKAGE.matcher(text);
-        var moved =
+        var repackagedText =
                 match.lookingAt()
                         ? text.substring(0, match.start("declaration"))
                                 + declaration
@@ -76,9 +76,11 @@ record SubmittedText(String text, List<String> notes) {
                                 + text.substring(match.end())
                         : declaration + text;
         var note =
-                expected.map(name -> "moved to package " + name)
+                expectedPackage
+                        .map(name -> "moved to package " + name)
                         .orElse("package declaration ignored");
-        return new SubmittedText(moved, Stream.concat(notes.stream(), Stream.of(note)).toList());
+        return new SubmittedText(
+                repackagedText, Stream.concat(notes.stream(), Stream.of(note)).toList());
     }
 
     private static Optional<String> packageOf(String source) {
@@ -89,7 +91,7 @@ record SubmittedText(String text, List<String> notes) {
     }
 
     /// Compares with another text, ignoring line endings and surrounding white space.
-    boolean isSameAs(String other) {
-        return text.strip().lines().toList().equals(other.strip().lines().toList());
+    boolean isSameAs(String otherText) {
+        return text.strip().lines().toList().equals(otherText.strip().lines().toList());
     }
 }

@@ -47,7 +47,7 @@ final class UploadScanner implements AutoCloseable {
     static List<Upload> list(Path root) {
         var name = List.of(Lab.nameOf(root.toAbsolutePath().normalize()));
         if (!Files.isDirectory(root)) {
-            return List.of(Files.isRegularFile(root) ? file(name, root) : irregular(name));
+            return List.of(Files.isRegularFile(root) ? file(name, root) : specialFileUpload(name));
         }
         var uploads = new ArrayList<Upload>();
         var folders = new ArrayDeque<>(List.of(Map.entry(name, root)));
@@ -69,7 +69,7 @@ final class UploadScanner implements AutoCloseable {
                             && !Upload.isMetadata(child.getLast())) {
                         folders.add(Map.entry(child, path));
                     } else {
-                        uploads.add(irregular(child));
+                        uploads.add(specialFileUpload(child));
                     }
                 }
             } catch (IOException | UncheckedIOException e) {
@@ -83,7 +83,7 @@ final class UploadScanner implements AutoCloseable {
         return Upload.of(names, MoreFiles.asByteSource(path));
     }
 
-    private static Upload irregular(List<String> names) {
+    private static Upload specialFileUpload(List<String> names) {
         return Upload.unusable(names, "links and special files are not read");
     }
 
@@ -94,20 +94,20 @@ final class UploadScanner implements AutoCloseable {
 
     /// Replaces each zip archive with its entries, recursively.
     List<Upload> expand(List<Upload> uploads) {
-        var expanded = new ArrayList<Upload>();
+        var expandedUploads = new ArrayList<Upload>();
         for (var upload : uploads) {
             if (upload.problem().isPresent() || upload.isMetadata()) {
-                expanded.add(upload);
+                expandedUploads.add(upload);
             } else if (upload.isZip()) {
-                expanded.addAll(expand(entries(upload)));
+                expandedUploads.addAll(expand(entries(upload)));
             } else if (upload.isOtherArchive()) {
-                expanded.add(
+                expandedUploads.add(
                         Upload.unusable(upload.names(), "only zip archives are read; unpack it"));
             } else {
-                expanded.add(upload);
+                expandedUploads.add(upload);
             }
         }
-        return expanded;
+        return expandedUploads;
     }
 
     /// Lists the entries of one archive, without opening the archives among them.
@@ -123,7 +123,8 @@ final class UploadScanner implements AutoCloseable {
         }
     }
 
-    /// Copies an archive to a temporary file, because its index requires random access.
+    /// Copies a zip archive to a temporary file, because reading a zip directory requires
+    /// random access.
     private Path copy(Upload archive) throws IOException {
         if (++archives > MAX_ARCHIVES) {
             throw new IOException("the submission has more than " + MAX_ARCHIVES + " archives");
@@ -180,7 +181,8 @@ final class UploadScanner implements AutoCloseable {
         return uploads;
     }
 
-    /// Opens an archive whose entry names are in UTF-8 or in the zip format's original encoding.
+    /// Opens a zip file. Decodes the entry names as UTF-8 or, if that fails, as IBM437, the
+    /// zip format's original encoding.
     private static ZipFile open(Path archive) throws IOException {
         try {
             return new ZipFile(archive.toFile());

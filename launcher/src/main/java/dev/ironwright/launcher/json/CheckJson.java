@@ -42,10 +42,14 @@ public record CheckJson(
     ///
     /// @param model the model as named on the command line
     public static CheckJson of(
-            String model, Loaded loaded, LivenessReport result, Traces traces, boolean coverage) {
+            String model,
+            Loaded loadedModel,
+            LivenessReport result,
+            Traces traces,
+            boolean coverage) {
         var report = result.report();
         return new CheckJson(
-                SearchJson.of(model, report, traces.counterexample(), loaded.warnings()),
+                SearchJson.of(model, report, traces.counterexample(), loadedModel.warnings()),
                 Optional.of(LivenessJson.of(result)),
                 Optional.of(traces.obstacles()),
                 PruningJson.of(report.remarks().edge()),
@@ -54,7 +58,7 @@ public record CheckJson(
                 Optional.of(result.undecided()),
                 report.census().symbolic().map(Census.Symbolic::nodes).orElse(null),
                 result.symbolic().map(SymbolicTrialJson::of).orElse(null),
-                ErrorJson.of(report.verdict(), loaded.sources()),
+                ErrorJson.of(report.verdict(), loadedModel.sources()),
                 /* errors= */ Optional.empty(),
                 coverage ? Optional.of(CoverageJson.of(report)) : Optional.empty());
     }
@@ -75,7 +79,7 @@ public record CheckJson(
     /// Returns the output for a model that compiles but has modelling errors.
     public static CheckJson malformed(
             Optional<String> model, List<Mistake> mistakes, Optional<Sources> sources) {
-        var errors = Json.list(mistakes, mistake -> ErrorJson.of(mistake, sources));
+        var errors = Json.list(mistakes, error -> ErrorJson.of(error, sources));
         return notStarted(model, errors.getFirst(), Optional.of(errors));
     }
 

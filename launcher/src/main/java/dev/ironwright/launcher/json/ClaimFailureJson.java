@@ -73,18 +73,20 @@ record ClaimFailureJson(String property, long count, List<FailingTuple> tuples) 
                 history.clients(),
                 Json.list(history.events(), ClaimFailureJson::event),
                 history.explained(),
-                Json.list(history.order(), it -> completed(it.client(), it.call(), it.result())),
+                Json.list(
+                        history.order(),
+                        it -> completedOperation(it.client(), it.call(), it.result())),
                 ModelValues.value(history.state()),
                 Json.list(history.possible(), ModelValues::value));
     }
 
     private static Operation event(Event event) {
         return event instanceof Event.Returned(var client, var call, var result)
-                ? completed(client, call, result)
+                ? completedOperation(client, call, result)
                 : new Operation(event.client(), ModelValues.value(event.call()), Optional.empty());
     }
 
-    private static Operation completed(int client, Object call, Object result) {
+    private static Operation completedOperation(int client, Object call, Object result) {
         return new Operation(
                 client, ModelValues.value(call), Optional.of(ModelValues.value(result)));
     }

@@ -54,22 +54,22 @@ record ErrorJson(
 
     /// Returns the modelling error that ended a search, if there was one.
     static Optional<ErrorJson> of(Verdict verdict, Sources sources) {
-        return verdict instanceof Verdict.Failed(var mistake, var _)
-                ? Optional.of(of(mistake, Optional.of(sources)))
+        return verdict instanceof Verdict.Failed(var error, var _)
+                ? Optional.of(of(error, Optional.of(sources)))
                 : Optional.empty();
     }
 
     /// @param sources the model's source files, if they were loaded before the error
-    static ErrorJson of(Mistake mistake, Optional<Sources> sources) {
-        var site = mistake.site();
+    static ErrorJson of(Mistake error, Optional<Sources> sources) {
+        var site = error.site();
         return new ErrorJson(
-                Json.label(mistake.kind()),
-                mistake.what(),
+                Json.label(error.kind()),
+                error.what(),
                 sources.flatMap(files -> files.locate(site))
                         .map(span -> new Location(span.file().name(), span.firstLine(), null))
                         .orElse(Location.UNKNOWN),
                 site.action().orElse(null),
                 site.state().orElse(null),
-                mistake.usualCause());
+                error.usualCause());
     }
 }

@@ -111,7 +111,9 @@ public final class Json {
             return name == null ? component.getName() : name.value();
         }
 
-        /// Maps all implementations of a collection to one type, so that Gson creates one adapter.
+        /// Returns the type for which to look up a value's Gson adapter. All collections share
+        /// one type, as do all maps, so that Gson does not create an adapter for each
+        /// implementation class.
         private static Class<?> adapterType(@Nullable Object value) {
             return switch (value) {
                 case Collection<?> _ -> Collection.class;

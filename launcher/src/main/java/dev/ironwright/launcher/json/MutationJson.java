@@ -67,12 +67,12 @@ public record MutationJson(
             @Nullable String message) {}
 
     public static MutationJson of(String model, MutationReport report, Optional<Saved> saved) {
-        var original = report.original();
+        var originalReport = report.original();
         return new MutationJson(
                 model,
-                ModelValues.bounds(original.instance()),
-                VerdictJson.of(original.verdict(), original.instance()),
-                original.census().distinct(),
+                ModelValues.bounds(originalReport.instance()),
+                VerdictJson.of(originalReport.verdict(), originalReport.instance()),
+                originalReport.census().distinct(),
                 report.score(),
                 report.killed().size(),
                 report.survived().size(),

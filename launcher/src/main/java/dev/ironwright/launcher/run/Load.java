@@ -60,8 +60,8 @@ final class Load implements AutoCloseable {
                         });
     }
 
-    /// Records an error as the last response. A request fails if the protocol cannot encode it
-    /// or the client is closed.
+    /// Stores the error message of a failed request in place of the last response. A request
+    /// fails if the protocol cannot encode it or the client is closed.
     private synchronized void recordFailure(Throwable failure) {
         lastResponse = String.valueOf(failure.getMessage());
     }

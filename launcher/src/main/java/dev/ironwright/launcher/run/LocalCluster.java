@@ -91,7 +91,7 @@ public final class LocalCluster {
         client.ifPresent(Load::takeInterval);
         long startNanos = System.nanoTime();
         var previousStates = Map.<HostName, String>of();
-        var shown = previousStates;
+        var printedStates = previousStates;
         int quietSeconds = 0;
         for (long second = 1; ; second++) {
             if (!executeCommandsUntil(startNanos + TimeUnit.SECONDS.toNanos(second))) {
@@ -111,8 +111,8 @@ public final class LocalCluster {
                             ? quietSeconds + 1
                             : 0;
             previousStates = states;
-            if (!states.equals(shown) || statusText.isPresent()) {
-                shown = states;
+            if (!states.equals(printedStates) || statusText.isPresent()) {
+                printedStates = states;
                 screen.show(lines);
             }
             if (statusText.isEmpty() && quietSeconds == QUIET_SECONDS) {
@@ -156,15 +156,15 @@ public final class LocalCluster {
         if (command.startsWith(ASK) && client.isPresent()) {
             return client.get().send(command.substring(ASK.length()).strip());
         }
-        var words = Splitter.on(' ').omitEmptyStrings().splitToList(command);
-        var server = words.size() == 2 ? server(words.get(1)) : Optional.<HostName>empty();
+        var tokens = Splitter.on(' ').omitEmptyStrings().splitToList(command);
+        var server = tokens.size() == 2 ? server(tokens.get(1)) : Optional.<HostName>empty();
         if (server.isEmpty()) {
             return "Type stop %1$s, start %1$s, %2$squit."
                     .formatted(
                             servers.configuration().servers().getLast(),
                             client.isPresent() ? "ask REQUEST, or " : "or ");
         }
-        switch (words.getFirst()) {
+        switch (tokens.getFirst()) {
             case "stop" -> {
                 killed.add(server.get());
                 servers.kill(server.get());
@@ -179,19 +179,19 @@ public final class LocalCluster {
             }
             default -> {
                 return "Expected stop or start before the server name, but found: "
-                        + words.getFirst();
+                        + tokens.getFirst();
             }
         }
-        return server.get() + (words.getFirst().equals("stop") ? " was killed." : " is starting.");
+        return server.get() + (tokens.getFirst().equals("stop") ? " was killed." : " is starting.");
     }
 
     /// Finds a server by its name or by its index in the configuration.
     private Optional<HostName> server(String nameOrIndex) {
-        var all = servers.configuration().servers();
-        return all.stream()
+        var hostNames = servers.configuration().servers();
+        return hostNames.stream()
                 .filter(each ->
                         each.toString().equals(nameOrIndex)
-                                || nameOrIndex.equals("" + all.indexOf(each)))
+                                || nameOrIndex.equals("" + hostNames.indexOf(each)))
                 .findFirst();
     }
 
@@ -201,7 +201,7 @@ public final class LocalCluster {
         }
         return servers.status(server)
                 .map(status -> status.getAsJsonObject("state"))
-                .map(LocalCluster::fields)
+                .map(LocalCluster::formatFields)
                 .orElse(STARTING);
     }
 
@@ -213,11 +213,11 @@ public final class LocalCluster {
         }
     }
 
-    private static String fields(JsonObject state) {
+    private static String formatFields(JsonObject state) {
         var fields = new ArrayList<String>();
         state.entrySet()
                 .forEach(each -> fields.add(each.getKey() + "=" + each.getValue().getAsString()));
-        return shortened(String.join(" ", fields));
+        return truncateToWidth(String.join(" ", fields));
     }
 
     private String line(long second, Load.IntervalStats load) {
@@ -243,10 +243,10 @@ public final class LocalCluster {
                 load.responses(),
                 latencies,
                 String.join(", ", events),
-                shortened(load.lastResponse()));
+                truncateToWidth(load.lastResponse()));
     }
 
-    private static String shortened(String line) {
+    private static String truncateToWidth(String line) {
         return line.length() <= WIDTH ? line : line.substring(0, WIDTH) + "…";
     }
 }

@@ -20,19 +20,19 @@ public record ChainPositionText(Instance instance, AnsiStyle style) {
 
     /// Returns, for each chain, one line per change of link.
     ///
-    /// @param first the display number of the first state
-    public List<String> lines(List<ChainHistory> histories, int first) {
+    /// @param firstStateNumber the display number of the first state
+    public List<String> lines(List<ChainHistory> histories, int firstStateNumber) {
         var lines = new ArrayList<String>();
-        var entered = histories.stream().filter(ChainPositionText::entersChain).toList();
-        for (var history : entered) {
+        var historiesInChain = histories.stream().filter(ChainPositionText::entersChain).toList();
+        for (var history : historiesInChain) {
             lines.add("  " + ModelWords.tuple(history.tuple(), instance));
-            lines.addAll(lines(history, first));
+            lines.addAll(lines(history, firstStateNumber));
         }
-        int others = histories.size() - entered.size();
-        if (others > 0) {
+        int outsideChainCount = histories.size() - historiesInChain.size();
+        if (outsideChainCount > 0) {
             lines.add(
                     "  and "
-                            + count(others, "tuple")
+                            + count(outsideChainCount, "tuple")
                             + " for which the trace never enters the chain");
         }
         return lines;
@@ -43,18 +43,20 @@ public record ChainPositionText(Instance instance, AnsiStyle style) {
                 .anyMatch(position -> !(position instanceof ChainPosition.Outside));
     }
 
-    private List<String> lines(ChainHistory history, int first) {
+    private List<String> lines(ChainHistory history, int firstStateNumber) {
         var lines = new ArrayList<String>();
-        var previous = Optional.<ChainPosition>empty();
+        var previousPosition = Optional.<ChainPosition>empty();
         for (int i = 0; i < history.states().size(); i++) {
             var position = history.states().get(i);
-            if (!previous.equals(Optional.of(position))) {
+            if (!previousPosition.equals(Optional.of(position))) {
                 lines.addAll(
                         fold(
-                                "%6d  %s".formatted(first + i, describe(position, history)),
+                                "%6d  %s"
+                                        .formatted(
+                                                firstStateNumber + i, describe(position, history)),
                                 "        "));
             }
-            previous = Optional.of(position);
+            previousPosition = Optional.of(position);
         }
         return lines;
     }
@@ -62,13 +64,13 @@ public record ChainPositionText(Instance instance, AnsiStyle style) {
     private String describe(ChainPosition position, ChainHistory history) {
         return switch (position) {
             case ChainPosition.Outside() -> "in no link";
-            case ChainPosition.InLink(var link, var name, var waiting) ->
+            case ChainPosition.InLink(var link, var name, var awaitedSteps) ->
                     "link %d of %d: %s; waits for %s"
                             .formatted(
                                     link + 1,
                                     history.links().size(),
                                     name,
-                                    LivenessDetails.awaited(waiting));
+                                    LivenessDetails.awaited(awaitedSteps));
             case ChainPosition.Reached() -> style.good("reached");
         };
     }

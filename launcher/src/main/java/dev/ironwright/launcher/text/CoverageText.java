@@ -34,7 +34,7 @@ public final class CoverageText {
         var lines = new ArrayList<String>();
         var width = coverage.actions().stream().mapToInt(a -> a.action().length()).max().orElse(0);
         var row = "  %-" + Math.max(width, 6) + "s %,15d %15s";
-        boolean explicit = report.census().symbolic().isEmpty();
+        boolean isExplicitSearch = report.census().symbolic().isEmpty();
         lines.add(
                 style.strong(
                         ("  %-" + Math.max(width, 6) + "s %15s %15s")
@@ -44,7 +44,7 @@ public final class CoverageText {
                     row.formatted(
                             action.action(),
                             action.enabled(),
-                            explicit ? count(action.fresh()) : "-"));
+                            isExplicitSearch ? count(action.fresh()) : "-"));
             for (var reason : skipReasonsByCount(action)) {
                 lines.addAll(
                         fold(

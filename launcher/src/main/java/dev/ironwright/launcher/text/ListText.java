@@ -60,14 +60,14 @@ public final class ListText {
         return scenario.name().replaceFirst("\\.scenario$", "");
     }
 
-    private void add(List<String> lines, String label, List<String> parts) {
-        if (!parts.isEmpty()) {
-            lines.addAll(fold("    " + style.faint(label) + " ", ", ", parts));
+    private void add(List<String> lines, String label, List<String> items) {
+        if (!items.isEmpty()) {
+            lines.addAll(fold("    " + style.faint(label) + " ", ", ", items));
         }
     }
 
     private static String bound(Bound bound) {
-        var limited = bound.min() > Integer.MIN_VALUE && bound.max() < Integer.MAX_VALUE;
-        return bound.name() + "=" + bound.initial() + (limited ? " (" + bound.range() + ")" : "");
+        var hasRange = bound.min() > Integer.MIN_VALUE && bound.max() < Integer.MAX_VALUE;
+        return bound.name() + "=" + bound.initial() + (hasRange ? " (" + bound.range() + ")" : "");
     }
 }

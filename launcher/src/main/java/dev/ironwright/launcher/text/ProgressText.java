@@ -40,8 +40,9 @@ public final class ProgressText implements Progress.Listener {
         }
     }
 
-    /// Records the number of states at each new depth. The first snapshot of a level arrives
-    /// before any state of the next level is found.
+    /// Records the number of distinct states found so far whenever the search reaches a new
+    /// depth. The count is exact, because progress is reported before any deeper state is
+    /// found.
     private void recordLevel(Census census) {
         if (census.depth() == levels.size() + 1) {
             levels.add(census.distinct());

@@ -63,7 +63,8 @@ public final class ReplayText {
         };
     }
 
-    /// Lists the progress of the trace along each liveness proof chain.
+    /// Formats, for each liveness proof chain, the stages of the chain that the trace passes
+    /// through.
     private List<String> chainProgress(Trace trace) {
         var histories = new ChainProgress(instance).along(trace.states());
         if (histories.isEmpty()) {
@@ -86,18 +87,18 @@ public final class ReplayText {
 
     private List<String> rejection(int state, TraceEvent event, Reason reason) {
         return switch (reason) {
-            case Reason.AnotherStep(var instead) -> {
-                var steps = instead.stream().map(TraceEvent::words).distinct().toList();
+            case Reason.AnotherStep(var matchingSteps) -> {
+                var steps = matchingSteps.stream().map(TraceEvent::words).distinct().toList();
                 yield rejection(
                         state,
                         "%s does not lead to this state, but %s does."
                                 .formatted(describe(event), Words.list(steps)));
             }
-            case Reason.AnotherState(var nearest, var changes) -> {
+            case Reason.AnotherState(var nearestState, var changes) -> {
                 var lines =
                         rejection(
                                 state,
-                                nearest.words()
+                                nearestState.words()
                                         + " is enabled, but leads to another state. The"
                                         + " trace differs from it in:");
                 lines.addAll(new TraceText(style).changes(changes));
@@ -118,8 +119,8 @@ public final class ReplayText {
         return event.words();
     }
 
-    private List<String> rejection(int state, String why) {
+    private List<String> rejection(int state, String reason) {
         var head = style.bad("Not accepted") + " at state " + Words.count(state) + ": ";
-        return new ArrayList<>(fold(head + why, "  "));
+        return new ArrayList<>(fold(head + reason, "  "));
     }
 }

@@ -38,31 +38,34 @@ public final class ScenarioText {
     /// Formats a replayed scenario.
     ///
     /// @param model the model as named on the command line
-    public List<String> lines(ReplayResult replayed, String model) {
+    public List<String> lines(ReplayResult replayResult, String model) {
         var lines = new ArrayList<String>();
-        lines.add(style.strong(replayed.scenario().title()));
-        replayed.scenario().story().lines().forEach(lines::add);
+        lines.add(style.strong(replayResult.scenario().title()));
+        replayResult.scenario().story().lines().forEach(lines::add);
         lines.add("");
-        lines.addAll(fold("", "  ", List.of(model, bounds(replayed.scenario()))));
+        lines.addAll(fold("", "  ", List.of(model, bounds(replayResult.scenario()))));
         lines.add("");
-        replayed.trace()
+        replayResult
+                .trace()
                 .ifPresent(trace ->
                         lines.addAll(
                                 new TraceText(style)
                                         .lines(
                                                 TraceTree.of(trace, instance),
-                                                position -> annotationsAt(replayed, position))));
-        lines.addAll(hiddenSteps(replayed));
+                                                position ->
+                                                        annotationsAt(replayResult, position))));
+        lines.addAll(hiddenSteps(replayResult));
         lines.add("");
-        lines.addAll(verdict(replayed));
+        lines.addAll(verdict(replayResult));
         return lines;
     }
 
-    /// Lists the steps after an unanswered question, without revealing their states.
-    private List<String> hiddenSteps(ReplayResult replayed) {
+    /// Lists the steps that follow an unanswered question. The resulting states are omitted,
+    /// because they would reveal the answer.
+    private List<String> hiddenSteps(ReplayResult replayResult) {
         var lines = new ArrayList<String>();
-        int visibleSteps = replayed.trace().map(trace -> trace.transitions().size()).orElse(-1);
-        if (replayed.next().isEmpty() || visibleSteps < 0 && replayed.stop().isPresent()) {
+        int visibleSteps = replayResult.trace().map(trace -> trace.transitions().size()).orElse(-1);
+        if (replayResult.next().isEmpty() || visibleSteps < 0 && replayResult.stop().isPresent()) {
             return lines;
         }
         lines.add(
@@ -71,16 +74,16 @@ public final class ScenarioText {
                                 "The remaining states are hidden until the question"
                                         + " is answered."));
         int position = 0;
-        for (var line : replayed.scenario().lines()) {
+        for (var line : replayResult.scenario().lines()) {
             position += line instanceof Line.Play ? 1 : 0;
             if (position > visibleSteps) {
-                lines.addAll(hiddenSteps(replayed, line, position));
+                lines.addAll(hiddenSteps(replayResult, line, position));
             }
         }
         return lines;
     }
 
-    private List<String> hiddenSteps(ReplayResult replayed, Line line, int position) {
+    private List<String> hiddenSteps(ReplayResult replayResult, Line line, int position) {
         return switch (line) {
             case Line.Play play ->
                     fold(
@@ -89,7 +92,7 @@ public final class ScenarioText {
                             List.of(play.toString()));
             case Line.Note note -> note(note);
             case Line.Ask ask ->
-                    replayed.questions().stream()
+                    replayResult.questions().stream()
                             .filter(each -> each.line().equals(ask))
                             .flatMap(each -> question(each).stream())
                             .toList();
@@ -106,14 +109,14 @@ public final class ScenarioText {
 
     /// Formats the notes, assertions and questions that follow the given number of steps, in
     /// file order.
-    private List<String> annotationsAt(ReplayResult replayed, int position) {
+    private List<String> annotationsAt(ReplayResult replayResult, int position) {
         var lines = new TreeMap<Integer, List<String>>();
-        for (var note : replayed.notes()) {
+        for (var note : replayResult.notes()) {
             if (note.position() == position) {
                 lines.put(note.line().number(), note(note.line()));
             }
         }
-        if (replayed.scenario().stepsWithinBounds().orElse(-1) == position) {
+        if (replayResult.scenario().stepsWithinBounds().orElse(-1) == position) {
             lines.put(
                     Integer.MAX_VALUE,
                     List.of(
@@ -121,12 +124,12 @@ public final class ScenarioText {
                                     + style.careful(
                                             "The following steps leave the checked bounds.")));
         }
-        for (var check : replayed.checks()) {
+        for (var check : replayResult.checks()) {
             if (check.position() == position) {
                 lines.put(check.line().number(), check(check));
             }
         }
-        for (var question : replayed.questions()) {
+        for (var question : replayResult.questions()) {
             if (question.position() == position) {
                 lines.put(question.line().number(), question(question));
             }
@@ -159,20 +162,20 @@ public final class ScenarioText {
                 List.of(text + check.found().map(found -> ": " + found).orElse("")));
     }
 
-    private List<String> verdict(ReplayResult replayed) {
+    private List<String> verdict(ReplayResult replayResult) {
         var lines = new ArrayList<String>();
-        if (!replayed.passed()) {
-            var answers = replayed.problems().size() == replayed.count(AnswerGrade.WRONG);
+        if (!replayResult.passed()) {
+            var answers = replayResult.problems().size() == replayResult.count(AnswerGrade.WRONG);
             lines.add(
                     style.bad(
                             answers
                                     ? "Some answers are incorrect:"
                                     : "The scenario does not match the model:"));
-            replayed.problems().forEach(each -> each.lines().forEach(l -> lines.add("  " + l)));
+            replayResult.problems().forEach(each -> each.lines().forEach(l -> lines.add("  " + l)));
         }
-        int open = replayed.count(AnswerGrade.OPEN);
+        int open = replayResult.count(AnswerGrade.OPEN);
         if (open > 0) {
-            var path = replayed.first(AnswerGrade.OPEN).orElseThrow().line().place();
+            var path = replayResult.first(AnswerGrade.OPEN).orElseThrow().line().place();
             lines.addAll(
                     fold(
                             style.careful(Words.count(open, "open question") + ".")
@@ -184,19 +187,19 @@ public final class ScenarioText {
         if (!lines.isEmpty()) {
             return lines;
         }
-        int steps = replayed.trace().map(trace -> trace.transitions().size()).orElse(0);
+        int steps = replayResult.trace().map(trace -> trace.transitions().size()).orElse(0);
         return fold(
                 style.good("Replayed: ")
                         + Words.count(steps, "step")
                         + ", "
-                        + Words.count(replayed.checks().size(), "assertion")
-                        + answers(replayed)
+                        + Words.count(replayResult.checks().size(), "assertion")
+                        + answers(replayResult)
                         + "; no unexpected violation.",
                 "  ");
     }
 
-    private static String answers(ReplayResult replayed) {
-        int answers = replayed.questions().size();
+    private static String answers(ReplayResult replayResult) {
+        int answers = replayResult.questions().size();
         return answers == 0 ? "" : ", " + Words.count(answers, "right answer");
     }
 
@@ -227,8 +230,8 @@ public final class ScenarioText {
                             + " after "
                             + Words.count(census.distinct(), "state")
                             + ".";
-            case Way.Failed(var mistake, var _) ->
-                    style.bad("The model failed during the search: ") + mistake.what();
+            case Way.Failed(var error, var _) ->
+                    style.bad("The model failed during the search: ") + error.what();
         };
     }
 

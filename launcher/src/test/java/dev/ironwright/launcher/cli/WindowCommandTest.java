@@ -42,7 +42,7 @@ class WindowCommandTest {
 
     @Test
     void windowBugIsNotReportedAsAMissingLibrary() {
-        assertTrue(WindowCommand.isOfToolkit(new UnsatisfiedLinkError("libgtk-3.so.0")));
-        assertFalse(WindowCommand.isOfToolkit(new UnsupportedOperationException()));
+        assertTrue(WindowCommand.isJavaFxStartupFailure(new UnsatisfiedLinkError("libgtk-3.so.0")));
+        assertFalse(WindowCommand.isJavaFxStartupFailure(new UnsupportedOperationException()));
     }
 }

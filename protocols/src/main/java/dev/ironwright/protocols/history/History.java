@@ -80,34 +80,38 @@ public record History(List<Client> clients) {
     /// While an operation is pending, an equal call is a retry and changes nothing. A different
     /// call first [abandons][#abandoned] the pending operation.
     public History invoked(int client, Object call) {
-        var current = client(client);
-        if (current.pending.isPresent()) {
-            return current.pending.get().call.equals(call)
+        var clientHistory = client(client);
+        if (clientHistory.pending.isPresent()) {
+            return clientHistory.pending.get().call.equals(call)
                     ? this
                     : abandoned(client).invoked(client, call);
         }
-        var before =
+        var completedCounts =
                 IntStream.range(0, clients.size())
                         .mapToObj(other -> other == client ? 0 : clients.get(other).done.size())
                         .toList();
         return with(
                 client,
                 new Client(
-                        current.done, Optional.of(new Operation(call, Optional.empty(), before))));
+                        clientHistory.done,
+                        Optional.of(new Operation(call, Optional.empty(), completedCounts))));
     }
 
     /// Returns the history after the client's pending operation, if any, returns `result`.
     public History returned(int client, Object result) {
-        var current = client(client);
-        if (current.pending.isEmpty()) {
+        var clientHistory = client(client);
+        if (clientHistory.pending.isEmpty()) {
             return this;
         }
-        var pending = current.pending.get();
-        var done = new Operation(pending.call, Optional.of(result), pending.before);
+        var pending = clientHistory.pending.get();
+        var completedOperation = new Operation(pending.call, Optional.of(result), pending.before);
         return with(
                 client,
                 new Client(
-                        ImmutableList.<Operation>builder().addAll(current.done).add(done).build(),
+                        ImmutableList.<Operation>builder()
+                                .addAll(clientHistory.done)
+                                .add(completedOperation)
+                                .build(),
                         Optional.empty()));
     }
 
@@ -122,20 +126,21 @@ public record History(List<Client> clients) {
     /// history.
     public Optional<Event> last() {
         for (int client = 0; client < clients.size(); client++) {
-            var current = clients.get(client);
-            if (current.pending.isPresent()
-                    && isInvokedAfterAllReturns(client, current.pending.get())) {
-                return Optional.of(new Event.Invoked(client, current.pending.get().call));
+            var clientHistory = clients.get(client);
+            if (clientHistory.pending.isPresent()
+                    && isInvokedAfterAllReturns(client, clientHistory.pending.get())) {
+                return Optional.of(new Event.Invoked(client, clientHistory.pending.get().call));
             }
         }
         for (int client = 0; client < clients.size(); client++) {
-            var current = clients.get(client);
-            if (current.pending.isEmpty()
-                    && !current.done.isEmpty()
+            var clientHistory = clients.get(client);
+            if (clientHistory.pending.isEmpty()
+                    && !clientHistory.done.isEmpty()
                     && hasNoLaterInvocation(client)) {
-                var last = current.done.getLast();
+                var lastOperation = clientHistory.done.getLast();
                 return Optional.of(
-                        new Event.Returned(client, last.call, last.result.orElseThrow()));
+                        new Event.Returned(
+                                client, lastOperation.call, lastOperation.result.orElseThrow()));
             }
         }
         return Optional.empty();
@@ -150,25 +155,28 @@ public record History(List<Client> clients) {
     /// Returns true if no other client invoked an operation after this client's last operation
     /// returned.
     private boolean hasNoLaterInvocation(int client) {
-        int done = clients.get(client).done.size();
+        int completedCount = clients.get(client).done.size();
         return IntStream.range(0, clients.size())
                 .filter(other -> other != client)
                 .allMatch(other ->
                         clients.get(other).all().stream()
-                                .allMatch(it -> it.before.get(client) < done));
+                                .allMatch(it -> it.before.get(client) < completedCount));
     }
 
-    /// The history before [#last].
+    /// Returns this history without its [#last] event.
     public History withoutLast() {
         return switch (last().orElseThrow()) {
             case Event.Invoked(int client, var _) ->
                     with(client, new Client(clients.get(client).done, Optional.empty()));
             case Event.Returned(int client, var call, var _) -> {
-                var done = clients.get(client).done;
-                var reopened = new Operation(call, Optional.empty(), done.getLast().before);
+                var completedOperations = clients.get(client).done;
+                var reopened =
+                        new Operation(call, Optional.empty(), completedOperations.getLast().before);
                 yield with(
                         client,
-                        new Client(done.subList(0, done.size() - 1), Optional.of(reopened)));
+                        new Client(
+                                completedOperations.subList(0, completedOperations.size() - 1),
+                                Optional.of(reopened)));
             }
         };
     }
@@ -176,10 +184,12 @@ public record History(List<Client> clients) {
     /// Returns one sequence of events that produces this history.
     public List<Event> events() {
         var events = new ArrayList<Event>();
-        var rest = this;
-        for (var last = rest.last(); last.isPresent(); last = rest.last()) {
-            events.add(last.get());
-            rest = rest.withoutLast();
+        var remainingHistory = this;
+        for (var lastEvent = remainingHistory.last();
+                lastEvent.isPresent();
+                lastEvent = remainingHistory.last()) {
+            events.add(lastEvent.get());
+            remainingHistory = remainingHistory.withoutLast();
         }
         return events.reversed();
     }
@@ -194,10 +204,10 @@ public record History(List<Client> clients) {
         return clients.get(index);
     }
 
-    private History with(int client, Client next) {
-        var changed = new ArrayList<>(clients);
-        changed.set(client, next);
-        return new History(changed);
+    private History with(int client, Client clientHistory) {
+        var updatedClients = new ArrayList<>(clients);
+        updatedClients.set(client, clientHistory);
+        return new History(updatedClients);
     }
 
     /// The invocation or completion of a client's operation.

@@ -35,10 +35,10 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
     /// Returns the results of a client's pending operation that keep the history linearizable.
     public Set<Object> results(History history, int client) {
         var search = new Search(history);
-        var tried = new LinkedHashSet<Object>();
-        search.collect(start(history), client, tried);
-        tried.removeIf(result -> order(history.returned(client, result)).isEmpty());
-        return tried;
+        var attemptedResults = new LinkedHashSet<Object>();
+        search.collect(start(history), client, attemptedResults);
+        attemptedResults.removeIf(result -> order(history.returned(client, result)).isEmpty());
+        return attemptedResults;
     }
 
     private Node start(History history) {
@@ -50,8 +50,9 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
                 history.clients().stream().map(client -> skipAbandoned(client, 0)).toList());
     }
 
-    /// Returns the first index from `start` on whose operation was not abandoned. Abandoned
-    /// operations need no result and do not hold back later ones.
+    /// Returns the index of the client's first operation at or after `start` that was not
+    /// abandoned. Abandoned operations have no result, so later operations need not wait for
+    /// them.
     private static int skipAbandoned(History.Client client, int start) {
         int index = start;
         while (index < client.done().size() && client.done().get(index).isAbandoned()) {
@@ -69,7 +70,7 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
     private final class Search {
 
         private final History history;
-        private final Set<Node> tried = new HashSet<>();
+        private final Set<Node> visitedNodes = new HashSet<>();
 
         Search(History history) {
             this.history = history;
@@ -79,14 +80,15 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
             if (isComplete(node)) {
                 return Optional.of(prefix);
             }
-            if (!tried.add(node)) {
+            if (!visitedNodes.add(node)) {
                 return Optional.empty();
             }
-            for (var next : enabledExecutions(node)) {
-                var longer = ImmutableList.<Execution>builder().addAll(prefix).add(next).build();
-                var found = from(after(node, next), longer);
-                if (found.isPresent()) {
-                    return found;
+            for (var execution : enabledExecutions(node)) {
+                var extendedPrefix =
+                        ImmutableList.<Execution>builder().addAll(prefix).add(execution).build();
+                var linearization = from(successor(node, execution), extendedPrefix);
+                if (linearization.isPresent()) {
+                    return linearization;
                 }
             }
             return Optional.empty();
@@ -94,15 +96,15 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
 
         /// Adds whatever executions of the pending operation of a client give.
         void collect(Node node, int client, Set<Object> results) {
-            if (!tried.add(node)) {
+            if (!visitedNodes.add(node)) {
                 return;
             }
             int pending = history.clients().get(client).done().size();
-            for (var next : enabledExecutions(node)) {
-                if (next.client == client && next.index == pending) {
-                    results.add(next.result);
+            for (var execution : enabledExecutions(node)) {
+                if (execution.client == client && execution.index == pending) {
+                    results.add(execution.result);
                 }
-                collect(after(node, next), client, results);
+                collect(successor(node, execution), client, results);
             }
         }
 
@@ -119,14 +121,14 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
             var enabled = new ArrayList<Execution>();
             for (int client = 0; client < history.clients().size(); client++) {
                 var operations = history.clients().get(client).all();
-                int last = Math.min(node.matched.get(client), operations.size() - 1);
-                for (int index = 0; index <= last; index++) {
+                int lastIndex = Math.min(node.matched.get(client), operations.size() - 1);
+                for (int index = 0; index <= lastIndex; index++) {
                     var operation = operations.get(index);
                     boolean mayExecute = node.executionCounts.get(client).get(index) < executions;
                     if (mayExecute && allMatched(operation.before(), node.matched)) {
-                        var answer = execute(node.state, operation.call());
+                        var response = execute(node.state, operation.call());
                         enabled.add(
-                                new Execution(client, index, operation.call(), answer.result()));
+                                new Execution(client, index, operation.call(), response.result()));
                     }
                 }
             }
@@ -142,20 +144,20 @@ public record Linearization(Sequential<?, ?> specification, int executions) {
             return true;
         }
 
-        private Node after(Node node, Execution next) {
-            var operation = history.clients().get(next.client).all().get(next.index);
-            var clientCounts = new ArrayList<>(node.executionCounts.get(next.client));
-            clientCounts.set(next.index, clientCounts.get(next.index) + 1);
+        private Node successor(Node node, Execution execution) {
+            var operation = history.clients().get(execution.client).all().get(execution.index);
+            var clientCounts = new ArrayList<>(node.executionCounts.get(execution.client));
+            clientCounts.set(execution.index, clientCounts.get(execution.index) + 1);
             var executionCounts = new ArrayList<>(node.executionCounts);
-            executionCounts.set(next.client, List.copyOf(clientCounts));
+            executionCounts.set(execution.client, List.copyOf(clientCounts));
             var matched = new ArrayList<>(node.matched);
-            boolean matchesResult = operation.result().equals(Optional.of(next.result));
-            if (matchesResult && next.index == matched.get(next.client)) {
-                var client = history.clients().get(next.client);
-                matched.set(next.client, skipAbandoned(client, next.index + 1));
+            boolean matchesResult = operation.result().equals(Optional.of(execution.result));
+            if (matchesResult && execution.index == matched.get(execution.client)) {
+                var client = history.clients().get(execution.client);
+                matched.set(execution.client, skipAbandoned(client, execution.index + 1));
             }
             return new Node(
-                    execute(node.state, next.call).state(),
+                    execute(node.state, execution.call).state(),
                     List.copyOf(executionCounts),
                     List.copyOf(matched));
         }

@@ -11,25 +11,25 @@ public final class ClosestName {
     private ClosestName() {}
 
     /// Returns the end of an "unknown name" message: the valid names and the closest one, if any.
-    public static String suggestion(String wanted, Collection<String> available) {
-        if (available.isEmpty()) {
+    public static String suggestion(String name, Collection<String> candidates) {
+        if (candidates.isEmpty()) {
             return "; none are available";
         }
-        var sorted = available.stream().sorted().toList();
+        var sortedNames = candidates.stream().sorted().toList();
         return "; choose one of "
-                + sorted
-                + to(wanted, sorted).map("; did you mean %s?"::formatted).orElse("");
+                + sortedNames
+                + to(name, sortedNames).map("; did you mean %s?"::formatted).orElse("");
     }
 
-    /// Returns the closest name that starts with `wanted` or differs in about a third of its
+    /// Returns the closest name that starts with `name` or differs in about a third of its
     /// characters at most.
-    public static Optional<String> to(String wanted, Collection<String> available) {
-        int limit = Math.max(wanted.length() < 4 ? 1 : 2, (wanted.length() + 1) / 3);
-        return available.stream()
+    public static Optional<String> to(String input, Collection<String> candidates) {
+        int limit = Math.max(input.length() < 4 ? 1 : 2, (input.length() + 1) / 3);
+        return candidates.stream()
                 .filter(name ->
-                        distance(wanted, name) <= limit
-                                || (wanted.length() >= 2 && name.startsWith(wanted)))
-                .min(Comparator.comparingInt(name -> distance(wanted, name)));
+                        distance(input, name) <= limit
+                                || (input.length() >= 2 && name.startsWith(input)))
+                .min(Comparator.comparingInt(name -> distance(input, name)));
     }
 
     /// Returns the case-insensitive Levenshtein distance.
@@ -44,8 +44,9 @@ public final class ClosestName {
             var row = new int[b.length() + 1];
             row[0] = i;
             for (int j = 1; j <= b.length(); j++) {
-                var replaced = previousRow[j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                row[j] = Math.min(replaced, 1 + Math.min(previousRow[j], row[j - 1]));
+                var substitutionCost =
+                        previousRow[j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+                row[j] = Math.min(substitutionCost, 1 + Math.min(previousRow[j], row[j - 1]));
             }
             previousRow = row;
         }

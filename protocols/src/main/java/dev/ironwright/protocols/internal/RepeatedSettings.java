@@ -24,14 +24,14 @@ public final class RepeatedSettings {
         return List.copyOf(found);
     }
 
-    /// Reports a call that replaces an earlier value, if `repeated` is true.
-    public static void replaces(boolean repeated, String method) {
-        report(repeated, method, "replaces the earlier value. Keep only one of the calls");
+    /// Reports a call that replaces an earlier value, if `isRepeated` is true.
+    public static void replaces(boolean isRepeated, String method) {
+        report(isRepeated, method, "replaces the earlier value. Keep only one of the calls");
     }
 
-    /// Reports a call and its effect, if `repeated` is true. Does nothing outside [#in].
-    public static void report(boolean repeated, String method, String effect) {
-        if (repeated && FOUND.isBound()) {
+    /// Reports a call and its effect, if `isRepeated` is true. Does nothing outside [#in].
+    public static void report(boolean isRepeated, String method, String effect) {
+        if (isRepeated && FOUND.isBound()) {
             var message = "%sa second .%s(…) %s".formatted(location(), method, effect);
             FOUND.get().add(message);
         }

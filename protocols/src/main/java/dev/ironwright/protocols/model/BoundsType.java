@@ -75,9 +75,10 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
             return list
                     ? ELEMENT.matcher(text)
                             .results()
-                            .map(part -> part.group().strip())
-                            .filter(part -> !part.isEmpty())
-                            .map(part -> parseElement(ESCAPED.matcher(part).replaceAll("$1")))
+                            .map(settingsRecord -> settingsRecord.group().strip())
+                            .filter(settingsRecord -> !settingsRecord.isEmpty())
+                            .map(settingsRecord ->
+                                    parseElement(ESCAPED.matcher(settingsRecord).replaceAll("$1")))
                             .toList()
                     : parseElement(text.strip());
         }
@@ -135,12 +136,12 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
     }
 
     static BoundsType of(Class<? extends Record> record) {
-        var nested = nested(record).toList();
-        if (nested.size() > 1) {
+        var nestedRecords = recordValuedComponents(record).toList();
+        if (nestedRecords.size() > 1) {
             throw badBounds(
-                    nested.getLast(),
+                    nestedRecords.getLast(),
                     "the bounds contain a second record of parameters: "
-                            + nested.getLast().getName(),
+                            + nestedRecords.getLast().getName(),
                     "Put all parameters of the protocol into one record.");
         }
         return new BoundsType(
@@ -154,7 +155,7 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
                         .toList());
     }
 
-    private static Stream<RecordComponent> nested(Class<?> record) {
+    private static Stream<RecordComponent> recordValuedComponents(Class<?> record) {
         return Records.components(record).stream()
                 .filter(component -> component.getType().isRecord());
     }
@@ -162,7 +163,7 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
     /// The record of parameters, when the bounds have one.
     @SuppressWarnings("unchecked")
     public Optional<Class<? extends Record>> parameters() {
-        return nested(record)
+        return recordValuedComponents(record)
                 .<Class<? extends Record>>map(it -> (Class<? extends Record>) it.getType())
                 .findFirst();
     }
@@ -175,14 +176,16 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
 
     /// The parameters in these bounds, when there are any.
     static Optional<Record> parametersOf(Record bounds) {
-        return nested(bounds.getClass())
+        return recordValuedComponents(bounds.getClass())
                 .map(component -> (Record) Records.get(component, bounds))
                 .findFirst();
     }
 
     /// The class of bounds, and that of the parameters in them.
     public static Set<Class<?>> parts(Class<?> bounds) {
-        return Stream.concat(Stream.of(bounds), nested(bounds).map(RecordComponent::getType))
+        return Stream.concat(
+                        Stream.of(bounds),
+                        recordValuedComponents(bounds).map(RecordComponent::getType))
                 .collect(Collectors.toSet());
     }
 
@@ -192,17 +195,19 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
     }
 
     /// Returns true if the bounds enable the claim; see [When].
-    boolean enables(Record within, Class<?> claim) {
-        var when = claim.getAnnotation(When.class);
-        if (when == null) {
+    boolean enables(Record boundsValue, Class<?> claim) {
+        var condition = claim.getAnnotation(When.class);
+        if (condition == null) {
             return true;
         }
-        for (var part : Stream.concat(Stream.of(within), parametersOf(within).stream()).toList()) {
+        for (var settingsRecord :
+                Stream.concat(Stream.of(boundsValue), parametersOf(boundsValue).stream())
+                        .toList()) {
             try {
-                var method = part.getClass().getDeclaredMethod(when.value());
+                var method = settingsRecord.getClass().getDeclaredMethod(condition.value());
                 method.setAccessible(true);
                 if (method.getReturnType() == boolean.class) {
-                    return (boolean) method.invoke(part);
+                    return (boolean) method.invoke(settingsRecord);
                 }
             } catch (InvocationTargetException e) {
                 throw rejected(record, e);
@@ -215,7 +220,7 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
                 claim,
                 ("@When on the claim %s refers to %s, which is not a boolean member of"
                                 + " the bounds")
-                        .formatted(claim.getSimpleName(), when.value()),
+                        .formatted(claim.getSimpleName(), condition.value()),
                 "Add a boolean component or method with that name to the bounds record.");
     }
 
@@ -250,14 +255,15 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
                         .orElse(isInt ? Integer.MAX_VALUE : Long.MAX_VALUE));
     }
 
-    private static MistakeException badBounds(RecordComponent at, String what, String usualCause) {
-        var site = Mistake.Site.of(at.getDeclaringRecord(), at.getName());
-        return new Mistake(Mistake.Kind.BAD_BOUNDS, site, what, usualCause).asException();
+    private static MistakeException badBounds(
+            RecordComponent component, String problem, String usualCause) {
+        var site = Mistake.Site.of(component.getDeclaringRecord(), component.getName());
+        return new Mistake(Mistake.Kind.BAD_BOUNDS, site, problem, usualCause).asException();
     }
 
     private static Class<?> elementOf(Type type) {
-        return type instanceof ParameterizedType generic
-                        && generic.getActualTypeArguments()[0] instanceof Class<?> element
+        return type instanceof ParameterizedType parameterizedType
+                        && parameterizedType.getActualTypeArguments()[0] instanceof Class<?> element
                 ? element
                 : Object.class;
     }
@@ -279,11 +285,11 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
     ///
     /// @throws IllegalArgumentException if a setting is unknown, invalid or out of range
     public Record read(Map<String, String> settings) {
-        var known = bounds.stream().map(Bound::name).toList();
+        var boundNames = bounds.stream().map(Bound::name).toList();
         for (var name : settings.keySet()) {
-            if (!known.contains(name)) {
+            if (!boundNames.contains(name)) {
                 throw new IllegalArgumentException(
-                        "no such bound: %s; choose one of %s".formatted(name, known));
+                        "no such bound: %s; choose one of %s".formatted(name, boundNames));
             }
         }
         return read(
@@ -348,13 +354,13 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         return byName;
     }
 
-    static IllegalArgumentException rejected(Class<?> record, InvocationTargetException thrown) {
-        var cause = thrown.getTargetException();
+    static IllegalArgumentException rejected(Class<?> record, InvocationTargetException exception) {
+        var cause = exception.getTargetException();
         return new IllegalArgumentException(
                 cause == null || cause.getMessage() == null
                         ? record.getSimpleName()
                                 + " rejected its arguments with "
-                                + (cause == null ? thrown : cause).getClass().getSimpleName()
+                                + (cause == null ? exception : cause).getClass().getSimpleName()
                         : cause.getMessage(),
                 cause);
     }

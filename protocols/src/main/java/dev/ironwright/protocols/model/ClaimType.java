@@ -73,9 +73,9 @@ public record ClaimType(
             return Optional.empty();
         }
         var type = TypeToken.of(record).resolveType(Witnessed.class.getTypeParameters()[0]);
-        var located = genericComponent(type.getType());
+        var witnessComponent = genericComponent(type.getType());
         boolean isHostOrPacket =
-                located.stream()
+                witnessComponent.stream()
                         .anyMatch(c ->
                                 c instanceof Component.Hosts || c instanceof Component.Packets);
         if (!isHostOrPacket) {
@@ -85,55 +85,55 @@ public record ClaimType(
                             .formatted(record.getSimpleName(), type),
                     "Write `implements Witnessed<Packet<…>>` or `Witnessed<At<…>>`.");
         }
-        return located;
+        return witnessComponent;
     }
 
     static Component component(RecordComponent component, Context context) {
-        var raw = component.getType();
-        if (raw == context.bounds) {
+        var rawType = component.getType();
+        if (rawType == context.bounds) {
             return new Component.TheBounds();
         }
-        if (raw == Environment.class) {
+        if (rawType == Environment.class) {
             return new Component.TheEnvironment();
         }
-        if (context.shared.contains(raw)) {
-            return new Component.SharedVariables(raw);
+        if (context.shared.contains(rawType)) {
+            return new Component.SharedVariables(rawType);
         }
-        if (context.abstractions.containsKey(raw)) {
-            return new Component.Abstraction(raw, context.abstractions.get(raw));
+        if (context.abstractions.containsKey(rawType)) {
+            return new Component.Abstraction(rawType, context.abstractions.get(rawType));
         }
-        if (Ghost.class.isAssignableFrom(raw)) {
-            return new Component.GhostVariables(raw);
+        if (Ghost.class.isAssignableFrom(rawType)) {
+            return new Component.GhostVariables(rawType);
         }
         return genericComponent(component.getGenericType())
                 .orElseGet(() -> new Component.Values(Parameter.of(component)));
     }
 
     private static Optional<Component> genericComponent(Type type) {
-        if (!(type instanceof ParameterizedType generic)) {
+        if (!(type instanceof ParameterizedType parameterizedType)) {
             return Optional.empty();
         }
-        var argument = TypeToken.of(generic.getActualTypeArguments()[0]).getRawType();
-        var raw = generic.getRawType();
-        if (raw == At.class) {
+        var argument = TypeToken.of(parameterizedType.getActualTypeArguments()[0]).getRawType();
+        var rawType = parameterizedType.getRawType();
+        if (rawType == At.class) {
             return Optional.of(new Component.Hosts(argument));
         }
-        if (raw == Packet.class) {
+        if (rawType == Packet.class) {
             return Optional.of(new Component.Packets(argument));
         }
-        if (raw == Hosts.class) {
+        if (rawType == Hosts.class) {
             return Optional.of(new Component.AllHosts(argument));
         }
-        if (raw == Packets.class) {
+        if (rawType == Packets.class) {
             return Optional.of(new Component.AllPackets(argument));
         }
-        if (raw == PacketCopies.class) {
+        if (rawType == PacketCopies.class) {
             return Optional.of(new Component.AllCopies(argument));
         }
-        if (raw == Inbox.class) {
+        if (rawType == Inbox.class) {
             return Optional.of(new Component.Inboxes(argument));
         }
-        return raw == Change.class
+        return rawType == Change.class
                 ? Optional.of(new Component.Changes(argument))
                 : Optional.empty();
     }

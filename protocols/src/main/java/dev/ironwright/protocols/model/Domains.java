@@ -72,21 +72,21 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
 
     /// The tuples of values of these parameters, the last one varying fastest.
     public List<Object[]> tuples(Class<?> owner, List<Parameter> parameters) {
-        var tuples = new ArrayList<Object[]>();
-        tuples.add(new Object[0]);
+        var combinations = new ArrayList<Object[]>();
+        combinations.add(new Object[0]);
         for (var parameter : parameters) {
             var values = of(owner, parameter);
-            var extended = new ArrayList<Object[]>();
-            for (var tuple : tuples) {
+            var extendedCombinations = new ArrayList<Object[]>();
+            for (var combination : combinations) {
                 for (var value : values) {
-                    var next = Arrays.copyOf(tuple, tuple.length + 1);
-                    next[tuple.length] = value;
-                    extended.add(next);
+                    var extendedCombination = Arrays.copyOf(combination, combination.length + 1);
+                    extendedCombination[combination.length] = value;
+                    extendedCombinations.add(extendedCombination);
                 }
             }
-            tuples = extended;
+            combinations = extendedCombinations;
         }
-        return tuples;
+        return combinations;
     }
 
     /// The hosts of the role with this state.
@@ -174,9 +174,9 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
                 .orElse(hosts);
     }
 
-    /// Returns the error for a parameter that has the type of the shared variables. An action
-    /// cannot declare such a parameter, and a claim can only if some action uses the
-    /// variables.
+    /// Returns the error for an action or claim that wrongly declares the shared-variables
+    /// record as a parameter. Actions may never do so. Claims may do so only if some action
+    /// uses those variables.
     private static MistakeException misusedSharedVariables(
             Class<?> owner, Parameter parameter, String type) {
         var problem =

@@ -36,8 +36,8 @@ public record Instance(
 
     static Instance of(Model declaredModel, Record bounds, Optional<Network> network) {
         var model = declaredModel.enabledBy(bounds);
-        var declared = setup(model, bounds);
-        var setup = network.map(declared::over).orElse(declared);
+        var declaredSetup = setup(model, bounds);
+        var setup = network.map(declaredSetup::over).orElse(declaredSetup);
         new WellFormed(setup).check(model);
         return of(model, bounds, setup);
     }
@@ -92,9 +92,9 @@ public record Instance(
         }
     }
 
-    private static MistakeException failedAssertion(Model model, AssertionError thrown) {
+    private static MistakeException failedAssertion(Model model, AssertionError exception) {
         var site =
-                Stream.of(thrown.getStackTrace())
+                Stream.of(exception.getStackTrace())
                         .findFirst()
                         .map(at ->
                                 new Mistake.Site(
@@ -104,14 +104,14 @@ public record Instance(
                                         Optional.empty(),
                                         Optional.empty()))
                         .orElseGet(() -> Mistake.Site.of(model.type(), "setup"));
-        var detail = thrown.getMessage() == null ? "" : ": " + thrown.getMessage();
+        var detail = exception.getMessage() == null ? "" : ": " + exception.getMessage();
         return new MistakeException(
                 new Mistake(
                         Mistake.Kind.BAD_BOUNDS,
                         site,
                         "an assertion failed in setup" + detail,
                         "Choose bounds that satisfy it, or correct the assertion."),
-                thrown);
+                exception);
     }
 
     /// Returns a warning for each call in the protocol's `setup` that repeats a setting.
@@ -119,10 +119,10 @@ public record Instance(
         return RepeatedSettings.in(() -> setup(model, bounds));
     }
 
-    /// Returns a copy whose clocks run to the tick `last`, overriding the setup.
-    public Instance withClocksTo(int last) {
-        var skew = setup.faults().clocks().map(Faults.Clocks::skew).orElse(last);
-        return of(model, bounds, setup.clocks(last, skew));
+    /// Returns a copy whose clocks run to the tick `lastTick`, overriding the setup.
+    public Instance withClocksTo(int lastTick) {
+        var skew = setup.faults().clocks().map(Faults.Clocks::skew).orElse(lastTick);
+        return of(model, bounds, setup.clocks(lastTick, skew));
     }
 
     /// Returns a copy with only the named claims, plus all constraints and terminal-state
@@ -149,15 +149,15 @@ public record Instance(
 
     /// Returns a copy with additional hosts in existing roles. Their indexes may be arbitrary,
     /// like those of the clients of running servers.
-    public Instance joinedBy(Collection<HostId> more) {
-        var all = new ArrayList<HostId>();
+    public Instance joinedBy(Collection<HostId> newHosts) {
+        var allHosts = new ArrayList<HostId>();
         for (var role : setup.roles()) {
-            Stream.concat(hosts.stream(), more.stream())
+            Stream.concat(hosts.stream(), newHosts.stream())
                     .filter(host -> host.role().equals(role.name()))
                     .distinct()
-                    .forEach(all::add);
+                    .forEach(allHosts::add);
         }
-        return of(model, bounds, setup, all);
+        return of(model, bounds, setup, allHosts);
     }
 
     /// Returns the [Local] of the host at this index in [#hosts], or of a global action for -1.

@@ -5,20 +5,20 @@ public final class MistakeException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    private final transient Mistake mistake;
+    private final transient Mistake error;
 
-    public MistakeException(Mistake mistake) {
-        super(mistake.what() + " (" + mistake.site().type() + ")");
-        this.mistake = mistake;
+    public MistakeException(Mistake error) {
+        super(error.what() + " (" + error.site().type() + ")");
+        this.error = error;
     }
 
     /// Creates an exception for an error that was detected through `cause`.
-    public MistakeException(Mistake mistake, Throwable cause) {
-        super(mistake.what() + " (" + mistake.site().type() + ")", cause);
-        this.mistake = mistake;
+    public MistakeException(Mistake error, Throwable cause) {
+        super(error.what() + " (" + error.site().type() + ")", cause);
+        this.error = error;
     }
 
     public Mistake mistake() {
-        return mistake;
+        return error;
     }
 }

@@ -82,10 +82,10 @@ public record Model(
 
     /// Reads a protocol class.
     ///
-    /// @param beside additional actions, claims and pictures to treat as nested in it
+    /// @param unnestedTypes additional actions, claims and pictures to treat as nested in it
     /// @throws MistakeException if the protocol is malformed
     @SuppressWarnings("unchecked")
-    public static Model of(Class<?> type, List<Class<?>> beside) {
+    public static Model of(Class<?> type, List<Class<?>> unnestedTypes) {
         if (!Protocol.class.isAssignableFrom(type)) {
             throw Mistake.malformed(
                     type,
@@ -102,36 +102,38 @@ public record Model(
                     "Write `implements Protocol<%s.Bounds>` and a nested `record Bounds(…)`."
                             .formatted(type.getSimpleName()));
         }
-        var nested = Stream.concat(parts(type), beside.stream()).toList();
-        nested.forEach(ModelAssertions::enable);
+        var memberTypes = Stream.concat(parts(type), unnestedTypes.stream()).toList();
+        memberTypes.forEach(ModelAssertions::enable);
         var actions =
-                nested.stream()
+                memberTypes.stream()
                         .filter(each -> isConcreteSubtype(each, Action.class))
                         .map(ActionType::of)
                         .sorted(Comparator.comparing(ActionType::name))
                         .toList();
-        var shared = actions.stream().flatMap(a -> a.shared().stream()).collect(Collectors.toSet());
+        var sharedTypes =
+                actions.stream().flatMap(a -> a.shared().stream()).collect(Collectors.toSet());
         var context =
                 new ClaimType.Context(
                         bounds,
-                        shared,
-                        abstractions(nested, new ClaimType.Context(bounds, shared, Map.of())));
+                        sharedTypes,
+                        abstractions(
+                                memberTypes, new ClaimType.Context(bounds, sharedTypes, Map.of())));
         return new Model(
                 (Class<? extends Protocol<?>>) type,
                 BoundsType.of((Class<? extends Record>) bounds),
                 actions,
-                nested.stream()
+                memberTypes.stream()
                         .filter(each -> isConcreteSubtype(each, Claim.class))
                         .filter(each -> !isConcreteSubtype(each, StepConstraint.class))
                         .map(each -> ClaimType.of(each, context))
                         .sorted(Comparator.comparing(ClaimType::name))
                         .toList(),
-                nested.stream()
+                memberTypes.stream()
                         .filter(each -> isConcreteSubtype(each, StepConstraint.class))
                         .map(each -> StepLimit.of(each, bounds))
                         .sorted(Comparator.comparing(StepLimit::name))
                         .toList(),
-                nested.stream()
+                memberTypes.stream()
                         .filter(each -> isConcreteSubtype(each, Picture.class))
                         .map(each -> PictureType.of(each, context))
                         .sorted(Comparator.comparing(PictureType::name))
@@ -142,18 +144,19 @@ public record Model(
     /// those of a nested specification. Those of its superclasses are included unless it hides
     /// them.
     public static Stream<Class<?>> parts(Class<?> protocol) {
-        var own =
+        var ownTypes =
                 Stream.concat(Stream.of(protocol), interfaces(protocol))
                         .flatMap(Model::nested)
                         .distinct()
                         .toList();
         var parent = protocol.getSuperclass();
         if (parent == null || !Protocol.class.isAssignableFrom(parent)) {
-            return own.stream();
+            return ownTypes.stream();
         }
-        var names = own.stream().map(Class::getSimpleName).collect(Collectors.toSet());
+        var names = ownTypes.stream().map(Class::getSimpleName).collect(Collectors.toSet());
         return Stream.concat(
-                own.stream(), parts(parent).filter(each -> !names.contains(each.getSimpleName())));
+                ownTypes.stream(),
+                parts(parent).filter(each -> !names.contains(each.getSimpleName())));
     }
 
     private static Stream<Class<?>> interfaces(Class<?> type) {
@@ -171,9 +174,9 @@ public record Model(
     /// Maps the state type of each specification to the refinement claim that computes that
     /// state.
     private static Map<Class<?>, ClaimType> abstractions(
-            List<Class<?>> nested, ClaimType.Context context) {
+            List<Class<?>> memberTypes, ClaimType.Context context) {
         var refinements = new LinkedHashMap<Class<?>, ClaimType>();
-        for (var refinement : nested) {
+        for (var refinement : memberTypes) {
             if (isConcreteSubtype(refinement, Refinement.class)) {
                 var state =
                         TypeToken.of(refinement)
@@ -185,8 +188,8 @@ public record Model(
         return refinements;
     }
 
-    private static boolean isConcreteSubtype(Class<?> type, Class<?> wanted) {
-        return wanted.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers());
+    private static boolean isConcreteSubtype(Class<?> type, Class<?> supertype) {
+        return supertype.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers());
     }
 
     /// Returns the class name in kebab case, such as `two-phase-commit`.
@@ -265,18 +268,20 @@ public record Model(
     }
 
     /// Returns a copy with the claims that these bounds enable; see [When].
-    Model enabledBy(Record within) {
-        var filtered = filterClaims(claim -> bounds.enables(within, claim.record()));
-        return filtered.withLimits(
-                limits.stream().filter(limit -> bounds.enables(within, limit.record())).toList());
+    Model enabledBy(Record boundsValue) {
+        var filteredModel = filterClaims(claim -> bounds.enables(boundsValue, claim.record()));
+        return filteredModel.withLimits(
+                limits.stream()
+                        .filter(limit -> bounds.enables(boundsValue, limit.record()))
+                        .toList());
     }
 
-    private Model filterClaims(Predicate<ClaimType> wanted) {
+    private Model filterClaims(Predicate<ClaimType> filter) {
         return new Model(
                 type,
                 bounds,
                 actions,
-                claims.stream().filter(wanted).toList(),
+                claims.stream().filter(filter).toList(),
                 limits,
                 pictures,
                 protocol);

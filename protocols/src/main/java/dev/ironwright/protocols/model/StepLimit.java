@@ -54,19 +54,19 @@ public record StepLimit(Class<? extends StepConstraint> record, List<Seen> compo
     }
 
     private static Seen bindingOf(RecordComponent component, Class<?> bounds) {
-        var raw = component.getType();
-        if (raw == bounds) {
+        var rawType = component.getType();
+        if (rawType == bounds) {
             return new Seen.TheBounds();
         }
-        if (Action.class.isAssignableFrom(raw)) {
-            return new Seen.TheAction(raw);
+        if (Action.class.isAssignableFrom(rawType)) {
+            return new Seen.TheAction(rawType);
         }
-        if (component.getGenericType() instanceof ParameterizedType generic) {
-            var argument = TypeToken.of(generic.getActualTypeArguments()[0]).getRawType();
-            if (raw == Change.class) {
+        if (component.getGenericType() instanceof ParameterizedType parameterizedType) {
+            var argument = TypeToken.of(parameterizedType.getActualTypeArguments()[0]).getRawType();
+            if (rawType == Change.class) {
                 return new Seen.TheChange(argument);
             }
-            if (raw == Packet.class) {
+            if (rawType == Packet.class) {
                 return new Seen.ThePacket(argument);
             }
         }

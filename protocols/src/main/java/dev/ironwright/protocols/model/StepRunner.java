@@ -67,8 +67,8 @@ public final class StepRunner {
             if (type.isInstance(state)) {
                 return Optional.of(new Change<>(self, state, move.next()));
             }
-            if (read instanceof At<?>(var id, var other) && type.isInstance(other)) {
-                return Optional.of(new Change<>(id, other, move.shared().orElse(other)));
+            if (read instanceof At<?>(var id, var otherState) && type.isInstance(otherState)) {
+                return Optional.of(new Change<>(id, otherState, move.shared().orElse(otherState)));
             }
             return action instanceof HostSharedAction<?, ?> && type.isInstance(read)
                     ? Optional.of(new Change<>(SHARED, read, move.shared().orElse(read)))
@@ -132,16 +132,16 @@ public final class StepRunner {
 
     private <S> Outcome<?> filterMoves(
             Action<?> action, Object state, Object read, HostId self, Outcome.OneOf<S> choice) {
-        var allowed = new ArrayList<Move<S>>();
+        var allowedMoves = new ArrayList<Move<S>>();
         var reasons = new ArrayList<StepConstraint>();
         for (var move : choice.moves()) {
             var violated = firstViolated(new Candidate(action, state, read, self, move));
-            violated.ifPresentOrElse(reasons::add, () -> allowed.add(move));
+            violated.ifPresentOrElse(reasons::add, () -> allowedMoves.add(move));
         }
         if (reasons.isEmpty()) {
             return choice;
         }
-        return allowed.isEmpty() ? skip(reasons.getFirst()) : Outcome.oneOf(allowed);
+        return allowedMoves.isEmpty() ? skip(reasons.getFirst()) : Outcome.oneOf(allowedMoves);
     }
 
     private static Outcome<?> skip(StepConstraint constraint) {
@@ -180,17 +180,19 @@ public final class StepRunner {
         }
     }
 
-    private Mistake constraintError(StepConstraint constraint, Throwable thrown) {
+    private Mistake constraintError(StepConstraint constraint, Throwable exception) {
         return new Mistake(
                 Mistake.Kind.CLAIM_THREW,
                 Mistake.Site.of(constraint.getClass(), "holds"),
                 "the step constraint %s threw %s%s"
                         .formatted(
                                 new Labels(bounds.getClass()).of(constraint),
-                                thrown.getClass().getSimpleName(),
-                                thrown.getMessage() == null ? "" : ": " + thrown.getMessage()),
+                                exception.getClass().getSimpleName(),
+                                exception.getMessage() == null
+                                        ? ""
+                                        : ": " + exception.getMessage()),
                 UsualCause.of(
-                        thrown,
+                        exception,
                         "The constraint does not handle this step. Make holds() return a"
                                 + " result for every step."));
     }

@@ -18,17 +18,17 @@ public final class UsualCause {
     private UsualCause() {}
 
     /// Returns advice for the exception, or `otherwise` if it is not a recognized kind.
-    public static String of(Throwable thrown, String otherwise) {
-        return switch (thrown) {
+    public static String of(Throwable exception, String otherwise) {
+        return switch (exception) {
             case NotOneHostException notOne -> notOne.usualCause();
-            case ArithmeticException _ when isOverflow(thrown) -> OVERFLOW;
+            case ArithmeticException _ when isOverflow(exception) -> OVERFLOW;
             case AssertionError _ -> ASSERTION;
             default -> otherwise;
         };
     }
 
-    private static boolean isOverflow(Throwable thrown) {
-        var message = thrown.getMessage();
+    private static boolean isOverflow(Throwable exception) {
+        var message = exception.getMessage();
         return message != null && message.toLowerCase(Locale.ROOT).contains("overflow");
     }
 }

@@ -90,8 +90,8 @@ record WellFormed(Setup setup) {
         }
     }
 
-    /// Rejects a skew of 0 for several hosts. Clocks tick one at a time, so they could never
-    /// advance.
+    /// Rejects a maximum clock skew of 0 if there are several hosts. Clocks tick one at a
+    /// time, so no clock could ever advance.
     private void checkClocks(Model model, Faults.Clocks clocks) {
         int hosts = setup.roles().stream().mapToInt(Setup.Role::hosts).sum();
         if (clocks.skew() == 0 && clocks.last() > 0 && hosts > 1) {
@@ -140,7 +140,7 @@ record WellFormed(Setup setup) {
                             "Add hosts with this state to the setup, or correct the"
                                     + " action's type argument.");
                 });
-        type.shared().ifPresent(shared -> checkShared(type, shared));
+        type.shared().ifPresent(sharedType -> checkShared(type, sharedType));
         var network = setup.network();
         if (ReadInbox.class.isAssignableFrom(type.record()) && network.consumes()) {
             throw Mistake.malformed(
@@ -163,13 +163,16 @@ record WellFormed(Setup setup) {
         }
     }
 
-    private void checkShared(ActionType type, Class<?> shared) {
-        if (setup.shared().isEmpty() || !setup.shared().stream().allMatch(shared::isInstance)) {
+    private void checkShared(ActionType type, Class<?> sharedType) {
+        if (setup.shared().isEmpty() || !setup.shared().stream().allMatch(sharedType::isInstance)) {
             throw Mistake.malformed(
                     type.record(),
                     ("the action %s reads the shared variables %s, but the setup" + " declares %s")
-                            .formatted(type.name(), shared.getSimpleName(), names(variableTypes())),
-                    "Add `.shared(new %s(…))` to the setup.".formatted(shared.getSimpleName()));
+                            .formatted(
+                                    type.name(),
+                                    sharedType.getSimpleName(),
+                                    names(variableTypes())),
+                    "Add `.shared(new %s(…))` to the setup.".formatted(sharedType.getSimpleName()));
         }
     }
 
@@ -194,8 +197,8 @@ record WellFormed(Setup setup) {
                         + " subtype. Declare shared or ghost variables in the setup.");
     }
 
-    /// Returns the state type that a claim component refers to, if the setup does not declare
-    /// that type.
+    /// Returns the state type that a claim's parameter refers to if the model's setup does not
+    /// declare that type, and empty otherwise.
     private Optional<Class<?>> undeclaredType(Component component) {
         return switch (component) {
             case Component.Hosts(var state) -> undeclaredType(state, roles());
@@ -216,10 +219,11 @@ record WellFormed(Setup setup) {
         };
     }
 
-    private static Optional<Class<?>> undeclaredType(Class<?> wanted, Stream<Class<?>> available) {
-        return available.anyMatch(wanted::isAssignableFrom)
+    private static Optional<Class<?>> undeclaredType(
+            Class<?> type, Stream<Class<?>> declaredTypes) {
+        return declaredTypes.anyMatch(type::isAssignableFrom)
                 ? Optional.empty()
-                : Optional.of(wanted);
+                : Optional.of(type);
     }
 
     private Stream<Class<?>> roles() {

@@ -59,8 +59,8 @@ record Cluster(HostCode code, ServerProcesses servers, Path folder, Workload wor
     }
 
     /// Returns the same servers with another workload.
-    Cluster withWorkload(Workload other) {
-        return new Cluster(code, servers, folder, other);
+    Cluster withWorkload(Workload newWorkload) {
+        return new Cluster(code, servers, folder, newWorkload);
     }
 
     Figures measure(int clients, Duration warmUp, Duration time)

@@ -24,11 +24,11 @@ final class Etcd implements AutoCloseable {
     private final List<String> urls;
 
     Etcd(Path folder) throws IOException {
-        var free = new LinkedHashSet<String>();
-        while (free.size() < 2 * NODES) {
-            free.add("http://127.0.0.1:" + Redis.freePort());
+        var freeUrls = new LinkedHashSet<String>();
+        while (freeUrls.size() < 2 * NODES) {
+            freeUrls.add("http://127.0.0.1:" + Redis.freePort());
         }
-        urls = List.copyOf(free);
+        urls = List.copyOf(freeUrls);
         var members = "n0=%s,n1=%s,n2=%s".formatted(urls.get(3), urls.get(4), urls.get(5));
         for (int i = 0; i < NODES; i++) {
             processes.add(
@@ -76,9 +76,9 @@ final class Etcd implements AutoCloseable {
                 () -> {
                     try (var connection = new EtcdConnection(port)) {
                         while (System.nanoTime() - start < time.toNanos()) {
-                            long sent = System.nanoTime();
+                            long sentNanos = System.nanoTime();
                             connection.put();
-                            latencies.recordValue(System.nanoTime() - sent);
+                            latencies.recordValue(System.nanoTime() - sentNanos);
                         }
                     }
                     return true;

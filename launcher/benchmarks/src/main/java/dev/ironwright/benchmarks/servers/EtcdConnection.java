@@ -91,9 +91,9 @@ final class EtcdConnection implements AutoCloseable {
         var block = new ByteArrayOutputStream();
         for (int i = 0; i < FIELDS.length; i += 2) {
             block.write(stream == 1 ? 0x40 : 0x80 + 61 + (FIELDS.length - i) / 2);
-            for (int part = i; stream == 1 && part < i + 2; part++) {
-                block.write(FIELDS[part].length());
-                block.writeBytes(FIELDS[part].getBytes(US_ASCII));
+            for (int fieldIndex = i; stream == 1 && fieldIndex < i + 2; fieldIndex++) {
+                block.write(FIELDS[fieldIndex].length());
+                block.writeBytes(FIELDS[fieldIndex].getBytes(US_ASCII));
             }
         }
         return block.toByteArray();

@@ -23,10 +23,10 @@ record Figures(
     }
 
     /// Returns the measurement with the median throughput.
-    static Figures median(List<Figures> all) {
-        return all.stream()
+    static Figures median(List<Figures> measurements) {
+        return measurements.stream()
                 .sorted(Comparator.comparingDouble(Figures::requestsPerSecond))
-                .skip((all.size() - 1) / 2)
+                .skip((measurements.size() - 1) / 2)
                 .findFirst()
                 .orElseThrow();
     }

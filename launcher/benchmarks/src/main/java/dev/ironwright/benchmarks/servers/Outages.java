@@ -35,7 +35,7 @@ final class Outages {
         try (var client = Client.connect(cluster.code(), cluster.servers().configuration())) {
             var recorder =
                     new GapRecorder(client, cluster.workload().next(new SplittableRandom(1)));
-            recorder.ask();
+            recorder.sendRequestsInLoop();
             for (int i = 0; i < times; i++) {
                 var leader = await(server -> cluster.state(server, "proposer").contains("PHASE_2"));
                 recorder.reset();
@@ -56,7 +56,8 @@ final class Outages {
         var follower = await(server -> cluster.state(server, "proposer").contains("NOT_LEADER"));
         cluster.servers().kill(follower);
         try (var client = Client.connect(cluster.code(), cluster.servers().configuration())) {
-            new GapRecorder(client, cluster.workload().next(new SplittableRandom(1))).ask();
+            new GapRecorder(client, cluster.workload().next(new SplittableRandom(1)))
+                    .sendRequestsInLoop();
             Thread.sleep(downtime);
             long startNanos = System.nanoTime();
             cluster.servers().start(follower);
@@ -73,8 +74,8 @@ final class Outages {
     /// Returns the number of log slots that a server has executed, or -1 if it does not
     /// respond.
     private long executedSlots(HostName server) {
-        var found = SLOT.matcher(cluster.state(server, "executor"));
-        return found.find() ? Long.parseLong(found.group(1)) : -1;
+        var slotMatcher = SLOT.matcher(cluster.state(server, "executor"));
+        return slotMatcher.find() ? Long.parseLong(slotMatcher.group(1)) : -1;
     }
 
     /// Waits until a server satisfies the condition, and returns that server.
@@ -106,12 +107,12 @@ final class Outages {
             this.request = request;
         }
 
-        void ask() {
+        void sendRequestsInLoop() {
             var _ =
                     client.ask(request)
                             .thenRun(() -> {
                                 recordResponse();
-                                ask();
+                                sendRequestsInLoop();
                             });
         }
 

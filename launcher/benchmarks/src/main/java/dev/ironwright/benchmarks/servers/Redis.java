@@ -65,7 +65,7 @@ final class Redis implements AutoCloseable {
     /// Runs SET against any server of the Redis protocol on loopback.
     static Figures benchmark(int port, List<ProcessHandle> servers, int clients, int requests)
             throws IOException {
-        double before = Figures.cpuMicros(servers);
+        double cpuMicrosBefore = Figures.cpuMicros(servers);
         var lines =
                 output(
                         List.of(
@@ -79,10 +79,10 @@ final class Redis implements AutoCloseable {
                                 "-n",
                                 "" + requests,
                                 "--csv"));
-        var cpuMicros = Figures.cpuMicros(servers) - before;
+        var cpuMicros = Figures.cpuMicros(servers) - cpuMicrosBefore;
         // "test","rps","avg_latency_ms","min_latency_ms","p50_latency_ms","p95…","p99…","max…"
-        var last = lines.strip().lines().reduce((_, line) -> line).orElse("");
-        var figures = Splitter.on(',').splitToList(last.replace("\"", ""));
+        var lastLine = lines.strip().lines().reduce((_, line) -> line).orElse("");
+        var figures = Splitter.on(',').splitToList(lastLine.replace("\"", ""));
         if (figures.size() < 7) {
             throw new IOException("cannot parse the output of redis-benchmark: " + lines);
         }

@@ -66,23 +66,24 @@ public final class ServerSpeed {
     private final Map<String, Figures> rates = new LinkedHashMap<>();
     private final Map<String, Double> ratios = new LinkedHashMap<>();
 
-    private ServerSpeed(Path compiled) throws Exception {
-        ironRsl = generated("iron-rsl", compiled);
-        ironKv = generated("iron-kv", compiled);
+    private ServerSpeed(Path classCache) throws Exception {
+        ironRsl = generateProgram("iron-rsl", classCache);
+        ironKv = generateProgram("iron-kv", classCache);
         microRaft = new Cluster.Program(new MicroRaftCode(), microRaftCommand(ironRsl.command()));
     }
 
-    private static Cluster.Program generated(String model, Path compiled) throws IOException {
-        var servers = GeneratedServers.cached(Loader.load(model), compiled);
+    private static Cluster.Program generateProgram(String model, Path classCache)
+            throws IOException {
+        var servers = GeneratedServers.cached(Loader.load(model), classCache);
         return new Cluster.Program(servers.code(), servers.command());
     }
 
-    /// Returns a command that starts a MicroRaft server with the JVM options and class path of
-    /// the given command.
+    /// Returns a command that starts a MicroRaft server. The JVM options and class path are
+    /// copied from the given command.
     private static List<String> microRaftCommand(List<String> command) {
-        var words = new ArrayList<>(command.subList(0, command.indexOf("-cp") + 2));
-        words.add(MicroRaftServer.class.getName());
-        return words;
+        var arguments = new ArrayList<>(command.subList(0, command.indexOf("-cp") + 2));
+        arguments.add(MicroRaftServer.class.getName());
+        return arguments;
     }
 
     /// One benchmark of the suite. Its failure does not stop the others.
@@ -96,7 +97,7 @@ public final class ServerSpeed {
                 "Comparison with MicroRaft, 64 clients", speed::compareWithMicroRaft);
         speed.runIfTimeRemains("IronKV", speed::keyValueStore);
         speed.runIfTimeRemains("Large state", speed::measureLargeState);
-        System.out.println(speed.tables());
+        System.out.println(speed.markdownTables());
         Files.writeString(Path.of(arguments[1]), speed.json());
     }
 
@@ -152,15 +153,17 @@ public final class ServerSpeed {
     }
 
     private void measureLargeState() throws Exception {
-        try (var cluster = ironRsl.start(LONG_LOGS, true, puts(FEW_KEYS))) {
+        try (var cluster = ironRsl.start(LONG_LOGS, true, putWorkload(FEW_KEYS))) {
             rates.put(FEW_KEYS_ROW, cluster.measure(CLIENTS, WARM_UP, MEASUREMENT_TIME));
-            var many = cluster.withWorkload(puts(MANY_KEYS));
-            many.measure(MANY_CLIENTS, WARM_UP, MEASUREMENT_TIME);
-            rates.put(MANY_KEYS_ROW, many.measure(MANY_CLIENTS, SHORT_WARM_UP, MEASUREMENT_TIME));
+            var manyKeysCluster = cluster.withWorkload(putWorkload(MANY_KEYS));
+            manyKeysCluster.measure(MANY_CLIENTS, WARM_UP, MEASUREMENT_TIME);
+            rates.put(
+                    MANY_KEYS_ROW,
+                    manyKeysCluster.measure(MANY_CLIENTS, SHORT_WARM_UP, MEASUREMENT_TIME));
             compare("throughput ratio, 100,000 keys to 100 keys", MANY_KEYS_ROW, FEW_KEYS_ROW);
             ratios.put(
                     "seconds until a replica that was killed has caught up",
-                    new Outages(many).secondsToCatchUp(MEASUREMENT_TIME));
+                    new Outages(manyKeysCluster).secondsToCatchUp(MEASUREMENT_TIME));
         }
     }
 
@@ -183,7 +186,7 @@ public final class ServerSpeed {
                 .forEach((name, figures) -> rates.put(name, Figures.median(figures)));
     }
 
-    private static Workload puts(int keys) {
+    private static Workload putWorkload(int keys) {
         var value = "v".repeat(VALUE_BYTES);
         return random -> bytes("%d=%s".formatted(random.nextInt(keys), value));
     }
@@ -199,15 +202,15 @@ public final class ServerSpeed {
     }
 
     /// Records the throughput ratio of the first measurement to the second, if both exist.
-    private void compare(String name, String first, String second) {
-        var one = rates.get(first);
-        var other = rates.get(second);
-        if (one != null && other != null) {
-            ratios.put(name, one.requestsPerSecond() / other.requestsPerSecond());
+    private void compare(String name, String firstName, String secondName) {
+        var firstFigures = rates.get(firstName);
+        var secondFigures = rates.get(secondName);
+        if (firstFigures != null && secondFigures != null) {
+            ratios.put(name, firstFigures.requestsPerSecond() / secondFigures.requestsPerSecond());
         }
     }
 
-    private String tables() {
+    private String markdownTables() {
         var lines = new ArrayList<String>();
         lines.add("| | requests/s | p50 | p99 | server CPU per request |");
         lines.add("|---|---|---|---|---|");
@@ -222,12 +225,12 @@ public final class ServerSpeed {
 
     private String json() {
         var json = new JsonObject();
-        var all = new JsonObject();
-        rates.forEach((name, figures) -> all.add(name, figures.json()));
-        json.add("rates", all);
-        var compared = new JsonObject();
-        ratios.forEach(compared::addProperty);
-        json.add("ratios", compared);
+        var ratesJson = new JsonObject();
+        rates.forEach((name, figures) -> ratesJson.add(name, figures.json()));
+        json.add("rates", ratesJson);
+        var ratiosJson = new JsonObject();
+        ratios.forEach(ratiosJson::addProperty);
+        json.add("ratios", ratiosJson);
         return new GsonBuilder().setPrettyPrinting().create().toJson(json) + "\n";
     }
 }

@@ -37,7 +37,7 @@ public final class StoreComparison {
         System.out.println("|---|---|---|---|---|---|");
         try (var redis = Redis.start();
                 var cluster = program.start(KEY_VALUE, false, SET)) {
-            var cold = benchmarkSet(cluster, REQUESTS);
+            var coldStartFigures = benchmarkSet(cluster, REQUESTS);
             benchmarkSet(cluster, WARM_UP_REQUESTS - REQUESTS);
             var baseline =
                     compare(
@@ -45,7 +45,7 @@ public final class StoreComparison {
                             "in memory",
                             "Redis, no persistence",
                             () -> redis.measure(CLIENTS, REQUESTS));
-            print("IronRSL in memory, first 100,000 requests", cold, baseline);
+            print("IronRSL in memory, first 100,000 requests", coldStartFigures, baseline);
             print(
                     "IronRSL in memory, Java clients",
                     cluster.measure(CLIENTS, CLIENTS, Duration.ofSeconds(20), TIME),
@@ -61,13 +61,14 @@ public final class StoreComparison {
     /// Measures IronRSL and another system alternately, prints both medians, and returns the
     /// other system's median.
     private static Figures compare(
-            Cluster cluster, String mode, String name, Callable<Figures> other) throws Exception {
+            Cluster cluster, String mode, String name, Callable<Figures> measureOtherSystem)
+            throws Exception {
         List<Figures> ironRslResults = new ArrayList<>();
         List<Figures> otherResults = new ArrayList<>();
-        other.call();
+        measureOtherSystem.call();
         for (int round = 0; round < ROUNDS; round++) {
             ironRslResults.add(benchmarkSet(cluster, REQUESTS));
-            otherResults.add(other.call());
+            otherResults.add(measureOtherSystem.call());
         }
         var baseline = Figures.median(otherResults);
         print(name, baseline, baseline);

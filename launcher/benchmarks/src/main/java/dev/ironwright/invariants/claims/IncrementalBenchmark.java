@@ -39,8 +39,8 @@ public final class IncrementalBenchmark {
         var loaded = Loader.load(arguments[0]);
         settings.putAll(loaded.variant().map(Variant::settings).orElse(Map.of()));
         for (var setting : Arrays.asList(arguments).subList(1, arguments.length)) {
-            var parts = setting.split("=", 2);
-            settings.put(parts[0], parts[1]);
+            var nameAndValue = setting.split("=", 2);
+            settings.put(nameAndValue[0], nameAndValue[1]);
         }
         var claims =
                 loaded.model().claims().stream()
@@ -48,20 +48,20 @@ public final class IncrementalBenchmark {
                         .map(it -> it.name())
                         .toList();
         var instance = loaded.model().claiming(claims).within(settings, Optional.empty());
-        var cached = median(() -> cost(instance, it -> it));
-        var all = median(() -> cost(instance, it -> new UncachedMonitor(it)));
+        var cachedCost = median(() -> cost(instance, it -> it));
+        var uncachedCost = median(() -> cost(instance, it -> new UncachedMonitor(it)));
         System.out.println(
                 String.format(
                         Locale.ROOT,
                         "| %s | %,d | %,d | %,d | %,.0f × | %.2f s | %.2f s | %.1f × |",
                         String.join(" ", arguments),
-                        cached.states,
-                        cached.tuples,
-                        all.tuples,
-                        (double) all.tuples / cached.tuples,
-                        cached.seconds,
-                        all.seconds,
-                        all.seconds / cached.seconds));
+                        cachedCost.states,
+                        cachedCost.tuples,
+                        uncachedCost.tuples,
+                        (double) uncachedCost.tuples / cachedCost.tuples,
+                        cachedCost.seconds,
+                        uncachedCost.seconds,
+                        uncachedCost.seconds / cachedCost.seconds));
     }
 
     private static Cost median(Supplier<Cost> run) {

@@ -81,8 +81,8 @@ record HadoopPath(HadoopFileSystem system, boolean absolute, ImmutableList<Strin
 
     @Override
     public boolean endsWith(Path other) {
-        int first = Math.max(0, names.size() - other.getNameCount());
-        return equals(other) || subpath(first, names.size()).equals(other);
+        int suffixStart = Math.max(0, names.size() - other.getNameCount());
+        return equals(other) || subpath(suffixStart, names.size()).equals(other);
     }
 
     @Override
@@ -95,8 +95,8 @@ record HadoopPath(HadoopFileSystem system, boolean absolute, ImmutableList<Strin
         if (other.isAbsolute()) {
             return other;
         }
-        var all = ImmutableList.<String>builder().addAll(names).addAll(of(other).names);
-        return new HadoopPath(system, absolute, all.build());
+        var resolvedNames = ImmutableList.<String>builder().addAll(names).addAll(of(other).names);
+        return new HadoopPath(system, absolute, resolvedNames.build());
     }
 
     @Override

@@ -95,9 +95,9 @@ public final class EstimateCommand implements Command {
         } catch (MistakeException e) {
             throw Failure.mistaken(e, loadedModel.loaded().sources());
         }
-        var applied = result.applied();
+        var appliedAdvice = result.applied();
         var checkCommand =
-                applied.map(
+                appliedAdvice.map(
                         it -> equivalentCommand(it.advice(), choice, options.text("--network")));
         switch (options.format()) {
             case TEXT -> {
@@ -135,9 +135,9 @@ public final class EstimateCommand implements Command {
 
     /// Returns the search time that remains after loading the model, but at least a fifth of
     /// the limit.
-    private static Duration remainingSearchTime(Duration limit, Duration loading) {
-        var left = limit.minus(loading);
+    private static Duration remainingSearchTime(Duration limit, Duration loadingTime) {
+        var timeLeft = limit.minus(loadingTime);
         var minimum = limit.dividedBy(5).plusMillis(1);
-        return left.compareTo(minimum) < 0 ? minimum : left;
+        return timeLeft.compareTo(minimum) < 0 ? minimum : timeLeft;
     }
 }

@@ -47,17 +47,21 @@ record InductArguments(
     record Expected(String verdict, Optional<String> invariant) {
 
         static Expected of(String text) {
-            var parts = text.split(":", 2);
-            boolean names = parts.length == 2;
-            if (!VERDICTS.contains(parts[0]) || names && !parts[0].equals("not-inductive")) {
+            var verdictAndInvariant = text.split(":", 2);
+            boolean names = verdictAndInvariant.length == 2;
+            if (!VERDICTS.contains(verdictAndInvariant[0])
+                    || names && !verdictAndInvariant[0].equals("not-inductive")) {
                 throw OptionException.noSuchValue(
                         "--expect", text, String.join(", ", VERDICTS) + " or not-inductive:NAME");
             }
-            return new Expected(parts[0], names ? Optional.of(parts[1]) : Optional.empty());
+            return new Expected(
+                    verdictAndInvariant[0],
+                    names ? Optional.of(verdictAndInvariant[1]) : Optional.empty());
         }
 
-        boolean isMetBy(String actual, Set<String> broken) {
-            return verdict.equals(actual) && invariant.map(broken::contains).orElse(true);
+        boolean isMetBy(String actualVerdict, Set<String> failedInvariants) {
+            return verdict.equals(actualVerdict)
+                    && invariant.map(failedInvariants::contains).orElse(true);
         }
 
         @Override
@@ -75,7 +79,8 @@ record InductArguments(
                 options.search()
                         .plan()
                         .withMaxStates(
-                                options.large("--max-states").orElse(InductionCheck.MAX_STATES))
+                                options.positiveLong("--max-states")
+                                        .orElse(InductionCheck.MAX_STATES))
                         .withMaxTime(limits.time());
         var choice =
                 new ModelChoice(
@@ -150,7 +155,7 @@ record InductArguments(
                 "not-inductive:NAME also specifies the invariant");
     }
 
-    static String notLoaded(boolean interrupted) {
+    static String notLoadedReason(boolean interrupted) {
         return interrupted
                 ? "the check was interrupted before the model was loaded"
                 : "the time limit was reached before the model was loaded. Increase --max-time";
@@ -166,7 +171,8 @@ record InductArguments(
         }
     }
 
-    ExitCode exitCode(String verdict, Set<String> broken, boolean cancelled, Console console) {
+    ExitCode exitCode(
+            String verdict, Set<String> failedInvariants, boolean cancelled, Console console) {
         if (cancelled) {
             return ExitCode.INTERRUPTED;
         }
@@ -177,7 +183,7 @@ record InductArguments(
                 default -> ExitCode.LIMIT;
             };
         }
-        if (expected.get().isMetBy(verdict, broken)) {
+        if (expected.get().isMetBy(verdict, failedInvariants)) {
             return ExitCode.OK;
         }
         console.printErr(

@@ -31,12 +31,12 @@ public final class InductCommand implements Command {
                         "Checks whether invariants are inductive: preserved by every"
                                 + " step from every type-correct state, reachable or not.",
                         Options.list(
-                                Options.several(
+                                Options.repeatable(
                                         "--invariant",
                                         "NAME",
                                         "an invariant to include in the conjunction",
                                         "(may be repeated; default: all invariants)"),
-                                Options.several(
+                                Options.repeatable(
                                         "--property",
                                         "NAME",
                                         "a claim or refinement that the invariants must imply (may"
@@ -73,14 +73,16 @@ public final class InductCommand implements Command {
         boolean json = options.format() == Format.JSON;
         var loadedModel = limit.wait("loading", () -> request.choice().load());
         if (loadedModel.isEmpty()) {
-            var why = InductArguments.notLoaded(control.stopped());
-            var spec = request.choice().spec();
+            var reason = InductArguments.notLoadedReason(control.stopped());
+            var modelName = request.choice().spec();
             console.print(
                     json
                             ? List.of(
-                                    Json.write(InductionJson.undecided(spec, why, limit.elapsed())))
+                                    Json.write(
+                                            InductionJson.undecided(
+                                                    modelName, reason, limit.elapsed())))
                             : new DocumentText(console.style())
-                                    .lines(InductionDocument.undecided(why)));
+                                    .lines(InductionDocument.undecided(reason)));
             return request.exitCode("unknown", Set.of(), control.stopped(), console);
         }
         var report = runCheck(request, loadedModel.get(), limit, control, console);
@@ -98,7 +100,7 @@ public final class InductCommand implements Command {
             TimeLimit limit,
             Control control,
             Console console) {
-        var check = request.inductionCheck(loadedModel.instance(), limit.left());
+        var check = request.inductionCheck(loadedModel.instance(), limit.timeLeft());
         request.printHeader(loadedModel, console);
         return TerminalRunner.run(
                 console, control, line -> check.run(control, text -> line.print(() -> text)));

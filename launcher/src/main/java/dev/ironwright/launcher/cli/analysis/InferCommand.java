@@ -29,7 +29,7 @@ public final class InferCommand implements Command {
                         "Finds lemmas that make invariants inductive, and prints them as Java"
                                 + " records.",
                         Options.list(
-                                Options.several(
+                                Options.repeatable(
                                         "--property",
                                         "NAME",
                                         "an invariant to make inductive; the others are ignored",
@@ -63,18 +63,20 @@ public final class InferCommand implements Command {
         var limit = new TimeLimit(request.limits().time(), control);
         var loadedModel = limit.wait("loading", () -> request.choice().load());
         if (loadedModel.isEmpty()) {
-            var why = InductArguments.notLoaded(control.stopped());
+            var reason = InductArguments.notLoadedReason(control.stopped());
             console.print(
                     request.json()
                             ? List.of(
                                     Json.write(
                                             InferenceJson.undecided(
-                                                    request.choice().spec(), why, limit.elapsed())))
+                                                    request.choice().spec(),
+                                                    reason,
+                                                    limit.elapsed())))
                             : new DocumentText(console.style())
-                                    .lines(InductionDocument.undecided(why)));
+                                    .lines(InductionDocument.undecided(reason)));
             return request.exitCode("unknown", Set.of(), control.stopped(), console);
         }
-        var check = request.inference(loadedModel.get(), limit.left());
+        var check = request.inference(loadedModel.get(), limit.timeLeft());
         request.printHeader(loadedModel.get(), console);
         var result =
                 TerminalRunner.run(

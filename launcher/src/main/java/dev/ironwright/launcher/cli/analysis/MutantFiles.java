@@ -48,7 +48,7 @@ record MutantFiles(Optional<Path> folder, Set<String> fates, boolean jars, List<
                         "DIR",
                         "saves the model, with the mutants killed by a safety claim",
                         "as seeded bugs: ./ironwright check DIR:m11"),
-                Options.several(
+                Options.repeatable(
                         FATE,
                         String.join("|", FATES),
                         "with --save: selects mutants by outcome (may be repeated)"),
@@ -75,15 +75,16 @@ record MutantFiles(Optional<Path> folder, Set<String> fates, boolean jars, List<
                                 + " network in the model instead");
             }
         }
-        var fates = options.all(FATE);
-        for (var fate : fates) {
-            if (!FATES.contains(fate)) {
-                throw OptionException.noSuchValue(FATE, fate, "one of " + String.join(", ", FATES));
+        var outcomeFilters = options.all(FATE);
+        for (var outcomeFilter : outcomeFilters) {
+            if (!FATES.contains(outcomeFilter)) {
+                throw OptionException.noSuchValue(
+                        FATE, outcomeFilter, "one of " + String.join(", ", FATES));
             }
         }
         return new MutantFiles(
                 folder,
-                fates.isEmpty() ? Set.of(CLAIM) : Set.copyOf(fates),
+                outcomeFilters.isEmpty() ? Set.of(CLAIM) : Set.copyOf(outcomeFilters),
                 options.has(JARS),
                 options.has(FOR) ? students(Path.of(options.text(FOR).orElseThrow())) : List.of());
     }
@@ -128,11 +129,12 @@ record MutantFiles(Optional<Path> folder, Set<String> fates, boolean jars, List<
         if (folder.isEmpty()) {
             return Optional.empty();
         }
-        var selected =
+        var selectedTrials =
                 trials.stream()
-                        .filter(each -> fates.contains(MutantWriter.fate(loadedModel, each.fate())))
+                        .filter(each ->
+                                fates.contains(MutantWriter.outcomeName(loadedModel, each.fate())))
                         .toList();
         return Optional.of(
-                new MutantWriter(folder.get(), loadedModel).write(selected, jars, students));
+                new MutantWriter(folder.get(), loadedModel).write(selectedTrials, jars, students));
     }
 }

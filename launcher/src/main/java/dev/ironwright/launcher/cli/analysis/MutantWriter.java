@@ -49,9 +49,9 @@ record MutantWriter(Path folder, LoadedModel loadedModel) {
             }
         }
         for (var student : students) {
-            var assigned = assignMutant(student, mutants);
-            assignments.put(student, assigned);
-            writeJar(student, assigned.mutant());
+            var assignedMutant = assignMutant(student, mutants);
+            assignments.put(student, assignedMutant);
+            writeJar(student, assignedMutant.mutant());
         }
         if (!assignments.isEmpty()) {
             write("students.csv", assignmentsCsv(assignments));
@@ -64,7 +64,7 @@ record MutantWriter(Path folder, LoadedModel loadedModel) {
     }
 
     /// Returns the value of `--fate` that selects an outcome.
-    static String fate(LoadedModel loadedModel, MutantOutcome outcome) {
+    static String outcomeName(LoadedModel loadedModel, MutantOutcome outcome) {
         return switch (outcome) {
             case MutantOutcome.ByClaim(var claim, var _) ->
                     switch (ClaimKind.of(loadedModel.instance().model(), claim)) {
@@ -87,7 +87,7 @@ record MutantWriter(Path folder, LoadedModel loadedModel) {
         var mutant = trial.mutant();
         var lines = new ArrayList<String>();
         lines.add("%s %s.".formatted(mutant.where(), mutant.what()));
-        expected(trial.fate()).ifPresent(it -> lines.add("expect: " + it));
+        expectedVerdict(trial.fate()).ifPresent(it -> lines.add("expect: " + it));
         settings().forEach((name, value) -> lines.add("set: " + name + "=" + value));
         lines.add("");
         lines.addAll(mutant.hunk(sources));
@@ -108,11 +108,11 @@ record MutantWriter(Path folder, LoadedModel loadedModel) {
         return settings;
     }
 
-    private Optional<String> expected(MutantOutcome outcome) {
+    private Optional<String> expectedVerdict(MutantOutcome outcome) {
         return switch (outcome) {
             case MutantOutcome.ByClaim(var claim, var steps) ->
                     Optional.of(
-                            fate(loadedModel, outcome).equals(MutantFiles.CLAIM)
+                            outcomeName(loadedModel, outcome).equals(MutantFiles.CLAIM)
                                     ? "violated %s %d".formatted(claim, steps + 1)
                                     : "liveness " + claim);
             case MutantOutcome.ByGoal(var goals) -> Optional.of("unreached " + goals.getFirst());
@@ -123,8 +123,8 @@ record MutantWriter(Path folder, LoadedModel loadedModel) {
         };
     }
 
-    /// Assigns a mutant to a student by rendezvous hashing, so that the assignment is
-    /// unaffected by other students and by the removal of other mutants.
+    /// Picks a mutant for a student by rendezvous hashing. The choice therefore stays the same
+    /// when students are added or other mutants are removed.
     private static Trial assignMutant(String student, List<Trial> mutants) {
         return mutants.stream()
                 .max(Comparator.comparing(each -> hash(student, each.mutant())))
@@ -165,8 +165,8 @@ record MutantWriter(Path folder, LoadedModel loadedModel) {
                 .toList();
     }
 
-    /// Returns true if all paths start with the same `names` elements and have at least one
-    /// more.
+    /// Returns true if the first `names` elements of all paths are equal, and every path is
+    /// longer than that.
     private static boolean haveCommonPrefix(List<Path> paths, int names) {
         return names == 0
                 || paths.stream()

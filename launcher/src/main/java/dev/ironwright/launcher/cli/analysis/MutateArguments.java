@@ -35,17 +35,17 @@ record MutateArguments(
     }
 
     private static Set<Kind> kinds(ParsedOptions options) {
-        var words = options.all("--kind");
-        return words.isEmpty()
+        var kindNames = options.all("--kind");
+        return kindNames.isEmpty()
                 ? Set.of(Kind.values())
-                : words.stream().map(MutateArguments::kind).collect(Collectors.toSet());
+                : kindNames.stream().map(MutateArguments::kind).collect(Collectors.toSet());
     }
 
-    private static Kind kind(String word) {
-        return Kind.named(word)
+    private static Kind kind(String kindName) {
+        return Kind.named(kindName)
                 .orElseThrow(() ->
                         OptionException.noSuchValue(
-                                "--kind", word, "one of " + String.join(", ", Kind.labels())));
+                                "--kind", kindName, "one of " + String.join(", ", Kind.labels())));
     }
 
     private static String rerunCommand(ModelChoice choice, ParsedOptions options) {

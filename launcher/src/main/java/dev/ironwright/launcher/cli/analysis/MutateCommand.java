@@ -51,7 +51,7 @@ public final class MutateCommand implements Command {
                 Options.property(),
                 Options.network(),
                 Options.deadlock(),
-                Options.several(
+                Options.repeatable(
                         "--kind",
                         String.join("|", Kind.labels()),
                         "tries mutants of this kind only (may be repeated)"),
@@ -106,7 +106,7 @@ public final class MutateCommand implements Command {
                                                 print(trial, console);
                                             }
                                         }));
-        var saved =
+        var savedMutants =
                 control.stopped() || !result.originalPasses()
                         ? Optional.<SavedMutants>empty()
                         : files.save(loadedModel, result.trials());
@@ -115,9 +115,9 @@ public final class MutateCommand implements Command {
             console.print(
                     new MutationDocument(result, loadedModel.loaded().sources())
                             .full()
-                            .withNote(saved.map(SavedMutants::summary)));
+                            .withNote(savedMutants.map(SavedMutants::summary)));
         } else {
-            console.print(Json.write(json(loadedModel, result, saved)));
+            console.print(Json.write(json(loadedModel, result, savedMutants)));
         }
         if (!result.originalPasses()) {
             return ExitCode.of(result.original().verdict());
@@ -131,15 +131,16 @@ public final class MutateCommand implements Command {
     }
 
     private static Record json(
-            LoadedModel loadedModel, MutationReport result, Optional<SavedMutants> saved) {
+            LoadedModel loadedModel, MutationReport result, Optional<SavedMutants> savedMutants) {
         if (result.originalPasses()) {
-            return MutationJson.of(loadedModel.spec(), result, saved.map(SavedMutants::json));
+            return MutationJson.of(
+                    loadedModel.spec(), result, savedMutants.map(SavedMutants::json));
         }
-        var original = result.original();
+        var originalReport = result.original();
         return MutationJson.OriginalFails.of(
                 loadedModel.spec(),
-                original,
-                loadedModel.trace(original.verdict()),
+                originalReport,
+                loadedModel.trace(originalReport.verdict()),
                 loadedModel.loaded().sources());
     }
 }

@@ -93,13 +93,14 @@ public final class SimulateCommand implements Command {
                                     rerunCommand(choice, plan, options)));
             textConsole.print("");
         }
-        var from = StartState.of(options).map(it -> it.execution(loadedModel.instance()));
-        var request = new SimulationRequest(loadedModel.instance(), plan, limit.left(), from);
+        var startTrace = StartState.of(options).map(it -> it.execution(loadedModel.instance()));
+        var request =
+                new SimulationRequest(loadedModel.instance(), plan, limit.timeLeft(), startTrace);
         var control = new Control();
         var report =
                 TerminalRunner.run(console, control, line -> request.run(control, line::print));
         var trace = loadedModel.trace(report.verdict());
-        var written = file.write(trace, console);
+        var writtenTrace = file.write(trace, console);
         switch (options.format()) {
             case TEXT ->
                     textConsole.print(
@@ -108,21 +109,21 @@ public final class SimulateCommand implements Command {
                                             loadedModel.loaded().sources(),
                                             report)
                                     .full()
-                                    .withNote(written.note()));
+                                    .withNote(writtenTrace.note()));
             default -> {
                 var sources = loadedModel.loaded().sources();
                 var json =
                         SimulationJson.of(
                                 loadedModel.spec(), loadedModel.instance(), sources, report, trace);
                 console.print(Json.write(json));
-                written.note().ifPresent(console::printErr);
+                writtenTrace.note().ifPresent(console::printErr);
             }
         }
         var foundBy = rerunCommand(choice, plan, options);
-        var saved =
+        var savedScenario =
                 scenarioFile.write(
                         () -> ScenarioFile.of(loadedModel, report.verdict(), foundBy), console);
-        return Stream.of(written.exit(), saved)
+        return Stream.of(writtenTrace.exit(), savedScenario)
                 .filter(code -> code != ExitCode.OK)
                 .findFirst()
                 .orElseGet(() -> ExitCode.of(report.verdict()));

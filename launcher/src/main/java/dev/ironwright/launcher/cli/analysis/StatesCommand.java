@@ -93,9 +93,9 @@ public final class StatesCommand implements Command {
                                 new ModelCheck(loadedModel.instance(), plan.withKeepGoing(true)),
                                 console)
                         .report();
-        if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
+        if (report.verdict() instanceof Verdict.Failed(var error, var _)) {
             var sources = Optional.of(loadedModel.loaded().sources());
-            console.printErr(new MistakeText(sources, console.style()).lines(mistake));
+            console.printErr(new MistakeText(sources, console.style()).lines(error));
             return ExitCode.STEP_FAILED;
         }
         var machine = machine(Machines.of(report), options);
@@ -126,23 +126,23 @@ public final class StatesCommand implements Command {
             throw OptionException.noSuchValue(
                     "--host", subject, "one of " + String.join(", ", subjects));
         }
-        var known = machines.fields(subject);
+        var availableFields = machines.fields(subject);
         var fields =
                 options.text("--fields")
                         .map(text ->
                                 Splitter.on(',').trimResults().omitEmptyStrings().splitToList(text))
                         .orElseGet(() -> machines.suggested(subject));
         fields.stream()
-                .filter(field -> !known.contains(field))
+                .filter(field -> !availableFields.contains(field))
                 .findFirst()
                 .ifPresent(field -> {
                     throw OptionException.noSuchValue(
-                            "--fields", field, "one of " + String.join(", ", known));
+                            "--fields", field, "one of " + String.join(", ", availableFields));
                 });
         return machines.machine(subject, fields);
     }
 
-    /// Writes the diagram, and returns warnings about it.
+    /// Writes the state diagram to the file, and returns any warnings to show to the user.
     private static List<String> save(StateMachine machine, Report report, OutputFile file)
             throws IOException {
         if (!machine.isReadable()) {

@@ -33,15 +33,15 @@ record AdditionalViolations(LoadedModel loadedModel, Report report) {
     /// file.
     ///
     /// @return the result of each write
-    List<TraceFile.Written> write(TraceFile first, Console console) {
-        var written = new ArrayList<TraceFile.Written>();
+    List<TraceFile.Written> write(TraceFile firstTraceFile, Console console) {
+        var writtenTraces = new ArrayList<TraceFile.Written>();
         for (var verdict : report.remarks().further()) {
             Optional<JsonObject> trace = loadedModel.trace(verdict);
             if (trace.isPresent()) {
-                written.add(first.sibling(name(verdict)).write(trace, console));
+                writtenTraces.add(firstTraceFile.sibling(name(verdict)).write(trace, console));
             }
         }
-        return written;
+        return writtenTraces;
     }
 
     private static String name(Verdict verdict) {

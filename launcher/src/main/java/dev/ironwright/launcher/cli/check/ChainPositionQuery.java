@@ -20,21 +20,23 @@ record ChainPositionQuery(ParsedOptions parsed, Console console) {
 
     ExitCode run() {
         var startState = StartState.parse(parsed.text("--at").orElseThrow());
-        var spec = parsed.parameter(0).orElseThrow();
-        var choice = TraceCommand.choice(spec, startState.readTraceFile(), parsed);
+        var modelName = parsed.parameter(0).orElseThrow();
+        var choice = TraceCommand.choice(modelName, startState.readTraceFile(), parsed);
         var loadedModel = choice.withProperties(parsed.all("--property")).load();
         requireChain(loadedModel);
         var states = startState.execution(loadedModel.instance()).states();
-        int first = startState.number().orElse(1);
-        var selectedStates = states.subList(first - 1, states.size());
+        int firstStateNumber = startState.number().orElse(1);
+        var selectedStates = states.subList(firstStateNumber - 1, states.size());
         var histories = new ChainProgress(loadedModel.instance()).along(selectedStates);
         if (parsed.format() == Format.JSON) {
-            var json = ChainPositionJson.of(spec, loadedModel.instance(), histories, first);
+            var json =
+                    ChainPositionJson.of(
+                            modelName, loadedModel.instance(), histories, firstStateNumber);
             console.print(Json.write(json));
         } else {
             console.print(
                     new ChainPositionText(loadedModel.instance(), console.style())
-                            .lines(histories, first));
+                            .lines(histories, firstStateNumber));
         }
         return ExitCode.OK;
     }

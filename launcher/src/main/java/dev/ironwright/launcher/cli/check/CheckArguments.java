@@ -52,35 +52,43 @@ public record CheckArguments(
                 rerunCommand("liveness", choice, options));
     }
 
-    public CheckArguments resuming(Path folder, List<String> words, ParsedOptions options) {
-        var saved =
+    public CheckArguments resuming(
+            Path folder, List<String> savedArguments, ParsedOptions options) {
+        var savedCheckpoints =
                 new Checkpoints(
-                        folder, checkpointInterval(options), Checkpoints.Origin.SAVED, words);
-        return withCheckpoints(saved);
+                        folder,
+                        checkpointInterval(options),
+                        Checkpoints.Origin.SAVED,
+                        savedArguments);
+        return withCheckpoints(savedCheckpoints);
     }
 
     /// Discards an incompatible checkpoint, and restarts in its folder.
-    public CheckArguments restarting(Path folder, List<String> words, ParsedOptions options) {
+    public CheckArguments restarting(
+            Path folder, List<String> savedArguments, ParsedOptions options) {
         CheckpointFolder.discard(folder);
         return withCheckpoints(
                 new Checkpoints(
-                        folder, checkpointInterval(options), Checkpoints.Origin.ANEW, words));
+                        folder,
+                        checkpointInterval(options),
+                        Checkpoints.Origin.ANEW,
+                        savedArguments));
     }
 
     /// Applies the search that the model's variant selects.
     CheckArguments forVariant(ModelChoice.LoadedModel loadedModel, ParsedOptions options) {
-        var selected = options.search().forVariant(plan, loadedModel.loaded().variant());
-        return new CheckArguments(choice, selected, expectation, trace, rerunCommand);
+        var variantPlan = options.search().forVariant(plan, loadedModel.loaded().variant());
+        return new CheckArguments(choice, variantPlan, expectation, trace, rerunCommand);
     }
 
-    CheckArguments within(Duration timeLeft) {
+    CheckArguments withMaxTime(Duration timeLeft) {
         return new CheckArguments(
                 choice, plan.withMaxTime(timeLeft), expectation, trace, rerunCommand);
     }
 
     private CheckArguments withCheckpoints(Checkpoints checkpoints) {
-        var saved = SearchOptions.saved(plan, checkpoints);
-        return new CheckArguments(choice, saved, expectation, trace, rerunCommand);
+        var checkpointedPlan = SearchOptions.saved(plan, checkpoints);
+        return new CheckArguments(choice, checkpointedPlan, expectation, trace, rerunCommand);
     }
 
     /// Applies `--checkpoint`, if given.
@@ -96,7 +104,7 @@ public record CheckArguments(
                                         Locations.path(folder),
                                         checkpointInterval(options),
                                         Checkpoints.Origin.ANEW,
-                                        CheckpointArguments.words(options))))
+                                        CheckpointArguments.savedArguments(options))))
                 .orElse(this);
     }
 

@@ -98,31 +98,36 @@ public final class CheckCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions parsed, Console console) {
-        if (ClusterProcess.isNeeded(parsed)) {
-            return new ClusterProcess(console).run("check", parsed);
+    public ExitCode run(ParsedOptions parsedOptions, Console console) {
+        if (ClusterProcess.isNeeded(parsedOptions)) {
+            return new ClusterProcess(console).run("check", parsedOptions);
         }
-        return run(CheckArguments.of(parsed).withCheckpointOption(parsed), parsed, console);
+        return run(
+                CheckArguments.of(parsedOptions).withCheckpointOption(parsedOptions),
+                parsedOptions,
+                console);
     }
 
-    public static ExitCode run(CheckArguments request, ParsedOptions parsed, Console console) {
-        request.trace().rejectStdoutConflict(parsed.format());
+    public static ExitCode run(
+            CheckArguments request, ParsedOptions parsedOptions, Console console) {
+        request.trace().rejectStdoutConflict(parsedOptions.format());
         var limit = new TimeLimit(request.plan().maxTime());
-        var loadedModel = load(request, limit, parsed, console);
+        var loadedModel = load(request, limit, parsedOptions, console);
         if (loadedModel.isEmpty()) {
             return ExitCode.OK;
         }
         request.rejectUndeclaredSymmetry(loadedModel.get().instance());
-        if (parsed.text("--goal").isPresent()) {
-            return new GoalSearch(request.within(limit.left()), loadedModel.get(), parsed)
+        if (parsedOptions.text("--goal").isPresent()) {
+            return new GoalSearch(
+                            request.withMaxTime(limit.timeLeft()), loadedModel.get(), parsedOptions)
                     .run(console);
         }
         return check(
                 new Run(
-                        request.forVariant(loadedModel.get(), parsed),
+                        request.forVariant(loadedModel.get(), parsedOptions),
                         loadedModel.get(),
                         limit,
-                        parsed),
+                        parsedOptions),
                 console);
     }
 
@@ -143,50 +148,54 @@ public final class CheckCommand implements Command {
         var output = output(run.parsed, console, request.trace());
         output.begin(loadedModel, request);
         request.discardForced(run.parsed);
-        var found = search(run, console);
-        var report = found.report();
+        var searchResult = search(run, console);
+        var report = searchResult.report();
         var trace = loadedModel.trace(report.verdict());
-        var closestTrace = found.obstacles().stream().findFirst().map(loadedModel::goalTrace);
-        var written = request.trace().write(trace.or(() -> closestTrace), console);
-        var others = new AdditionalViolations(loadedModel, report).write(request.trace(), console);
+        var closestTrace =
+                searchResult.obstacles().stream().findFirst().map(loadedModel::goalTrace);
+        var writtenTrace = request.trace().write(trace.or(() -> closestTrace), console);
+        var additionalTraces =
+                new AdditionalViolations(loadedModel, report).write(request.trace(), console);
         var notes =
-                Stream.concat(Stream.of(written), others.stream())
+                Stream.concat(Stream.of(writtenTrace), additionalTraces.stream())
                         .flatMap(it -> it.note().stream());
-        output.end(loadedModel, found, trace, notes.reduce((one, next) -> one + "\n  " + next));
+        output.end(
+                loadedModel, searchResult, trace, notes.reduce((one, next) -> one + "\n  " + next));
         request.warnIfCheckpointLost(console);
-        var saved = scenarioFile.write(() -> counterexample(loadedModel, request, report), console);
+        var savedScenario =
+                scenarioFile.write(() -> counterexample(loadedModel, request, report), console);
         return Stream.concat(
-                        Stream.of(written.exit(), saved),
-                        others.stream().map(TraceFile.Written::exit))
+                        Stream.of(writtenTrace.exit(), savedScenario),
+                        additionalTraces.stream().map(TraceFile.Written::exit))
                 .filter(code -> code != ExitCode.OK)
                 .findFirst()
                 .orElseGet(() -> exitCode(request, report.verdict(), console));
     }
 
-    /// Runs the search for the time that remains after loading. The returned report shows the
-    /// user's original time limit.
+    /// Runs the search with the time limit reduced by the time spent loading the model. The
+    /// returned report still shows the limit that the user set.
     private static LivenessReport search(Run run, Console console) {
         var instance = run.loadedModel.instance();
-        var from = StartState.of(run.parsed).map(it -> it.execution(instance));
-        var plan = run.request.within(run.timeLimit.left()).plan();
+        var startTrace = StartState.of(run.parsed).map(it -> it.execution(instance));
+        var plan = run.request.withMaxTime(run.timeLimit.timeLeft()).plan();
         var master = run.parsed.search().cluster();
-        var temporal = ModelWords.temporal(instance.model());
-        if (!temporal.isEmpty() && (from.isPresent() || master.isPresent())) {
-            var option = from.isPresent() ? "--from" : "--cluster";
+        var livenessClaims = ModelWords.temporal(instance.model());
+        if (!livenessClaims.isEmpty() && (startTrace.isPresent() || master.isPresent())) {
+            var option = startTrace.isPresent() ? "--from" : "--cluster";
             throw Failure.refused(
                     "%s does not support liveness claims: %s"
-                            .formatted(option, Words.list(temporal)),
+                            .formatted(option, Words.list(livenessClaims)),
                     "Omit %s, or select other claims with --property.".formatted(option));
         }
-        var check = new ModelCheck(instance, plan, from, master);
+        var check = new ModelCheck(instance, plan, startTrace, master);
         var control = new Control();
-        var found =
+        var searchResult =
                 TerminalRunner.run(
                         console,
                         control,
                         line -> check.runAndAdvise(control, new ProgressText(line)));
-        var requestedPlan = run.request.plan().withWorkers(found.report().plan().workers());
-        return found.withReport(found.report().withPlan(requestedPlan));
+        var requestedPlan = run.request.plan().withWorkers(searchResult.report().plan().workers());
+        return searchResult.withReport(searchResult.report().withPlan(requestedPlan));
     }
 
     private static Optional<Scenario> counterexample(
@@ -194,47 +203,53 @@ public final class CheckCommand implements Command {
         return ScenarioFile.of(loadedModel, report.verdict(), request.rerunCommand());
     }
 
-    /// Loads the model. Returns empty if it is invalid and `--expect error` was given.
+    /// Loads the model. If the model is invalid and the user passed `--expect error`, prints
+    /// the error and returns empty instead of throwing.
     private static Optional<LoadedModel> load(
-            CheckArguments request, TimeLimit limit, ParsedOptions parsed, Console console) {
+            CheckArguments request, TimeLimit limit, ParsedOptions parsedOptions, Console console) {
         try {
             return Optional.of(limit.load(request.choice()::load));
         } catch (RuntimeException e) {
             var failure = Failure.of(e);
-            var expected = request.expectation().map(Expectation::label).orElse("");
-            if (expected.equals("error") && failure.exit() == ExitCode.MODEL) {
+            var expectedLabel = request.expectation().map(Expectation::label).orElse("");
+            if (expectedLabel.equals("error") && failure.exit() == ExitCode.MODEL) {
                 new FailureReport(failure)
-                        .report(parsed.format(), parsed.parameter(0), parsed.words(), console);
+                        .report(
+                                parsedOptions.format(),
+                                parsedOptions.parameter(0),
+                                parsedOptions.words(),
+                                console);
                 return Optional.empty();
             }
             throw e;
         }
     }
 
-    private static CheckOutput output(ParsedOptions parsed, Console console, TraceFile trace) {
-        if (parsed.format() == Format.JSON) {
-            return new CheckJsonOutput(console, parsed);
+    private static CheckOutput output(
+            ParsedOptions parsedOptions, Console console, TraceFile trace) {
+        if (parsedOptions.format() == Format.JSON) {
+            return new CheckJsonOutput(console, parsedOptions);
         }
-        if (parsed.format().isReport()) {
-            return new CheckReportOutput(console, parsed.format(), parsed.words());
+        if (parsedOptions.format().isReport()) {
+            return new CheckReportOutput(console, parsedOptions.format(), parsedOptions.words());
         }
         return new CheckTextOutput(
-                trace.isStandardOutput() ? console.redirectedToErr() : console, parsed);
+                trace.isStandardOutput() ? console.redirectedToErr() : console, parsedOptions);
     }
 
     private static ExitCode exitCode(CheckArguments request, Verdict verdict, Console console) {
-        var found = ExitCode.of(verdict);
-        if (request.expectation().isEmpty() || found == ExitCode.INTERRUPTED) {
-            return found;
+        var verdictExitCode = ExitCode.of(verdict);
+        if (request.expectation().isEmpty() || verdictExitCode == ExitCode.INTERRUPTED) {
+            return verdictExitCode;
         }
-        var expected = request.expectation().get();
-        if (expected.isMetBy(verdict)) {
+        var expectation = request.expectation().get();
+        if (expectation.isMetBy(verdict)) {
             return ExitCode.OK;
         }
         console.printErr(
                 LineWrapper.fold(
                         "Expected the verdict %s, but found %s."
-                                .formatted(expected, Expectation.found(verdict)),
+                                .formatted(expectation, Expectation.found(verdict)),
                         "  "));
         return ExitCode.UNEXPECTED;
     }

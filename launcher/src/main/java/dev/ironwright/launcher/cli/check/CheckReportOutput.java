@@ -55,10 +55,10 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
             LivenessReport result,
             Optional<JsonObject> trace,
             Optional<String> note) {
-        console.printErr(Findings.sentence(result.report()));
-        if (result.report().verdict() instanceof Verdict.Failed(var mistake, var _)) {
+        console.printErr(Findings.verdictSentence(result.report()));
+        if (result.report().verdict() instanceof Verdict.Failed(var error, var _)) {
             var sources = Optional.of(loadedModel.loaded().sources());
-            console.printErr(new MistakeText(sources, AnsiStyle.NONE).lines(mistake));
+            console.printErr(new MistakeText(sources, AnsiStyle.NONE).lines(error));
         }
         note.ifPresent(console::printErr);
         print(
@@ -94,13 +94,13 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
             var failures = new LinkedHashMap<String, Report>();
             recordFailure(report, failures);
             CheckDocument.further(report).forEach(each -> recordFailure(each, failures));
-            var all = new ArrayList<>(List.of(search(failures)));
+            var findings = new ArrayList<>(List.of(search(failures)));
             for (var claim : report.instance().model().claims()) {
                 if (!claim.is(Constraint.class) && !claim.is(Final.class)) {
-                    all.add(finding(claim, failures));
+                    findings.add(finding(claim, failures));
                 }
             }
-            return all;
+            return findings;
         }
 
         /// Stores a failed report under the name of its claim, or under `search` if no claim
@@ -128,7 +128,7 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
             }
             var outcome =
                     report.verdict() instanceof Verdict.Deadlock ? Outcome.FAILS : Outcome.ERROR;
-            var mistake =
+            var error =
                     report.verdict() instanceof Verdict.Failed(var it, var _)
                             ? loadedModel.loaded().sources().locate(it.site())
                             : Optional.<Span>empty();
@@ -136,14 +136,14 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
                     SEARCH,
                     outcome,
                     "",
-                    sentence(report),
-                    detail(report.verdict()),
-                    mistake.or(() ->
+                    verdictSentence(report),
+                    counterexampleLines(report.verdict()),
+                    error.or(() ->
                             loadedModel
                                     .loaded()
                                     .sources()
                                     .locate(report.instance().model().type())),
-                    mistake.isPresent() ? List.of() : steps(report.verdict()));
+                    error.isPresent() ? List.of() : steps(report.verdict()));
         }
 
         private Finding finding(ClaimType claim, Map<String, Report> failures) {
@@ -158,8 +158,8 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
                         name,
                         Outcome.FAILS,
                         description,
-                        sentence(report),
-                        detail(verdict),
+                        verdictSentence(report),
+                        counterexampleLines(verdict),
                         location,
                         steps(verdict));
             }
@@ -177,14 +177,14 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
         }
 
         private String whyUndecided() {
-            return result.report().verdict() instanceof Verdict.HoldsWithin within
-                            && within.limit() == Verdict.Limit.UNSUPPORTED
-                    ? VerdictSentence.cause(within.limit())
+            return result.report().verdict() instanceof Verdict.HoldsWithin partialVerdict
+                            && partialVerdict.limit() == Verdict.Limit.UNSUPPORTED
+                    ? VerdictSentence.cause(partialVerdict.limit())
                     : "the search stopped early";
         }
 
-        /// Returns the outcome of a claim that has no counterexample of its own. An incomplete
-        /// search never yields `HOLDS` for an invariant.
+        /// Returns the outcome of a claim for which no counterexample was found. An invariant
+        /// is reported as holding only if the search explored all states.
         private Outcome outcome(String claim) {
             var livenessVerdict =
                     result.claims().stream()
@@ -205,11 +205,11 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
             return decided ? Outcome.HOLDS : Outcome.UNDECIDED;
         }
 
-        private static String sentence(Report report) {
+        private static String verdictSentence(Report report) {
             return new VerdictSentence(report).all().toString();
         }
 
-        private List<String> detail(Verdict verdict) {
+        private List<String> counterexampleLines(Verdict verdict) {
             return loadedModel
                     .counterexampleTree(verdict)
                     .map(trace -> new TraceText(AnsiStyle.NONE).lines(trace))
@@ -230,11 +230,12 @@ record CheckReportOutput(Console console, Format format, List<String> arguments)
         private void addStepLocation(Step step, List<Finding.StepLocation> steps) {
             var hostPrefix = step instanceof Step.Taken taken ? taken.host() + "  " : "";
             action(step)
-                    .flatMap(action -> span(loadedModel.loaded().sources(), action, hostPrefix))
+                    .flatMap(action ->
+                            actionLocation(loadedModel.loaded().sources(), action, hostPrefix))
                     .ifPresent(steps::add);
         }
 
-        private static Optional<Finding.StepLocation> span(
+        private static Optional<Finding.StepLocation> actionLocation(
                 Sources sources, Action<?> action, String hostPrefix) {
             return sources.locate(action.getClass())
                     .map(span ->

@@ -33,20 +33,21 @@ public final class CheckpointArguments {
     private CheckpointArguments() {}
 
     /// Returns the arguments with absolute paths, so that they work from any folder.
-    static List<String> words(ParsedOptions parsed) {
-        var model = parsed.parameter(0).orElseThrow();
+    static List<String> savedArguments(ParsedOptions parsedOptions) {
+        var model = parsedOptions.parameter(0).orElseThrow();
         var arguments = new ArrayList<String>();
         arguments.add(ModelPlace.in(Path.of(""), model).orElse(model));
-        parsed.options()
+        parsedOptions
+                .options()
                 .forEach((name, values) -> {
                     if (name.equals(ClassPathOption.NAME)) {
-                        add(arguments, name, List.of(ClassPathOption.absolute(parsed)));
+                        add(arguments, name, List.of(ClassPathOption.absolute(parsedOptions)));
                     } else if (!UNSAVED_OPTIONS.contains(name)) {
-                        var resolved =
+                        var absoluteValues =
                                 FILE_OPTIONS.contains(name)
                                         ? values.stream().map(CheckpointArguments::absolutePath)
                                         : values.stream();
-                        add(arguments, name, resolved.toList());
+                        add(arguments, name, absoluteValues.toList());
                     }
                 });
         return arguments;
@@ -56,12 +57,13 @@ public final class CheckpointArguments {
     ///
     /// @throws dev.ironwright.explorer.CheckpointException if the checkpoint is of another search
     static void announceRecheck(Instance instance, Plan plan, Console console) {
-        var saved =
+        var savedSubject =
                 plan.storage()
                         .checkpoints()
                         .filter(it -> it.origin() == Checkpoints.Origin.SAVED)
                         .map(it -> CheckpointFolder.read(it.folder()).subject());
-        if (saved.isPresent() && Subject.needsRecheck(saved.get(), Subject.of(instance, plan))) {
+        if (savedSubject.isPresent()
+                && Subject.needsRecheck(savedSubject.get(), Subject.of(instance, plan))) {
             console.printErr(
                     "Rechecking the saved states, because the model or Ironwright may have"
                             + " changed.");
@@ -75,7 +77,7 @@ public final class CheckpointArguments {
     }
 
     /// Returns the saved arguments, followed by options that override them.
-    public static List<String> words(
+    public static List<String> savedArguments(
             List<String> saved, String type, Map<String, List<String>> options) {
         var arguments = new ArrayList<>(new SavedCheckArguments(saved).words());
         arguments.set(0, model(saved.getFirst(), type));
@@ -93,11 +95,11 @@ public final class CheckpointArguments {
         }
     }
 
-    /// Returns the model argument for a resumed search. Earlier releases saved a built-in
-    /// model as the path of a folder with the same name; such a path is converted back to the
-    /// name.
-    private static String model(String saved, String type) {
-        var path = Path.of(saved);
+    /// Returns the model name with which to resume a search. Earlier releases could save the
+    /// name of a built-in model as an absolute path. This method converts such a path back to
+    /// the name.
+    private static String model(String savedModel, String type) {
+        var path = Path.of(savedModel);
         var name = String.valueOf(path.getFileName());
         boolean namesBuiltIn =
                 path.isAbsolute()
@@ -105,12 +107,12 @@ public final class CheckpointArguments {
                                 .entry(name)
                                 .filter(entry -> entry.type().getName().equals(type))
                                 .isPresent();
-        return namesBuiltIn && !(Files.exists(path) && isModel(saved)) ? name : saved;
+        return namesBuiltIn && !(Files.exists(path) && isModel(savedModel)) ? name : savedModel;
     }
 
-    private static boolean isModel(String spec) {
+    private static boolean isModel(String modelName) {
         try {
-            return !Loader.load(spec).name().isEmpty();
+            return !Loader.load(modelName).name().isEmpty();
         } catch (LoadException | MistakeException _) {
             return false;
         }

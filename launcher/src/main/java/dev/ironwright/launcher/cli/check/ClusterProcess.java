@@ -56,22 +56,22 @@ public final class ClusterProcess {
     }
 
     /// Returns whether `--cluster` was given and this JVM lacks Spark.
-    public static boolean isNeeded(ParsedOptions parsed) {
-        return parsed.has(SearchOptions.CLUSTER) && ClusterProvider.find().isEmpty();
+    public static boolean isNeeded(ParsedOptions parsedOptions) {
+        return parsedOptions.has(SearchOptions.CLUSTER) && ClusterProvider.find().isEmpty();
     }
 
     /// Rejects a remote cluster without a shared checkpoint folder, and `--every` with any
     /// cluster.
-    static void validateCheckpointOptions(ParsedOptions parsed) {
-        var master = parsed.text(SearchOptions.CLUSTER);
-        if (master.isPresent() && parsed.has("--every")) {
+    static void validateCheckpointOptions(ParsedOptions parsedOptions) {
+        var master = parsedOptions.text(SearchOptions.CLUSTER);
+        if (master.isPresent() && parsedOptions.has("--every")) {
             throw Failure.refused(
                     "--every cannot be combined with --cluster, which saves after every"
                             + " search level; omit --every");
         }
         if (master.isPresent()
                 && !master.get().startsWith("local")
-                && !parsed.has(SearchOptions.CHECKPOINT)) {
+                && !parsedOptions.has(SearchOptions.CHECKPOINT)) {
             throw Failure.refused(
                     "a folder shared by all machines is required for --cluster " + master.get(),
                     "Specify one with --checkpoint DIR.");
@@ -79,16 +79,17 @@ public final class ClusterProcess {
     }
 
     /// Runs the command in the child JVM, and returns its exit code.
-    public ExitCode run(String command, ParsedOptions parsed) {
-        return run(command, parsed, parsed);
+    public ExitCode run(String command, ParsedOptions parsedOptions) {
+        return run(command, parsedOptions, parsedOptions);
     }
 
     /// Runs a command that resumes a search in the child JVM.
     ///
-    /// @param effective the given options and those that a checkpoint has saved
-    public ExitCode run(String command, ParsedOptions parsed, ParsedOptions effective) {
+    /// @param effectiveOptions the given options and those that a checkpoint has saved
+    public ExitCode run(
+            String command, ParsedOptions parsedOptions, ParsedOptions effectiveOptions) {
         try {
-            return start(sparkHome(), command, parsed, effective);
+            return start(sparkHome(), command, parsedOptions, effectiveOptions);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -97,11 +98,12 @@ public final class ClusterProcess {
         }
     }
 
-    /// Returns the folder with Spark's `jars`. A checkout builds it if necessary.
+    /// Returns the Spark installation folder, which contains `jars`. In a source checkout,
+    /// first builds the Spark module if necessary.
     private Path sparkHome() throws IOException, InterruptedException {
-        var packaged = PackagedSpark.find();
-        if (packaged.isPresent()) {
-            return packaged.get().home(System.getenv());
+        var packagedSpark = PackagedSpark.find();
+        if (packagedSpark.isPresent()) {
+            return packagedSpark.get().home(System.getenv());
         }
         var checkout = Installation.current().map(Installation::home);
         if (checkout.isEmpty()) {
@@ -117,11 +119,11 @@ public final class ClusterProcess {
     /// build.
     private void build(Path root) throws IOException, InterruptedException {
         var target = root.resolve(SPARK_HOME);
-        var built = target.resolve(JAR);
+        var sparkJar = target.resolve(JAR);
         var launcherStamp = root.resolve("launcher/target/ironwright/stamp");
-        if (Files.exists(built)
+        if (Files.exists(sparkJar)
                 && Files.exists(launcherStamp)
-                && Files.getLastModifiedTime(built)
+                && Files.getLastModifiedTime(sparkJar)
                                 .compareTo(Files.getLastModifiedTime(launcherStamp))
                         >= 0) {
             return;
@@ -153,8 +155,11 @@ public final class ClusterProcess {
 
     /// Returns the JVM option that limits the heap. Under Spark, all search data is on the
     /// heap.
-    private static String heapOption(ParsedOptions parsed) {
-        return parsed.text("--memory").map(size -> "-Xmx" + size).orElse("-XX:MaxRAMPercentage=75");
+    private static String heapOption(ParsedOptions parsedOptions) {
+        return parsedOptions
+                .text("--memory")
+                .map(size -> "-Xmx" + size)
+                .orElse("-XX:MaxRAMPercentage=75");
     }
 
     /// Returns the driver's class path, with Hadoop's configuration as `spark-submit` adds it.
@@ -169,21 +174,21 @@ public final class ClusterProcess {
     }
 
     private ExitCode start(
-            Path spark, String command, ParsedOptions parsed, ParsedOptions effective)
+            Path spark, String command, ParsedOptions parsedOptions, ParsedOptions effectiveOptions)
             throws IOException, InterruptedException {
-        var options = new ArrayList<>(List.of("-XX:+UseParallelGC", heapOption(effective)));
+        var options = new ArrayList<>(List.of("-XX:+UseParallelGC", heapOption(effectiveOptions)));
         OPENED_PACKAGES.forEach(
                 each -> options.add("--add-opens=java.base/" + each + "=ALL-UNNAMED"));
         options.add("--sun-misc-unsafe-memory-access=allow");
         options.add("-Dironwright.command=" + System.getProperty("ironwright.command", ""));
         options.add("-D" + Interruption.FROM_PARENT + "=true");
         var classPath = classPath(spark, System.getenv());
-        var args = Stream.concat(Stream.of(command), parsed.words().stream()).toList();
+        var args = Stream.concat(Stream.of(command), parsedOptions.words().stream()).toList();
         var commandLine = JavaCommand.of(options, classPath, "dev.ironwright.launcher.Main", args);
         var process = new ProcessBuilder(commandLine).inheritIO();
         process.environment().putIfAbsent("SPARK_HOME", spark.toString());
         process.environment().putIfAbsent("SPARK_SCALA_VERSION", "2.13");
-        if (effective.text(SearchOptions.CLUSTER).orElse("").startsWith("local")) {
+        if (effectiveOptions.text(SearchOptions.CLUSTER).orElse("").startsWith("local")) {
             process.environment().putIfAbsent("SPARK_LOCAL_IP", "127.0.0.1");
         }
         var child = process.start();

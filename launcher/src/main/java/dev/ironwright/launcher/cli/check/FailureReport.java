@@ -46,9 +46,9 @@ public record FailureReport(Failure failure) {
                 diagnostics.forEach(each -> console.printErr(each.render()));
                 console.printErr(summary);
             }
-            case Failure.Mistaken(var mistakes, var sources) -> {
+            case Failure.Mistaken(var errors, var sources) -> {
                 var text = new MistakeText(sources, style);
-                mistakes.forEach(mistake -> console.printErr(text.lines(mistake)));
+                errors.forEach(error -> console.printErr(text.lines(error)));
                 console.printErr(summary);
             }
         }
@@ -61,8 +61,8 @@ public record FailureReport(Failure failure) {
                             .map(each ->
                                     error("compiler", each.message(), each.render(), spanOf(each)))
                             .toList();
-            case Failure.Mistaken(var mistakes, var sources) ->
-                    mistakes.stream()
+            case Failure.Mistaken(var errors, var sources) ->
+                    errors.stream()
                             .map(each -> {
                                 var location = sources.flatMap(it -> it.locate(each.site()));
                                 return error("model", each.what(), each.usualCause(), location);
@@ -91,8 +91,8 @@ public record FailureReport(Failure failure) {
             case Failure.General(var kind, var _) ->
                     CheckJson.failed(model, kind, Failure.message(failure));
             case Failure.Uncompiled(var diagnostics) -> CheckJson.uncompilable(model, diagnostics);
-            case Failure.Mistaken(var mistakes, var sources) ->
-                    CheckJson.malformed(model, mistakes, sources);
+            case Failure.Mistaken(var errors, var sources) ->
+                    CheckJson.malformed(model, errors, sources);
         };
     }
 }

@@ -55,7 +55,7 @@ record GoalSearch(CheckArguments request, LoadedModel loadedModel, ParsedOptions
         var trace = trace(result).map(it -> loadedModel.goalTrace(it, goal));
         var obstacles = obstacles(goal, result);
         var closestTrace = obstacles.stream().findFirst().map(loadedModel::goalTrace);
-        var written = request.trace().write(trace.or(() -> closestTrace), console);
+        var writtenTrace = request.trace().write(trace.or(() -> closestTrace), console);
         if (text) {
             var out = new DocumentBuilder();
             obstacles.forEach(
@@ -63,7 +63,7 @@ record GoalSearch(CheckArguments request, LoadedModel loadedModel, ParsedOptions
                             ::obstacle);
             textConsole.print(out.build());
             printResult(goal, result, textConsole);
-            written.note().ifPresent(textConsole::print);
+            writtenTrace.note().ifPresent(textConsole::print);
         } else {
             var explanations =
                     ObstacleJson.of(obstacles, loadedModel.instance(), loadedModel::goalTrace);
@@ -77,7 +77,9 @@ record GoalSearch(CheckArguments request, LoadedModel loadedModel, ParsedOptions
                             explanations);
             console.print(Json.write(json));
         }
-        return written.exit() == ExitCode.OK ? ContinuationTarget.exit(result) : written.exit();
+        return writtenTrace.exit() == ExitCode.OK
+                ? ContinuationTarget.exitCode(result)
+                : writtenTrace.exit();
     }
 
     private List<GoalObstacle> obstacles(String goal, PathFinder.Way result) {
@@ -86,8 +88,8 @@ record GoalSearch(CheckArguments request, LoadedModel loadedModel, ParsedOptions
         }
         var control = new Control();
         Interruption.onFirst(control::stop);
-        var from = StartState.of(parsed).map(it -> it.execution(loadedModel.instance()));
-        return GoalObstacles.of(loadedModel.instance(), List.of(goal), from, control);
+        var startTrace = StartState.of(parsed).map(it -> it.execution(loadedModel.instance()));
+        return GoalObstacles.of(loadedModel.instance(), List.of(goal), startTrace, control);
     }
 
     private void rejectExpectOption() {
@@ -102,11 +104,11 @@ record GoalSearch(CheckArguments request, LoadedModel loadedModel, ParsedOptions
     private PathFinder.Way search(String goal, Console console) {
         var control = new Control();
         var line = new ProgressLine(console, System::nanoTime);
-        var from = StartState.of(parsed).map(it -> it.execution(loadedModel.instance()));
+        var startTrace = StartState.of(parsed).map(it -> it.execution(loadedModel.instance()));
         Interruption.onFirst(control::stop);
         try {
             return new PathFinder(loadedModel.instance(), request.plan())
-                    .toGoal(from, goal, control, new ProgressText(line));
+                    .toGoal(startTrace, goal, control, new ProgressText(line));
         } catch (IllegalArgumentException e) {
             throw Failure.refused(String.valueOf(e.getMessage()));
         } finally {
@@ -128,10 +130,10 @@ record GoalSearch(CheckArguments request, LoadedModel loadedModel, ParsedOptions
                                     .lines(TraceTree.of(trace, loadedModel.instance())));
                     console.print("");
                 });
-        console.print(LineWrapper.fold(sentence(goal, result, console), "  "));
+        console.print(LineWrapper.fold(resultSentence(goal, result, console), "  "));
     }
 
-    private String sentence(String goal, PathFinder.Way result, Console console) {
+    private String resultSentence(String goal, PathFinder.Way result, Console console) {
         var style = console.style();
         return switch (result) {
             case PathFinder.Way.Found(var trace, var _) ->
@@ -160,8 +162,8 @@ record GoalSearch(CheckArguments request, LoadedModel loadedModel, ParsedOptions
                             + " was met in any of "
                             + Words.count(census.distinct(), "state")
                             + ".";
-            case PathFinder.Way.Failed(var mistake, var _) ->
-                    style.bad("Error: ") + mistake.what() + ".";
+            case PathFinder.Way.Failed(var error, var _) ->
+                    style.bad("Error: ") + error.what() + ".";
         };
     }
 }

@@ -58,28 +58,28 @@ public final class LivenessCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions parsed, Console console) {
-        if (parsed.has("--at")) {
-            return new ChainPositionQuery(parsed, console).run();
+    public ExitCode run(ParsedOptions parsedOptions, Console console) {
+        if (parsedOptions.has("--at")) {
+            return new ChainPositionQuery(parsedOptions, console).run();
         }
-        var request = CheckArguments.ofLiveness(parsed);
-        request.trace().rejectStdoutConflict(parsed.format());
+        var request = CheckArguments.ofLiveness(parsedOptions);
+        request.trace().rejectStdoutConflict(parsedOptions.format());
         var limit = new TimeLimit(request.plan().maxTime());
         var loadedModel =
                 limit.load(() -> withLivenessClaimsOnly(request.choice().load(), request.choice()));
         return CheckCommand.check(
-                new CheckCommand.Run(request, loadedModel, limit, parsed), console);
+                new CheckCommand.Run(request, loadedModel, limit, parsedOptions), console);
     }
 
     /// Restricts the model to its liveness claims.
     private static LoadedModel withLivenessClaimsOnly(LoadedModel loadedModel, ModelChoice choice) {
-        var temporal = ModelWords.temporal(loadedModel.instance().model());
-        if (temporal.isEmpty()) {
+        var livenessClaims = ModelWords.temporal(loadedModel.instance().model());
+        if (livenessClaims.isEmpty()) {
             throw Failure.refused(
                     "no liveness claim is enabled with these bounds in " + loadedModel.spec(),
                     "Add a LeadsTo, AlwaysEventually, EventuallyAlways or"
                             + " Chain claim, or enable one with --set.");
         }
-        return loadedModel.claiming(temporal, choice.network());
+        return loadedModel.claiming(livenessClaims, choice.network());
     }
 }

@@ -13,5 +13,5 @@ public interface Command {
     CommandSpec spec();
 
     /// Runs the command. The caller reports exceptions in the requested output format.
-    ExitCode run(ParsedOptions parsed, Console console) throws IOException;
+    ExitCode run(ParsedOptions parsedOptions, Console console) throws IOException;
 }

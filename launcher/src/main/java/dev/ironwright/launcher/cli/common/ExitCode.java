@@ -52,7 +52,7 @@ public enum ExitCode {
             case Verdict.NotLive _, Verdict.BrokenLink _ -> NOT_LIVE;
             case Verdict.Deadlock _ -> DEADLOCK;
             case Verdict.Unreached _ -> UNREACHED;
-            case Verdict.Failed(var mistake, var _) -> ofSearchError(mistake.kind());
+            case Verdict.Failed(var error, var _) -> ofSearchError(error.kind());
         };
     }
 

@@ -93,22 +93,22 @@ public final class Failure extends RuntimeException {
                 "the time limit expired before the model was loaded; increase --max-time");
     }
 
-    public static Failure mistaken(MistakeException thrown, Sources sources) {
-        return mistaken(thrown, Optional.of(sources));
+    public static Failure mistaken(MistakeException exception, Sources sources) {
+        return mistaken(exception, Optional.of(sources));
     }
 
-    private static Failure mistaken(MistakeException thrown, Optional<Sources> sources) {
-        var mistakes = Loader.mistakes(thrown);
+    private static Failure mistaken(MistakeException exception, Optional<Sources> sources) {
+        var errors = Loader.mistakes(exception);
         return new Failure(
-                ExitCode.ofLoadError(mistakes.getFirst().kind()),
-                "the model cannot be checked: " + Words.count(mistakes.size(), "error"),
-                new Mistaken(mistakes, sources));
+                ExitCode.ofLoadError(errors.getFirst().kind()),
+                "the model cannot be checked: " + Words.count(errors.size(), "error"),
+                new Mistaken(errors, sources));
     }
 
     /// Classifies an exception as a usage error, a model error or a system error.
-    public static Failure of(Throwable thrown) {
-        var message = message(thrown);
-        return switch (thrown) {
+    public static Failure of(Throwable exception) {
+        var message = message(exception);
+        return switch (exception) {
             case Failure failure -> failure;
             case OptionException option -> refused(message, option.advice());
             case LoadException load when !load.diagnostics().isEmpty() ->
@@ -118,8 +118,8 @@ public final class Failure extends RuntimeException {
                                     + Words.count(load.diagnostics().size(), "error"),
                             new Uncompiled(load.diagnostics()));
             case MistakeException mistake -> mistaken(mistake, Optional.empty());
-            case GenerationException _ when thrown.getCause() instanceof IOException ->
-                    system(message, thrown);
+            case GenerationException _ when exception.getCause() instanceof IOException ->
+                    system(message, exception);
             case LoadException _,
                     MutationException _,
                     ScenarioException _,
@@ -129,16 +129,18 @@ public final class Failure extends RuntimeException {
                     CheckpointException _,
                     UndecodableException _ ->
                     refused(message);
-            case DamageException _, DiskException _ -> system(message, thrown);
-            case IOException _, UncheckedIOException _ -> system("I/O error: " + message, thrown);
+            case DamageException _, DiskException _ -> system(message, exception);
+            case IOException _, UncheckedIOException _ ->
+                    system("I/O error: " + message, exception);
             case OutOfMemoryError error -> outOfMemory(error, false);
             default ->
                     system(
                             "internal error in Ironwright (%s: %s)."
-                                            .formatted(thrown.getClass().getSimpleName(), message)
+                                            .formatted(
+                                                    exception.getClass().getSimpleName(), message)
                                     + " Please rerun the command with --debug and report the"
                                     + " output.",
-                            thrown);
+                            exception);
         };
     }
 
@@ -162,9 +164,9 @@ public final class Failure extends RuntimeException {
     }
 
     /// Returns an exception's message, adding the reason where the JDK gives only a file name.
-    public static String message(Throwable thrown) {
-        var message = Optional.ofNullable(thrown.getMessage()).orElse("no details available");
-        return switch (thrown) {
+    public static String message(Throwable exception) {
+        var message = Optional.ofNullable(exception.getMessage()).orElse("no details available");
+        return switch (exception) {
             case UncheckedIOException io
                     when io.getCause() != null && message.equals(io.getCause().toString()) ->
                     message(Objects.requireNonNull(io.getCause()));

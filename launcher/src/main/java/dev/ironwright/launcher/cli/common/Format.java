@@ -9,8 +9,8 @@ public enum Format {
     JUNIT,
     SARIF;
 
-    static Format of(String word) {
-        return valueOf(word.toUpperCase(Locale.ROOT));
+    static Format of(String formatName) {
+        return valueOf(formatName.toUpperCase(Locale.ROOT));
     }
 
     public String word() {

@@ -17,7 +17,7 @@ final class LegacyFileDetector {
 
     private LegacyFileDetector() {}
 
-    static boolean wrote(String text) {
+    static boolean isUneditedOutput(String text) {
         return text.startsWith("{") ? isTrace(text) : isCounterexample(text);
     }
 
@@ -34,8 +34,9 @@ final class LegacyFileDetector {
         }
     }
 
-    /// Returns true if the text is an unedited counterexample scenario from Ironwright: only
-    /// steps, followed by one violation or deadlock assertion.
+    /// Returns true if the text is a counterexample scenario that Ironwright wrote and the
+    /// user has not edited. Such a scenario consists of steps and one final assertion of a
+    /// violation or deadlock.
     private static boolean isCounterexample(String text) {
         try {
             var scenario = Scenario.parse("scenario", text);

@@ -101,22 +101,25 @@ public record ModelChoice(
         return load(loaded());
     }
 
-    public LoadedModel load(Loaded loaded) {
-        var all = new LinkedHashMap<String, String>();
-        loaded.variant().ifPresent(variant -> all.putAll(variant.settings()));
-        for (var bound : loaded.model().bounds().bounds()) {
+    public LoadedModel load(Loaded loadedModel) {
+        var mergedSettings = new LinkedHashMap<String, String>();
+        loadedModel.variant().ifPresent(variant -> mergedSettings.putAll(variant.settings()));
+        for (var bound : loadedModel.model().bounds().bounds()) {
             var value = suggested.get(bound.name());
             if (value != null) {
-                all.put(bound.name(), value);
+                mergedSettings.put(bound.name(), value);
             }
         }
-        all.putAll(settings);
+        mergedSettings.putAll(settings);
         try {
-            return new LoadedModel(spec, loaded, claiming(loaded.model()).within(all, network));
+            return new LoadedModel(
+                    spec,
+                    loadedModel,
+                    claiming(loadedModel.model()).within(mergedSettings, network));
         } catch (IllegalArgumentException e) {
             throw Failure.refused(String.valueOf(e.getMessage()));
         } catch (MistakeException e) {
-            throw Failure.mistaken(e, loaded.sources());
+            throw Failure.mistaken(e, loadedModel.sources());
         }
     }
 

@@ -48,7 +48,7 @@ public final class Options {
     }
 
     /// An option that may be given several times.
-    public static OptionSpec several(String name, String label, String... description) {
+    public static OptionSpec repeatable(String name, String label, String... description) {
         return OptionSpec.builder(name)
                 .arity("1")
                 .type(List.class)
@@ -59,7 +59,7 @@ public final class Options {
     }
 
     public static OptionSpec set() {
-        return several(
+        return repeatable(
                 "--set",
                 "NAME=VALUE",
                 "sets a bound (a parameter of the model);",
@@ -67,7 +67,7 @@ public final class Options {
     }
 
     public static OptionSpec property() {
-        return several("--property", "NAME", "checks only this claim (may be repeated)");
+        return repeatable("--property", "NAME", "checks only this claim (may be repeated)");
     }
 
     public static OptionSpec network() {
@@ -179,11 +179,11 @@ public final class Options {
 
     public static CommandSpec spec(
             String summary, List<OptionSpec> options, List<String> examples) {
-        var spec = CommandSpec.create();
-        spec.usageMessage().description(summary).sortOptions(false);
-        options.forEach(spec::addOption);
-        spec.usageMessage().footer(footer(examples));
-        return spec;
+        var commandSpec = CommandSpec.create();
+        commandSpec.usageMessage().description(summary).sortOptions(false);
+        options.forEach(commandSpec::addOption);
+        commandSpec.usageMessage().footer(footer(examples));
+        return commandSpec;
     }
 
     private static String[] footer(List<String> examples) {

@@ -112,8 +112,9 @@ public record OutputFile(Path path, String option, boolean force) {
         }
     }
 
-    /// Returns true if overwriting loses nothing: the file is absent, empty or a device, is
-    /// unedited output of Ironwright, or equals `text` without its checksum.
+    /// Returns true if overwriting the file loses no user data. That is the case if the file
+    /// is missing, empty or a device, if it is unedited output of Ironwright, or if it already
+    /// has the new content.
     private boolean canOverwrite(String text) {
         try {
             if (!Files.isRegularFile(path) || Files.size(path) == 0) {
@@ -122,10 +123,10 @@ public record OutputFile(Path path, String option, boolean force) {
             if (Files.size(path) > MAX_INSPECTED_BYTES) {
                 return false;
             }
-            var existing = TextFile.read(path);
-            return FileChecksum.isWhole(existing)
-                    || LegacyFileDetector.wrote(existing)
-                    || existing.equals(FileChecksum.without(text));
+            var existingText = TextFile.read(path);
+            return FileChecksum.isWhole(existingText)
+                    || LegacyFileDetector.isUneditedOutput(existingText)
+                    || existingText.equals(FileChecksum.without(text));
         } catch (IOException _) {
             return false;
         }

@@ -20,22 +20,22 @@ import java.util.Optional;
 /// Typed, validated access to the arguments of a parsed command line.
 public final class ParsedOptions {
 
-    private final ParseResult parsed;
+    private final ParseResult parseResult;
 
-    public ParsedOptions(ParseResult parsed) {
-        this.parsed = parsed;
+    public ParsedOptions(ParseResult parseResult) {
+        this.parseResult = parseResult;
     }
 
     public Optional<String> parameter(int index) {
-        return parsed.hasMatchedPositional(index)
-                ? Optional.of(parsed.matchedPositionalValue(index, ""))
+        return parseResult.hasMatchedPositional(index)
+                ? Optional.of(parseResult.matchedPositionalValue(index, ""))
                 : Optional.empty();
     }
 
     /// Returns the given options with their values. A flag has an empty list.
     public Map<String, List<String>> options() {
         var options = new LinkedHashMap<String, List<String>>();
-        for (var option : parsed.matchedOptionsSet()) {
+        for (var option : parseResult.matchedOptionsSet()) {
             options.put(
                     option.longestName(),
                     option.arity().max() == 0 ? List.of() : option.stringValues());
@@ -45,20 +45,20 @@ public final class ParsedOptions {
 
     /// Returns the original arguments.
     public List<String> words() {
-        return List.copyOf(parsed.originalArgs());
+        return List.copyOf(parseResult.originalArgs());
     }
 
     public boolean has(String option) {
-        return parsed.hasMatchedOption(option);
+        return parseResult.hasMatchedOption(option);
     }
 
     public Optional<String> text(String option) {
-        return Optional.ofNullable(parsed.matchedOptionValue(option, (String) null));
+        return Optional.ofNullable(parseResult.matchedOptionValue(option, (String) null));
     }
 
     /// Returns all values of a repeatable option.
     public List<String> all(String option) {
-        return parsed.matchedOptionValue(option, List.of());
+        return parseResult.matchedOptionValue(option, List.of());
     }
 
     /// Returns an option's value as a positive int.
@@ -74,7 +74,7 @@ public final class ParsedOptions {
     }
 
     /// Returns an option's value as a positive long.
-    public Optional<Long> large(String option) {
+    public Optional<Long> positiveLong(String option) {
         return text(option).map(text -> OptionValues.count(option, text, Long.MAX_VALUE));
     }
 
@@ -95,9 +95,10 @@ public final class ParsedOptions {
         return text(option).map(text -> OptionValues.time(option, text));
     }
 
-    /// Returns an option's value, which must be one of `words` and defaults to the first.
-    public String choice(String option, List<String> words) {
-        return OptionValues.choice(option, text(option).orElse(words.getFirst()), words);
+    /// Returns an option's value, which must be one of `allowedValues` and defaults to the first.
+    public String choice(String option, List<String> allowedValues) {
+        return OptionValues.choice(
+                option, text(option).orElse(allowedValues.getFirst()), allowedValues);
     }
 
     public SearchOptions search() {
@@ -107,8 +108,9 @@ public final class ParsedOptions {
     }
 
     public Format format() {
-        var known = parsed.commandSpec().findOption("--format").completionCandidates();
-        return Format.of(choice("--format", List.copyOf(Lists.newArrayList(known))));
+        var supportedFormats =
+                parseResult.commandSpec().findOption("--format").completionCandidates();
+        return Format.of(choice("--format", List.copyOf(Lists.newArrayList(supportedFormats))));
     }
 
     /// Returns the network that overrides the protocol's, if one was given.
@@ -147,6 +149,6 @@ public final class ParsedOptions {
 
     /// Returns all values of a repeatable parameter.
     public List<String> parameters(int index) {
-        return parsed.matchedPositionalValue(index, List.of());
+        return parseResult.matchedPositionalValue(index, List.of());
     }
 }

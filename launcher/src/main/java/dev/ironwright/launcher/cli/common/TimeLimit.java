@@ -44,9 +44,9 @@ public final class TimeLimit {
     }
 
     /// Returns the remaining time, but at least a millisecond.
-    public Duration left() {
-        var left = limit.minus(elapsed());
-        return left.toMillis() < 1 ? Duration.ofMillis(1) : left;
+    public Duration timeLeft() {
+        var remaining = limit.minus(elapsed());
+        return remaining.toMillis() < 1 ? Duration.ofMillis(1) : remaining;
     }
 
     /// Runs uninterruptible work, such as compiling, on a daemon thread. On timeout or

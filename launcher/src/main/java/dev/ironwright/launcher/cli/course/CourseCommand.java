@@ -69,11 +69,11 @@ public final class CourseCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions parsed, Console console) throws IOException {
-        var action = parsed.parameter(0).orElseThrow();
+    public ExitCode run(ParsedOptions parsedOptions, Console console) throws IOException {
+        var action = parsedOptions.parameter(0).orElseThrow();
         return switch (action) {
-            case COPY -> copy(parsed, console);
-            case PACK -> pack(parsed, console);
+            case COPY -> copy(parsedOptions, console);
+            case PACK -> pack(parsedOptions, console);
             default ->
                     throw Failure.refused(
                             "unknown course subcommand: " + action,
@@ -81,11 +81,13 @@ public final class CourseCommand implements Command {
         };
     }
 
-    private static ExitCode copy(ParsedOptions parsed, Console console) throws IOException {
-        if (parsed.has(TO) || parsed.has(PROGRAM) || OutputFile.isForced(parsed)) {
+    private static ExitCode copy(ParsedOptions parsedOptions, Console console) throws IOException {
+        if (parsedOptions.has(TO)
+                || parsedOptions.has(PROGRAM)
+                || OutputFile.isForced(parsedOptions)) {
             throw Failure.refused("course copy takes no options", "Specify only the folder.");
         }
-        var folder = Path.of(parsed.parameter(1).orElseThrow());
+        var folder = Path.of(parsedOptions.parameter(1).orElseThrow());
         ShippedCourse.find()
                 .orElseThrow(() ->
                         Failure.refused(
@@ -97,12 +99,12 @@ public final class CourseCommand implements Command {
         return ExitCode.OK;
     }
 
-    private static ExitCode pack(ParsedOptions parsed, Console console) throws IOException {
+    private static ExitCode pack(ParsedOptions parsedOptions, Console console) throws IOException {
         try {
-            var lab = Lab.read(ShippedCourse.lab(parsed.parameter(1).orElseThrow()));
+            var lab = Lab.read(ShippedCourse.lab(parsedOptions.parameter(1).orElseThrow()));
             var name = String.valueOf(lab.folder().normalize().getFileName());
-            var file = file(parsed, name);
-            var program = parsed.text(PROGRAM).map(CourseCommand::archive);
+            var file = file(parsedOptions, name);
+            var program = parsedOptions.text(PROGRAM).map(CourseCommand::archive);
             var handout = Handout.of(lab);
             new LabArchive(name, handout, program).write(file);
             console.print("Wrote %s, which contains:".formatted(file));
@@ -116,14 +118,14 @@ public final class CourseCommand implements Command {
         }
     }
 
-    private static Path file(ParsedOptions parsed, String name) {
-        var file = Path.of(parsed.text(TO).orElse(name + ".zip"));
+    private static Path file(ParsedOptions parsedOptions, String name) {
+        var file = Path.of(parsedOptions.text(TO).orElse(name + ".zip"));
         var folder = file.toAbsolutePath().getParent();
         if (!file.toString().endsWith(".zip") || folder == null || !Files.isDirectory(folder)) {
             throw OptionException.noSuchValue(
                     TO, file.toString(), "a .zip file in a folder that exists");
         }
-        if (Files.exists(file) && !OutputFile.isForced(parsed)) {
+        if (Files.exists(file) && !OutputFile.isForced(parsedOptions)) {
             throw Failure.refused(
                     "the output file for %s already exists: %s".formatted(TO, file),
                     "Choose another file, or replace it with --force.");

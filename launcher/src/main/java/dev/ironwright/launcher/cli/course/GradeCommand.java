@@ -84,32 +84,33 @@ public final class GradeCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions parsed, Console console) throws IOException {
-        if (parsed.parameter(1).isPresent() == parsed.has(ALL)) {
+    public ExitCode run(ParsedOptions parsedOptions, Console console) throws IOException {
+        if (parsedOptions.parameter(1).isPresent() == parsedOptions.has(ALL)) {
             throw Failure.refused(
                     "grade requires either one submission or --all, but not both",
                     "Use ./ironwright grade LAB SUBMISSION, or grade LAB" + " --all FOLDER.");
         }
         try {
-            var lab = Lab.read(ShippedCourse.lab(parsed.parameter(0).orElseThrow()));
-            return parsed.has(ALL)
-                    ? gradeAll(lab, parsed, console)
-                    : gradeOne(lab, parsed, console);
+            var lab = Lab.read(ShippedCourse.lab(parsedOptions.parameter(0).orElseThrow()));
+            return parsedOptions.has(ALL)
+                    ? gradeAll(lab, parsedOptions, console)
+                    : gradeOne(lab, parsedOptions, console);
         } catch (LabException e) {
             throw Failure.refused(String.valueOf(e.getMessage()));
         }
     }
 
-    private static ExitCode gradeOne(Lab lab, ParsedOptions parsed, Console console)
+    private static ExitCode gradeOne(Lab lab, ParsedOptions parsedOptions, Console console)
             throws IOException {
-        var path = requireExisting(parsed.parameter(1).orElseThrow());
-        var files = GradeFiles.of(parsed, List.of());
-        var grader = grader(lab, parsed, Runtime.getRuntime().availableProcessors(), console);
+        var path = requireExisting(parsedOptions.parameter(1).orElseThrow());
+        var files = GradeFiles.of(parsedOptions, List.of());
+        var grader =
+                grader(lab, parsedOptions, Runtime.getRuntime().availableProcessors(), console);
         var grade = grader.grade(Submission.read(path, lab));
         if (grader.isStopped()) {
             throw Failure.interrupted();
         }
-        if (parsed.format() == Format.JSON) {
+        if (parsedOptions.format() == Format.JSON) {
             console.print(Json.write(GradeJson.of(grade)));
         } else {
             console.print(new GradeText(grade, console.style()).lines());
@@ -118,9 +119,9 @@ public final class GradeCommand implements Command {
         return ExitCode.OK;
     }
 
-    private static ExitCode gradeAll(Lab lab, ParsedOptions parsed, Console console)
+    private static ExitCode gradeAll(Lab lab, ParsedOptions parsedOptions, Console console)
             throws IOException {
-        var folder = requireExisting(parsed.text(ALL).orElseThrow());
+        var folder = requireExisting(parsedOptions.text(ALL).orElseThrow());
         var export = read(folder, lab);
         var submissions = export.submissions();
         if (submissions.isEmpty()) {
@@ -128,11 +129,11 @@ public final class GradeCommand implements Command {
             throw Failure.refused(
                     "no submissions found; add a folder or file for each student to " + folder);
         }
-        var files = GradeFiles.of(parsed, submissions);
+        var files = GradeFiles.of(parsedOptions, submissions);
         int processors = Runtime.getRuntime().availableProcessors();
         int parallelism = Math.min(processors, submissions.size());
-        var grader = grader(lab, parsed, processors / parallelism, console);
-        var isText = parsed.format() == Format.TEXT;
+        var grader = grader(lab, parsedOptions, processors / parallelism, console);
+        var isText = parsedOptions.format() == Format.TEXT;
         var grades =
                 new Batch(grader, parallelism)
                         .grade(
@@ -183,15 +184,17 @@ public final class GradeCommand implements Command {
     /// available.
     ///
     /// @param workers the number of search threads for each submission
-    private static Grader grader(Lab lab, ParsedOptions parsed, int workers, Console console) {
+    private static Grader grader(
+            Lab lab, ParsedOptions parsedOptions, int workers, Console console) {
         var memory =
-                parsed.text("--memory")
+                parsedOptions
+                        .text("--memory")
                         .map(text -> OptionValues.memory("--memory", text))
                         .orElse(1L << 30);
-        var time = parsed.time("--max-time").orElse(DEFAULT_TIME_LIMIT);
+        var time = parsedOptions.time("--max-time").orElse(DEFAULT_TIME_LIMIT);
         var sandbox = Sandbox.find();
         // Students who grade their own work need no protection from it.
-        if (!sandbox.isAvailable() && (parsed.has(ALL) || !PublicLab.isPublic(lab))) {
+        if (!sandbox.isAvailable() && (parsedOptions.has(ALL) || !PublicLab.isPublic(lab))) {
             console.printErr(LineWrapper.fold(NO_SANDBOX_WARNING, "  "));
         }
         var grader = new Grader(lab, new Grader.Limits(time, memory, workers), sandbox);

@@ -53,42 +53,45 @@ record GradeFiles(
     /// Validates the output files before grading starts.
     ///
     /// @param submissions the submissions of --all; none when there is only one
-    static GradeFiles of(ParsedOptions parsed, List<Submission> submissions) {
+    static GradeFiles of(ParsedOptions parsedOptions, List<Submission> submissions) {
         var gradescope = new ArrayList<OutputFile>();
-        parsed.text(GRADESCOPE)
+        parsedOptions
+                .text(GRADESCOPE)
                 .ifPresent(name -> {
                     if (submissions.isEmpty()) {
-                        gradescope.add(OutputFile.of(GRADESCOPE, name, parsed));
+                        gradescope.add(OutputFile.of(GRADESCOPE, name, parsedOptions));
                     }
                     var file =
-                            new OutputFile(Path.of(name), GRADESCOPE, OutputFile.isForced(parsed));
-                    var used = new HashSet<String>();
+                            new OutputFile(
+                                    Path.of(name), GRADESCOPE, OutputFile.isForced(parsedOptions));
+                    var usedNames = new HashSet<String>();
                     for (var submission : submissions) {
-                        var path = file.sibling(uniqueFileName(submission.name(), used)).path();
-                        gradescope.add(OutputFile.of(GRADESCOPE, path.toString(), parsed));
+                        var path =
+                                file.sibling(uniqueFileName(submission.name(), usedNames)).path();
+                        gradescope.add(OutputFile.of(GRADESCOPE, path.toString(), parsedOptions));
                     }
                 });
-        return new GradeFiles(file(CSV, parsed), file(JUNIT, parsed), gradescope);
+        return new GradeFiles(file(CSV, parsedOptions), file(JUNIT, parsedOptions), gradescope);
     }
 
     /// Converts a submission's name to a file name that is valid on this file system and
-    /// differs, ignoring case, from those in `used`.
-    private static String uniqueFileName(String name, Set<String> used) {
-        var valid = name.replaceAll("[\\\\/:*?\"<>|\\p{Cntrl}]", "_");
+    /// differs, ignoring case, from those in `usedNames`.
+    private static String uniqueFileName(String name, Set<String> usedNames) {
+        var validName = name.replaceAll("[\\\\/:*?\"<>|\\p{Cntrl}]", "_");
         try {
-            var _ = Path.of(valid);
+            var _ = Path.of(validName);
         } catch (InvalidPathException _) {
-            valid = valid.replaceAll("\\P{ASCII}", "_");
+            validName = validName.replaceAll("\\P{ASCII}", "_");
         }
-        var unique = valid;
-        for (int copy = 2; !used.add(unique.toLowerCase(Locale.ROOT)); copy++) {
-            unique = valid + "-" + copy;
+        var unique = validName;
+        for (int copy = 2; !usedNames.add(unique.toLowerCase(Locale.ROOT)); copy++) {
+            unique = validName + "-" + copy;
         }
         return unique;
     }
 
-    private static Optional<OutputFile> file(String option, ParsedOptions parsed) {
-        return parsed.text(option).map(name -> OutputFile.of(option, name, parsed));
+    private static Optional<OutputFile> file(String option, ParsedOptions parsedOptions) {
+        return parsedOptions.text(option).map(name -> OutputFile.of(option, name, parsedOptions));
     }
 
     void write(GradeTable table) throws IOException {

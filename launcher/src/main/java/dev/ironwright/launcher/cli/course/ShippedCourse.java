@@ -21,16 +21,16 @@ record ShippedCourse(Path home) {
 
     /// Resolves the lab named on the command line.
     static Path lab(String name) {
-        var parsed = Path.of(name);
-        return find().map(course -> course.resolve(parsed)).orElse(parsed);
+        var path = Path.of(name);
+        return find().map(courseFolder -> courseFolder.resolve(path)).orElse(path);
     }
 
     /// Returns the shipped lab for a path such as `course/lock`, unless the working directory has a
     /// course of its own: a misspelt lab of that course must not be graded with our rules.
     Path resolve(Path lab) {
-        var course = Path.of("course");
-        return lab.normalize().startsWith(course)
-                        && !Files.exists(course, LinkOption.NOFOLLOW_LINKS)
+        var courseFolder = Path.of("course");
+        return lab.normalize().startsWith(courseFolder)
+                        && !Files.exists(courseFolder, LinkOption.NOFOLLOW_LINKS)
                         && Files.isDirectory(home.resolve(lab))
                 ? home.resolve(lab)
                 : lab;

@@ -61,16 +61,21 @@ public final class ClusterCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions parsed, Console console) throws IOException {
-        var words = new ArrayList<String>();
+    public ExitCode run(ParsedOptions parsedOptions, Console console) throws IOException {
+        var arguments = new ArrayList<String>();
         for (var option : ClusterCommands.OPTIONS) {
-            parsed.text(option.name()).ifPresent(value -> words.add(option.name() + "=" + value));
+            parsedOptions
+                    .text(option.name())
+                    .ifPresent(value -> arguments.add(option.name() + "=" + value));
         }
-        words.addAll(List.of("--", parsed.parameter(1).orElseThrow()));
-        words.addAll(parsed.parameters(2));
-        var code = RunCommand.servers(RunCommand.model(parsed), parsed, console).code();
+        arguments.addAll(List.of("--", parsedOptions.parameter(1).orElseThrow()));
+        arguments.addAll(parsedOptions.parameters(2));
+        var code =
+                RunCommand.servers(RunCommand.model(parsedOptions), parsedOptions, console).code();
         try {
-            return ClusterCommands.run(code, words, console.out()) ? ExitCode.OK : ExitCode.SYSTEM;
+            return ClusterCommands.run(code, arguments, console.out())
+                    ? ExitCode.OK
+                    : ExitCode.SYSTEM;
         } catch (BadConfigurationException | IllegalArgumentException e) {
             throw Failure.refused(String.valueOf(e.getMessage()));
         } catch (IOException e) {

@@ -109,7 +109,7 @@ public final class ConformCommand implements Command {
         var trace =
                 recentSteps
                         .map(RecentSteps::trace)
-                        .map(it -> loadedModel.trace(it, label(result), property(result)));
+                        .map(it -> loadedModel.trace(it, label(result), violatedProperty(result)));
         if (options.format() == Format.JSON) {
             var json =
                     ConformanceJson.of(
@@ -122,9 +122,9 @@ public final class ConformCommand implements Command {
         } else {
             console.print(lines(result, loadedModel, claims.size(), folder, console));
         }
-        var written = file.write(trace, console);
-        written.note().ifPresent(console::printErr);
-        return written.exit() == ExitCode.OK ? exit(result) : written.exit();
+        var writtenTrace = file.write(trace, console);
+        writtenTrace.note().ifPresent(console::printErr);
+        return writtenTrace.exit() == ExitCode.OK ? exitCode(result) : writtenTrace.exit();
     }
 
     private static LoadedModel load(Logs logs, ParsedOptions options, Console console)
@@ -161,7 +161,7 @@ public final class ConformCommand implements Command {
                 .load(loaded);
     }
 
-    private static ExitCode exit(ConformanceResult result) {
+    private static ExitCode exitCode(ConformanceResult result) {
         return switch (result) {
             case ConformanceResult.Agrees _ -> ExitCode.OK;
             case ConformanceResult.Differs _ -> ExitCode.DIFFERS;
@@ -177,7 +177,7 @@ public final class ConformCommand implements Command {
         };
     }
 
-    private static Optional<String> property(ConformanceResult result) {
+    private static Optional<String> violatedProperty(ConformanceResult result) {
         return result instanceof ConformanceResult.Violated violated
                 ? Optional.of(violated.violation().property())
                 : Optional.empty();
@@ -247,20 +247,23 @@ public final class ConformCommand implements Command {
         return lines;
     }
 
-    /// Formats the last steps of a trace. The state before them is printed only if it is the
-    /// initial state, because a later one lists every packet sent so far.
+    /// Formats the last few steps of a trace. The starting state is printed only if the whole
+    /// trace is shown, because a later state would list every packet sent so far.
     private static List<String> lastSteps(Trace trace, LoadedModel loadedModel, TraceText text) {
         var steps = trace.transitions();
-        int first = Math.max(0, steps.size() - PRINTED_STEPS);
-        if (first == 0) {
+        int firstPrintedStep = Math.max(0, steps.size() - PRINTED_STEPS);
+        if (firstPrintedStep == 0) {
             return text.lines(TraceTree.of(trace, loadedModel.instance()));
         }
-        var last = new Trace(steps.get(first - 1).after(), steps.subList(first, steps.size()));
-        var tree = TraceTree.of(last, loadedModel.instance());
+        var traceSuffix =
+                new Trace(
+                        steps.get(firstPrintedStep - 1).after(),
+                        steps.subList(firstPrintedStep, steps.size()));
+        var tree = TraceTree.of(traceSuffix, loadedModel.instance());
         var lines = new ArrayList<String>();
         for (int i = 0; i < tree.later().size(); i++) {
             var step = tree.later().get(i);
-            lines.addAll(text.step(TraceTree.number(first + i + 1), step.event()));
+            lines.addAll(text.step(TraceTree.number(firstPrintedStep + i + 1), step.event()));
             lines.addAll(text.changes(StateDifference.between(tree.before(i), step.after())));
         }
         return lines;

@@ -110,10 +110,11 @@ record LocalRun(
         in.lines().forEach(cluster::submitCommand);
     }
 
-    /// Returns the model's number of hosts for each server role, and rejects unknown settings.
+    /// Returns the number of hosts in each server role of the model. Throws a [Failure] if a
+    /// setting has an unknown name.
     private static Map<String, Integer> serverCounts(
-            Loaded loaded, HostCode code, Map<String, String> settings) {
-        var bounds = loaded.model().bounds().bounds().stream().map(Bound::name).toList();
+            Loaded loadedModel, HostCode code, Map<String, String> settings) {
+        var bounds = loadedModel.model().bounds().bounds().stream().map(Bound::name).toList();
         for (var name : settings.keySet()) {
             if (!bounds.contains(name) && !code.parameters().containsKey(name)) {
                 throw Failure.refused(
@@ -128,7 +129,7 @@ record LocalRun(
         // Server parameters may exceed the small ranges that the model allows.
         var modelSettings = new LinkedHashMap<>(settings);
         modelSettings.keySet().removeAll(code.parameters().keySet());
-        var setup = loaded.model().within(modelSettings, Optional.empty()).setup();
+        var setup = loadedModel.model().within(modelSettings, Optional.empty()).setup();
         var counts = new LinkedHashMap<String, Integer>();
         setup.roles().stream()
                 .filter(role -> code.serverRoles().contains(role.name()))

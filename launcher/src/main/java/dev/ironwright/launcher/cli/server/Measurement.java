@@ -34,13 +34,13 @@ record Measurement(Benchmark.Load load, Workload workload, Format format) {
         var request = LocalRun.request(options).getBytes(StandardCharsets.UTF_8);
         var workload =
                 options.number("--value-size", MAX_VALUE_SIZE)
-                        .map(Measurement::puts)
+                        .map(Measurement::putWorkload)
                         .orElseGet(() -> Workload.fixed(request));
         var load = new Benchmark.Load(clients, connections, WARM_UP, time);
         return new Measurement(load, workload, options.format());
     }
 
-    private static Workload puts(int size) {
+    private static Workload putWorkload(int size) {
         var value = "v".repeat(size);
         return random ->
                 "%d=%s".formatted(random.nextInt(KEYS), value).getBytes(StandardCharsets.UTF_8);
@@ -55,8 +55,8 @@ record Measurement(Benchmark.Load load, Workload workload, Format format) {
         } catch (TimeoutException e) {
             throw new IOException("the servers do not respond: " + e.getMessage(), e);
         } catch (IllegalStateException e) {
-            var why = String.valueOf(Throwables.getRootCause(e).getMessage());
-            throw Failure.refused(why, "Specify a valid request with --request.");
+            var reason = String.valueOf(Throwables.getRootCause(e).getMessage());
+            throw Failure.refused(reason, "Specify a valid request with --request.");
         } catch (InterruptedException _) {
             return ExitCode.INTERRUPTED;
         }

@@ -89,7 +89,7 @@ public final class RunCommand implements Command {
                         "KIND",
                         "transport for small packets between servers: tcp or udp"
                                 + " (default: tcp)"),
-                Options.several("--set", "NAME=VALUE", "sets a parameter of the protocol"),
+                Options.repeatable("--set", "NAME=VALUE", "sets a parameter of the protocol"),
                 Options.value(
                         "--replica",
                         "N",
@@ -100,36 +100,44 @@ public final class RunCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions parsed, Console console) throws IOException {
-        if (!parsed.has("--bench")) {
-            rejectOptions(parsed, BENCH_ONLY_OPTIONS, "needs --bench, as in --bench 10s");
+    public ExitCode run(ParsedOptions parsedOptions, Console console) throws IOException {
+        if (!parsedOptions.has("--bench")) {
+            rejectOptions(parsedOptions, BENCH_ONLY_OPTIONS, "needs --bench, as in --bench 10s");
         }
-        var loadedModel = model(parsed);
-        var generated = servers(loadedModel, parsed, console);
+        var loadedModel = model(parsedOptions);
+        var generatedServers = servers(loadedModel, parsedOptions, console);
         try {
-            return parsed.has("--replica") || parsed.has("--config")
-                    ? runReplica(parsed, generated.code())
-                    : new LocalRun(parsed, loadedModel, generated, console).run();
+            return parsedOptions.has("--replica") || parsedOptions.has("--config")
+                    ? runReplica(parsedOptions, generatedServers.code())
+                    : new LocalRun(parsedOptions, loadedModel, generatedServers, console).run();
         } catch (BadConfigurationException e) {
             throw Failure.refused(String.valueOf(e.getMessage()));
         }
     }
 
     /// Runs the server selected by `--replica` in this process, until the process exits.
-    private static ExitCode runReplica(ParsedOptions parsed, HostCode code)
+    private static ExitCode runReplica(ParsedOptions parsedOptions, HostCode code)
             throws BadConfigurationException {
         rejectOptions(
-                parsed,
+                parsedOptions,
                 LOCAL_ONLY_OPTIONS,
                 "applies only to run --local; omit it, and configure the server in"
                         + " the --config file");
-        var file = parsed.text("--config").orElseThrow(() -> missing("--config", "cluster.conf"));
-        var replica = parsed.text("--replica").orElseThrow(() -> missing("--replica", "0"));
+        var file =
+                parsedOptions
+                        .text("--config")
+                        .orElseThrow(() -> missingOptionError("--config", "cluster.conf"));
+        var replica =
+                parsedOptions
+                        .text("--replica")
+                        .orElseThrow(() -> missingOptionError("--replica", "0"));
         var configuration = ClusterConfiguration.read(Path.of(file), code);
-        var configured = configuration.parameters().getOrDefault(LocalRun.APPLICATION, "");
-        parsed.text("--app")
+        var configuredApplication =
+                configuration.parameters().getOrDefault(LocalRun.APPLICATION, "");
+        parsedOptions
+                .text("--app")
                 .map(LocalRun::application)
-                .filter(application -> !application.equalsIgnoreCase(configured))
+                .filter(application -> !application.equalsIgnoreCase(configuredApplication))
                 .ifPresent(application -> {
                     throw Failure.refused(
                             "--app does not match the application in the"
@@ -151,12 +159,13 @@ public final class RunCommand implements Command {
         return ExitCode.OK;
     }
 
-    private static void rejectOptions(ParsedOptions parsed, List<String> options, String why) {
+    private static void rejectOptions(
+            ParsedOptions parsedOptions, List<String> options, String reason) {
         options.stream()
-                .filter(parsed::has)
+                .filter(parsedOptions::has)
                 .findFirst()
                 .ifPresent(option -> {
-                    throw Failure.refused(option + " " + why);
+                    throw Failure.refused(option + " " + reason);
                 });
     }
 
@@ -164,7 +173,7 @@ public final class RunCommand implements Command {
         return index.equals(String.valueOf(servers.indexOf(server)));
     }
 
-    private static Failure missing(String option, String example) {
+    private static Failure missingOptionError(String option, String example) {
         return Failure.refused(
                 "running a single server requires both --replica and"
                         + " --config; missing "
@@ -172,25 +181,26 @@ public final class RunCommand implements Command {
                 "Add %s %s".formatted(option, example));
     }
 
-    static LoadedModel model(ParsedOptions parsed) {
+    static LoadedModel model(ParsedOptions parsedOptions) {
         return new ModelChoice(
-                        parsed.parameter(0).orElseThrow(),
+                        parsedOptions.parameter(0).orElseThrow(),
                         Map.of(),
                         Map.of(),
                         List.of(),
                         Optional.empty(),
-                        ClassPathOption.of(parsed))
+                        ClassPathOption.of(parsedOptions))
                 .load();
     }
 
     /// Compiles the servers, with the state machine that `--app` names.
-    static GeneratedServers servers(LoadedModel loadedModel, ParsedOptions parsed, Console console)
+    static GeneratedServers servers(
+            LoadedModel loadedModel, ParsedOptions parsedOptions, Console console)
             throws IOException {
         var cache = GeneratedServers.cache(console.processEnvironment().environment());
-        var generated = GeneratedServers.cached(loadedModel.loaded(), cache);
-        var application = parsed.text("--app").filter(name -> name.endsWith(".java"));
+        var generatedServers = GeneratedServers.cached(loadedModel.loaded(), cache);
+        var application = parsedOptions.text("--app").filter(name -> name.endsWith(".java"));
         return application.isPresent()
-                ? generated.with(Path.of(application.get()), cache)
-                : generated;
+                ? generatedServers.with(Path.of(application.get()), cache)
+                : generatedServers;
     }
 }

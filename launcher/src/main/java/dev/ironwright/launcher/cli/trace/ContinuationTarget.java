@@ -32,23 +32,23 @@ public sealed interface ContinuationTarget {
 
     /// Reads `--goal`, `--violation` and `--until`, of which one may be given.
     static Optional<ContinuationTarget> of(ParsedOptions options) {
-        var all =
+        var targets =
                 Stream.of(
                                 options.text("--goal").<ContinuationTarget>map(ToGoal::new),
                                 options.text("--violation")
                                         .<ContinuationTarget>map(ToViolation::new),
                                 options.text("--until")
-                                        .<ContinuationTarget>map(ContinuationTarget::until))
+                                        .<ContinuationTarget>map(ContinuationTarget::parseUntil))
                         .flatMap(Optional::stream)
                         .toList();
-        if (all.size() > 1) {
+        if (targets.size() > 1) {
             throw Failure.refused(
                     "--goal, --violation and --until cannot be combined; specify only one");
         }
-        return all.stream().findFirst();
+        return targets.stream().findFirst();
     }
 
-    private static Until until(String text) {
+    private static Until parseUntil(String text) {
         if (Line.parse("check: " + text)
                 instanceof Line.Check(var _, Assertion.OfState assertion)) {
             return new Until(assertion);
@@ -87,14 +87,13 @@ public sealed interface ContinuationTarget {
         }
     }
 
-    static ExitCode exit(PathFinder.Way result) {
+    static ExitCode exitCode(PathFinder.Way result) {
         return switch (result) {
             case PathFinder.Way.Found _ -> ExitCode.OK;
             case PathFinder.Way.None _ -> ExitCode.UNREACHED;
             case PathFinder.Way.Unknown(var limit, var _) ->
                     limit == Verdict.Limit.CANCELLED ? ExitCode.INTERRUPTED : ExitCode.LIMIT;
-            case PathFinder.Way.Failed(var mistake, var _) ->
-                    ExitCode.ofSearchError(mistake.kind());
+            case PathFinder.Way.Failed(var error, var _) -> ExitCode.ofSearchError(error.kind());
         };
     }
 }

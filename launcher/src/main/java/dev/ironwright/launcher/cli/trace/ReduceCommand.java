@@ -108,14 +108,14 @@ public final class ReduceCommand implements Command {
 
     private static ExitCode reduceTrace(ItfFile file, ParsedOptions options, Console console)
             throws IOException {
-        var spec =
+        var modelName =
                 options.parameter(1)
                         .or(() -> TraceCommand.modelOf(options.parameter(0).orElseThrow(), file))
                         .orElseThrow(() ->
                                 Failure.refused(
                                         "the trace names no model",
                                         "Specify the model after the file name."));
-        var loadedModel = TraceCommand.choice(spec, file, options).load();
+        var loadedModel = TraceCommand.choice(modelName, file, options).load();
         var trace = replay(loadedModel, file);
         var network = loadedModel.instance().setup().network();
         var refusal = Interleaving.refusal(trace, network);
@@ -177,11 +177,12 @@ public final class ReduceCommand implements Command {
         var rules =
                 Arrays.stream(ReductionViolation.Rule.values())
                         .map(rule -> REFUSED + ":" + rule.label());
-        var all = Stream.concat(Stream.of(REDUCED, REFUSED), rules).toList();
+        var validVerdicts = Stream.concat(Stream.of(REDUCED, REFUSED), rules).toList();
         options.text("--expect")
-                .filter(expected -> !all.contains(expected))
-                .ifPresent(expected -> {
-                    throw OptionException.noSuchValue("--expect", expected, String.join(", ", all));
+                .filter(expectedVerdict -> !validVerdicts.contains(expectedVerdict))
+                .ifPresent(expectedVerdict -> {
+                    throw OptionException.noSuchValue(
+                            "--expect", expectedVerdict, String.join(", ", validVerdicts));
                 });
     }
 
@@ -190,16 +191,18 @@ public final class ReduceCommand implements Command {
     /// @param verdict `reduced`, or `refused:RULE` with the violated rule
     private static ExitCode exitCode(
             String verdict, ExitCode defaultCode, ParsedOptions options, Console console) {
-        var expected = options.text("--expect");
-        if (expected.isEmpty()) {
+        var expectedVerdict = options.text("--expect");
+        if (expectedVerdict.isEmpty()) {
             return defaultCode;
         }
-        if (verdict.equals(expected.get()) || verdict.startsWith(expected.get() + ":")) {
+        if (verdict.equals(expectedVerdict.get())
+                || verdict.startsWith(expectedVerdict.get() + ":")) {
             return ExitCode.OK;
         }
         console.printErr(
                 LineWrapper.fold(
-                        "Expected the verdict %s, but found %s.".formatted(expected.get(), verdict),
+                        "Expected the verdict %s, but found %s."
+                                .formatted(expectedVerdict.get(), verdict),
                         "  "));
         return ExitCode.UNEXPECTED;
     }

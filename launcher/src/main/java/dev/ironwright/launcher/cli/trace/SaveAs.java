@@ -90,13 +90,13 @@ record SaveAs(OutputFile file, SaveAs.Part part, Optional<Integer> picture) {
             throw Failure.refused(
                     "%s cannot be combined with %s; specify only one".formatted(PICTURE, HISTORY));
         }
-        var part = history ? Part.HISTORY : picture.isPresent() ? Part.PICTURE : Part.ALL;
-        var formats = part.formats();
+        var diagramPart = history ? Part.HISTORY : picture.isPresent() ? Part.PICTURE : Part.ALL;
+        var formats = diagramPart.formats();
         if (formats.of(Path.of(name)).isEmpty()) {
             throw OptionException.noSuchValue(
                     OPTION, name, "a name that ends with one of " + formats.allEndings());
         }
-        return new SaveAs(OutputFile.of(OPTION, name, options), part, picture);
+        return new SaveAs(OutputFile.of(OPTION, name, options), diagramPart, picture);
     }
 
     /// Writes the files, and prints a confirmation and any warnings.

@@ -57,25 +57,30 @@ public record ScenarioChoice(Scenario scenario, String model) {
         return file.substring(0, file.length() - EXTENSION.length());
     }
 
-    static ScenarioChoice of(String spec) throws IOException {
-        var path = Path.of(spec);
-        if (spec.endsWith(EXTENSION) && Files.isRegularFile(path)) {
-            var scenario = Scenario.parse(spec, read(path));
+    static ScenarioChoice of(String modelName) throws IOException {
+        var path = Path.of(modelName);
+        if (modelName.endsWith(EXTENSION) && Files.isRegularFile(path)) {
+            var scenario = Scenario.parse(modelName, read(path));
             return new ScenarioChoice(scenario, modelOf(path, scenario));
         }
-        var all = builtIn();
-        var named =
-                all.stream()
-                        .filter(each -> each.name().equals(spec) || each.spec().equals(spec))
+        var builtInScenarios = builtIn();
+        var matchingScenarios =
+                builtInScenarios.stream()
+                        .filter(each ->
+                                each.name().equals(modelName) || each.spec().equals(modelName))
                         .toList();
-        return switch (named.size()) {
-            case 1 -> of(named.getFirst());
-            case 0 -> emptyScenario(spec).orElseThrow(() -> unknown(spec, all));
+        return switch (matchingScenarios.size()) {
+            case 1 -> of(matchingScenarios.getFirst());
+            case 0 ->
+                    emptyScenario(modelName)
+                            .orElseThrow(() -> unknownScenarioError(modelName, builtInScenarios));
             default ->
                     throw Failure.refused(
-                            "several scenarios are named " + spec,
+                            "several scenarios are named " + modelName,
                             "Specify one of: "
-                                    + named.stream().map(BuiltIn::spec).collect(joining(", ")));
+                                    + matchingScenarios.stream()
+                                            .map(BuiltIn::spec)
+                                            .collect(joining(", ")));
         };
     }
 
@@ -95,27 +100,36 @@ public record ScenarioChoice(Scenario scenario, String model) {
         return ModelPlace.in(folder, scenario.model()).orElse(scenario.model());
     }
 
-    private static ScenarioChoice of(BuiltIn chosen) {
-        var scenario = Scenario.parse(chosen.name() + EXTENSION, chosen.text());
+    private static ScenarioChoice of(BuiltIn builtInScenario) {
+        var scenario = Scenario.parse(builtInScenario.name() + EXTENSION, builtInScenario.text());
         return new ScenarioChoice(scenario, scenario.model());
     }
 
     /// Returns a scenario without steps if the argument names a model instead of a scenario.
-    private static Optional<ScenarioChoice> emptyScenario(String spec) {
-        var known = Library.builtIn().entry(spec.replaceFirst(":.*", "")).isPresent();
-        if (!known && !Files.exists(Path.of(spec.replaceFirst(":[^:/\\\\]*$", "")))) {
+    private static Optional<ScenarioChoice> emptyScenario(String modelName) {
+        var isBuiltInModel = Library.builtIn().entry(modelName.replaceFirst(":.*", "")).isPresent();
+        if (!isBuiltInModel && !Files.exists(Path.of(modelName.replaceFirst(":[^:/\\\\]*$", "")))) {
             return Optional.empty();
         }
         var empty =
                 new Scenario(
-                        spec, "Initial state", "", spec, Map.of(), Optional.empty(), List.of());
-        return Optional.of(new ScenarioChoice(empty, spec));
+                        modelName,
+                        "Initial state",
+                        "",
+                        modelName,
+                        Map.of(),
+                        Optional.empty(),
+                        List.of());
+        return Optional.of(new ScenarioChoice(empty, modelName));
     }
 
-    private static Failure unknown(String spec, List<BuiltIn> all) {
-        var names = all.stream().flatMap(each -> Stream.of(each.name(), each.spec())).toList();
-        var message = "no such scenario: " + spec;
-        return ClosestName.to(spec, names)
+    private static Failure unknownScenarioError(String modelName, List<BuiltIn> builtInScenarios) {
+        var names =
+                builtInScenarios.stream()
+                        .flatMap(each -> Stream.of(each.name(), each.spec()))
+                        .toList();
+        var message = "no such scenario: " + modelName;
+        return ClosestName.to(modelName, names)
                 .map(suggestion -> Failure.refused(message, "Did you mean " + suggestion + "?"))
                 .orElseGet(() ->
                         Failure.refused(

@@ -102,11 +102,13 @@ public final class ScenarioCommand implements Command {
                         file.isStandardOutput() ? console.redirectedToErr() : console);
         var trace =
                 result.trace()
-                        .map(all -> result.loadedModel().trace(all, "replayed", Optional.empty()))
+                        .map(scenarioList ->
+                                result.loadedModel()
+                                        .trace(scenarioList, "replayed", Optional.empty()))
                         .map(json -> TraceNote.addTo(json, TraceNote.of(result.replayed())));
-        var written = file.write(trace, console);
+        var writtenTrace = file.write(trace, console);
         boolean boundsUnchanged = options.all("--set").isEmpty() && !options.has("--network");
-        var saved =
+        var savedScenario =
                 scenarioFile.write(
                         () ->
                                 boundsUnchanged
@@ -122,18 +124,18 @@ public final class ScenarioCommand implements Command {
                                     result.loadedModel().instance(),
                                     trace)));
         }
-        written.note().ifPresent(console::printErr);
-        return Stream.of(result.exit(), written.exit(), saved)
+        writtenTrace.note().ifPresent(console::printErr);
+        return Stream.of(result.exit(), writtenTrace.exit(), savedScenario)
                 .filter(code -> code != ExitCode.OK)
                 .findFirst()
                 .orElse(ExitCode.OK);
     }
 
     private static ExitCode list(ParsedOptions options, Console console) {
-        var all = new ScenarioList(ScenarioChoice.builtIn());
+        var scenarioList = new ScenarioList(ScenarioChoice.builtIn());
         switch (options.format()) {
-            case TEXT -> console.print(all.lines(console.style()));
-            default -> console.print(all.json());
+            case TEXT -> console.print(scenarioList.lines(console.style()));
+            default -> console.print(scenarioList.json());
         }
         return ExitCode.OK;
     }
@@ -148,7 +150,7 @@ public final class ScenarioCommand implements Command {
             }
             return replayed.next().isPresent()
                     ? ExitCode.LIMIT
-                    : search.map(ContinuationTarget::exit).orElse(ExitCode.OK);
+                    : search.map(ContinuationTarget::exitCode).orElse(ExitCode.OK);
         }
 
         private Optional<Trace> continuation() {
@@ -177,7 +179,8 @@ public final class ScenarioCommand implements Command {
 
         /// Returns the complete scenario with the bounds that were actually used.
         Optional<Scenario> withCurrentBounds() {
-            return completeScenario().map(all -> all.within(loadedModel.instance()));
+            return completeScenario()
+                    .map(scenarioList -> scenarioList.within(loadedModel.instance()));
         }
     }
 
@@ -188,28 +191,29 @@ public final class ScenarioCommand implements Command {
         var text = new ScenarioText(loadedModel.instance(), console.style());
         boolean printsText = options.format() == Format.TEXT;
         try {
-            var replayed = new ScenarioReplayer(loadedModel.instance()).follow(choice.scenario());
+            var replayResult =
+                    new ScenarioReplayer(loadedModel.instance()).follow(choice.scenario());
             if (printsText) {
-                console.print(text.lines(replayed, choice.model()));
+                console.print(text.lines(replayResult, choice.model()));
                 console.out().flush();
             }
-            if (target.isEmpty() || replayed.stop().isPresent()) {
-                return new Result(loadedModel, replayed, Optional.empty());
+            if (target.isEmpty() || replayResult.stop().isPresent()) {
+                return new Result(loadedModel, replayResult, Optional.empty());
             }
-            if (replayed.next().isPresent()) {
+            if (replayResult.next().isPresent()) {
                 throw Failure.refused(
                         "the scenario has open questions; answer them before"
                                 + " searching for a continuation");
             }
-            var from = replayed.trace().orElseThrow().last();
+            var lastState = replayResult.trace().orElseThrow().last();
             var plan = options.search().plan();
-            var search = target.get().from(from, loadedModel, plan, console);
+            var search = target.get().from(lastState, loadedModel, plan, console);
             if (printsText) {
                 console.print("");
                 console.print(LineWrapper.fold(text.search(search, target.get().words()), "  "));
                 console.print(text.steps(search));
             }
-            return new Result(loadedModel, replayed, Optional.of(search));
+            return new Result(loadedModel, replayResult, Optional.of(search));
         } catch (MistakeException e) {
             throw Failure.mistaken(e, loadedModel.loaded().sources());
         }

@@ -53,9 +53,9 @@ public record StartState(String file, OptionalInt number) {
         return ItfFile.read(TraceCommand.read(file));
     }
 
-    private Failure cannotStart(String why) {
+    private Failure cannotStart(String reason) {
         return Failure.refused(
-                "cannot start from the trace, because %s: %s".formatted(why, file),
+                "cannot start from the trace, because %s: %s".formatted(reason, file),
                 "Run ./ironwright trace " + file + " MODEL for details.");
     }
 

@@ -70,19 +70,19 @@ public final class TraceCommand implements Command {
         var file = ItfFile.read(read(path));
         console.print(header(path, file));
         console.print(new TraceText(console.style()).lines(file.story()));
-        file.loop().ifPresent(loopStart -> console.print(loop(loopStart, file.story())));
+        file.loop().ifPresent(loopStart -> console.print(describeLoop(loopStart, file.story())));
         console.print("");
         console.out().flush();
-        var spec = options.parameter(1).or(() -> modelOf(path, file));
+        var modelName = options.parameter(1).or(() -> modelOf(path, file));
         if (options.has("--no-replay")) {
             return ExitCode.OK;
         }
-        if (spec.isEmpty()) {
+        if (modelName.isEmpty()) {
             console.print(
                     "Not replayed: the file names no model. Specify one after the file name.");
             return target.isPresent() ? ExitCode.OPTIONS : ExitCode.OK;
         }
-        return replay(choice(spec.get(), file, options), file, target, console);
+        return replay(choice(modelName.get(), file, options), file, target, console);
     }
 
     /// Reads a stored trace or event log.
@@ -99,15 +99,17 @@ public final class TraceCommand implements Command {
     }
 
     /// Describes the cycle of a lasso-shaped trace.
-    private static String loop(int loopStart, TraceTree trace) {
-        var first = loopStart == 0 ? trace.initial() : trace.later().get(loopStart - 1).after();
-        var last = trace.later().isEmpty() ? trace.initial() : trace.later().getLast().after();
-        boolean same = last.equals(first) && loopStart < trace.length() - 1;
+    private static String describeLoop(int loopStart, TraceTree trace) {
+        var loopStartState =
+                loopStart == 0 ? trace.initial() : trace.later().get(loopStart - 1).after();
+        var lastState = trace.later().isEmpty() ? trace.initial() : trace.later().getLast().after();
+        boolean endsAtLoopStart =
+                lastState.equals(loopStartState) && loopStart < trace.length() - 1;
         return "The trace loops forever: %s state %d%s."
                 .formatted(
-                        same ? "the last state is" : "after the last state comes",
+                        endsAtLoopStart ? "the last state is" : "after the last state comes",
                         loopStart + 1,
-                        same ? " again" : "");
+                        endsAtLoopStart ? " again" : "");
     }
 
     private static List<String> header(String path, ItfFile file) {
@@ -124,9 +126,9 @@ public final class TraceCommand implements Command {
         return file.model().map(spec -> ModelPlace.beside(Path.of(path), spec));
     }
 
-    public static ModelChoice choice(String spec, ItfFile file, ParsedOptions options) {
+    public static ModelChoice choice(String modelName, ItfFile file, ParsedOptions options) {
         return new ModelChoice(
-                spec,
+                modelName,
                 options.settings("--set"),
                 file.settings(),
                 List.of(),

@@ -24,7 +24,7 @@ class CheckpointArgumentsTest {
 
     private static List<String> savedArguments(String... words) {
         var line = new CommandLine(Commands.specOf("check"));
-        return CheckpointArguments.words(new ParsedOptions(line.parseArgs(words)));
+        return CheckpointArguments.savedArguments(new ParsedOptions(line.parseArgs(words)));
     }
 
     @Test
@@ -56,10 +56,11 @@ class CheckpointArgumentsTest {
         var newOptions = Map.of("--workers", List.of("2"));
         assertEquals(
                 List.of("lock", "--exact", "--workers", "2"),
-                CheckpointArguments.words(
+                CheckpointArguments.savedArguments(
                         List.of(folderNamedLikeBuiltIn, "--exact"), LOCK, newOptions));
         assertEquals(
                 List.of(folderNamedLikeBuiltIn),
-                CheckpointArguments.words(List.of(folderNamedLikeBuiltIn), "Lock", Map.of()));
+                CheckpointArguments.savedArguments(
+                        List.of(folderNamedLikeBuiltIn), "Lock", Map.of()));
     }
 }

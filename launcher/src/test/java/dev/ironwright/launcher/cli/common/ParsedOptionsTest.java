@@ -55,7 +55,8 @@ class ParsedOptionsTest {
     void readsLargeNumbersWithUnderscores() {
         assertEquals(
                 Optional.of(10_000_000_000L),
-                parseOptions("check", "x", "--max-states", "10_000_000_000").large("--max-states"));
+                parseOptions("check", "x", "--max-states", "10_000_000_000")
+                        .positiveLong("--max-states"));
     }
 
     @Test

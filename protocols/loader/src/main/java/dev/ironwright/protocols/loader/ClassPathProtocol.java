@@ -63,8 +63,8 @@ record ClassPathProtocol(Class<?> type, Optional<String> variant) {
         return new CompiledModel(List.of(), load(classes), List.of(), Optional.empty(), Set.of());
     }
 
-    /// Adds the source file that encloses a nested protocol, so that the lint scans the
-    /// protocol too. Adds a warning instead if the file is missing.
+    /// Adds the source file of a nested protocol's top-level class to the model, so that the
+    /// source checks also cover the protocol. If that file is missing, adds a warning instead.
     private CompiledModel withOwnSource(CompiledModel model) {
         var sources = new ArrayList<>(model.sources());
         var warnings = new ArrayList<>(model.warnings());
@@ -92,33 +92,34 @@ record ClassPathProtocol(Class<?> type, Optional<String> variant) {
                 sources, model.classes(), warnings, model.variant(), model.helpers());
     }
 
-    /// Loads the base model's classes, together with the classes that enclose any nested
-    /// protocol class. Their package-private neighbours are loaded too, because package access
-    /// works only within one class loader.
+    /// Loads the given class files, plus the classes that enclose the protocol or its
+    /// superclasses. Also loads the package-private classes of the same packages, because
+    /// package access works only within one class loader.
     private ModelClasses load(Map<String, byte[]> base) {
-        var all = new HashMap<>(base);
+        var classFilesToLoad = new HashMap<>(base);
         var model = new HashSet<>(base.keySet());
-        for (var nested : hierarchy().filter(each -> each.getEnclosingClass() != null).toList()) {
-            var files = classFiles(nested);
+        for (var nestedClass :
+                hierarchy().filter(each -> each.getEnclosingClass() != null).toList()) {
+            var files = classFiles(nestedClass);
             for (var name :
                     files.keySet().stream()
-                            .filter(ModelClasses.isIn(nested.getPackageName()))
+                            .filter(ModelClasses.isIn(nestedClass.getPackageName()))
                             .toList()) {
                 var host = name.replaceFirst("\\$.*", "");
-                if (host.equals(nested.getNestHost().getName())) {
+                if (host.equals(nestedClass.getNestHost().getName())) {
                     model.add(name);
                 }
                 var code = files.get(host);
                 boolean isPackagePrivate =
                         code != null
-                                && host.lastIndexOf('.') <= nested.getPackageName().length()
+                                && host.lastIndexOf('.') <= nestedClass.getPackageName().length()
                                 && !ClassFile.of().parse(code).flags().has(AccessFlag.PUBLIC);
                 if (model.contains(name) || isPackagePrivate) {
-                    all.putIfAbsent(name, files.get(name));
+                    classFilesToLoad.putIfAbsent(name, files.get(name));
                 }
             }
         }
-        return ModelClasses.of(all, model, type);
+        return ModelClasses.of(classFilesToLoad, model, type);
     }
 
     private Stream<Class<?>> hierarchy() {

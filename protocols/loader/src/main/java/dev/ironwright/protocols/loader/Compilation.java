@@ -75,37 +75,42 @@ record Compilation(
     /// warning.
     private Optional<Compilation> recompileChanged(
             List<SourceFile> newSources, MemoryCompiler compiler) {
-        var unchanged = new HashSet<>(sources);
-        var changed = newSources.stream().filter(file -> !unchanged.contains(file)).toList();
-        if (changed.isEmpty()) {
+        var unchangedFiles = new HashSet<>(sources);
+        var changedFiles =
+                newSources.stream().filter(file -> !unchangedFiles.contains(file)).toList();
+        if (changedFiles.isEmpty()) {
             return Optional.of(this);
         }
-        unchanged.retainAll(newSources);
-        var reused =
-                Map.copyOf(Maps.filterKeys(classes, name -> unchanged.contains(origins.get(name))));
-        if (reused.isEmpty()) {
+        unchangedFiles.retainAll(newSources);
+        var reusedClasses =
+                Map.copyOf(
+                        Maps.filterKeys(
+                                classes, name -> unchangedFiles.contains(origins.get(name))));
+        if (reusedClasses.isEmpty()) {
             return Optional.empty();
         }
-        var result = compiler.compile(newSources, changed, reused);
-        var replaced = Maps.filterKeys(classes, name -> !reused.containsKey(name));
+        var result = compiler.compile(newSources, changedFiles, reusedClasses);
+        var replacedClasses = Maps.filterKeys(classes, name -> !reusedClasses.containsKey(name));
         var messages = CompilerMessages.of(result.messages());
         if (!result.succeeded()
                 || !messages.warnings().isEmpty()
-                || !Declarations.areSame(replaced, result.classes())) {
+                || !Declarations.areSame(replacedClasses, result.classes())) {
             return Optional.empty();
         }
         return Optional.of(
                 new Compilation(
                         newSources,
-                        union(reused, result.classes()),
-                        union(Maps.filterKeys(origins, reused::containsKey), result.origins()),
+                        union(reusedClasses, result.classes()),
+                        union(
+                                Maps.filterKeys(origins, reusedClasses::containsKey),
+                                result.origins()),
                         List.of()));
     }
 
     private static <T> Map<String, T> union(Map<String, T> one, Map<String, T> other) {
-        var all = new HashMap<>(one);
-        all.putAll(other);
-        return Map.copyOf(all);
+        var union = new HashMap<>(one);
+        union.putAll(other);
+        return Map.copyOf(union);
     }
 
     private static Compilation of(List<SourceFile> sources, MemoryCompiler compiler) {

@@ -32,10 +32,10 @@ record CompiledModel(
             List<SourceFile> sources,
             Libraries libraries,
             Optional<VariantPatch> patch) {
-        var changed = patch.map(it -> it.applyTo(sources)).orElse(sources);
-        var compilation = Compilation.of(changed, libraries);
+        var patchedSources = patch.map(it -> it.applyTo(sources)).orElse(sources);
+        var compilation = Compilation.of(patchedSources, libraries);
         return new CompiledModel(
-                changed,
+                patchedSources,
                 ModelClasses.of(compilation.classes(), where, libraries.added()),
                 compilation.warnings(),
                 patch.map(VariantPatch::variant),
@@ -44,16 +44,16 @@ record CompiledModel(
 
     /// Compiles these files together with the rest of the model in their project.
     static CompiledModel inProject(
-            String where,
-            List<SourceFile> given,
+            String modelLocation,
+            List<SourceFile> initialFiles,
             Libraries libraries,
             Optional<VariantPatch> patch) {
-        var files = new ModelFiles(given, libraries);
+        var files = new ModelFiles(initialFiles, libraries);
         var compilation = Compilation.of(files.sources(patch), libraries);
         return of(
                 files,
                 compilation,
-                ModelClasses.of(compilation.classes(), where, libraries.added()),
+                ModelClasses.of(compilation.classes(), modelLocation, libraries.added()),
                 patch);
     }
 
@@ -78,19 +78,19 @@ record CompiledModel(
     /// Whether a finding is only a warning. Helpers are application code, of which the model may
     /// call only a pure part. The source scan attributes an anonymous protocol's code to the
     /// method around it.
-    boolean tolerates(Mistake mistake) {
+    boolean tolerates(Mistake error) {
         var method = classes.protocol().getEnclosingMethod();
-        var site = mistake.site();
+        var site = error.site();
         return method != null && site.type().equals(method.getDeclaringClass().getName())
                 ? site.member().equals(method.getName())
                 : helpers.contains(site.type())
-                        && (mistake.kind() == Mistake.Kind.IMPURE
-                                || mistake.kind() == Mistake.Kind.STATIC_MUTABLE);
+                        && (error.kind() == Mistake.Kind.IMPURE
+                                || error.kind() == Mistake.Kind.STATIC_MUTABLE);
     }
 
     /// Whether a finding is in the test code around a nested protocol.
-    boolean isOutside(Mistake mistake) {
-        var type = mistake.site().type();
+    boolean isOutside(Mistake error) {
+        var type = error.site().type();
         return (type + "$").startsWith(classes.protocol().getNestHost().getName() + "$")
                 && classes.all().stream().noneMatch(each -> each.getName().equals(type));
     }

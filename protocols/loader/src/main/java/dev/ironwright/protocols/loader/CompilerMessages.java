@@ -16,10 +16,10 @@ record CompilerMessages(List<Diagnostic> errors, List<Diagnostic> warnings) {
             Pattern.compile("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])");
 
     /// Separates javac's diagnostics into errors and warnings.
-    static CompilerMessages of(List<javax.tools.Diagnostic<? extends JavaFileObject>> reported) {
+    static CompilerMessages of(List<javax.tools.Diagnostic<? extends JavaFileObject>> diagnostics) {
         var errors = new ArrayList<Diagnostic>();
         var warnings = new ArrayList<Diagnostic>();
-        for (var each : reported) {
+        for (var each : diagnostics) {
             switch (each.getKind()) {
                 case ERROR -> errors.add(diagnostic(each));
                 case WARNING, MANDATORY_WARNING -> {
@@ -36,29 +36,30 @@ record CompilerMessages(List<Diagnostic> errors, List<Diagnostic> warnings) {
     }
 
     private static Optional<SourceFile> source(
-            javax.tools.Diagnostic<? extends JavaFileObject> reported) {
-        return Optional.<JavaFileObject>ofNullable(reported.getSource())
+            javax.tools.Diagnostic<? extends JavaFileObject> javacDiagnostic) {
+        return Optional.<JavaFileObject>ofNullable(javacDiagnostic.getSource())
                 .flatMap(MemoryCompiler::source);
     }
 
     private static Diagnostic diagnostic(
-            javax.tools.Diagnostic<? extends JavaFileObject> reported) {
-        var message = PACKAGE_OF_CLASS.matcher(reported.getMessage(Locale.ENGLISH)).replaceAll("");
-        var source = source(reported);
+            javax.tools.Diagnostic<? extends JavaFileObject> javacDiagnostic) {
+        var message =
+                PACKAGE_OF_CLASS.matcher(javacDiagnostic.getMessage(Locale.ENGLISH)).replaceAll("");
+        var source = source(javacDiagnostic);
         if (source.isEmpty()) {
             return Diagnostic.of("javac", message);
         }
         var file = source.get();
-        var line = Math.toIntExact(Math.max(0, reported.getLineNumber()));
-        var column = line == 0 ? 0 : columnOf(file.text(), reported.getPosition());
+        var line = Math.toIntExact(Math.max(0, javacDiagnostic.getLineNumber()));
+        var column = line == 0 ? 0 : columnOf(file.text(), javacDiagnostic.getPosition());
         return Diagnostic.of(file, line, column, message);
     }
 
     /// Returns the 1-based column of an offset. The column from javac is not used, because
     /// javac counts a tab as up to eight columns.
     private static int columnOf(String text, long position) {
-        var at = Math.toIntExact(position);
-        var before = text.substring(0, at);
-        return at - Math.max(before.lastIndexOf('\n'), before.lastIndexOf('\r'));
+        var offset = Math.toIntExact(position);
+        var precedingText = text.substring(0, offset);
+        return offset - Math.max(precedingText.lastIndexOf('\n'), precedingText.lastIndexOf('\r'));
     }
 }

@@ -81,31 +81,38 @@ public record Completion(String name, String detail, Call call, String doc) {
         }
         var prefix = text.substring(start, caret).toLowerCase(Locale.ROOT);
         // Without a semicolon, javac would parse the next line as a variable name.
-        var rest = text.substring(end);
-        var marker = CARET_MARKER + (rest.lines().findFirst().orElse("").isBlank() ? ";" : "");
-        var markedFile = new SourceFile(file.name(), text.substring(0, start) + marker + rest);
-        var all = files.stream().map(each -> each.equals(file) ? markedFile : each).toList();
+        var textAfterName = text.substring(end);
+        var marker =
+                CARET_MARKER + (textAfterName.lines().findFirst().orElse("").isBlank() ? ";" : "");
+        var markedFile =
+                new SourceFile(file.name(), text.substring(0, start) + marker + textAfterName);
+        var markedSources =
+                files.stream().map(each -> each.equals(file) ? markedFile : each).toList();
         return ResolvedSources.read(
-                all, resolved -> new Finder(resolved, prefix, markedFile).completions());
+                markedSources,
+                resolvedSources -> new Finder(resolvedSources, prefix, markedFile).completions());
     }
 
     private static final class Finder {
 
-        private final ResolvedSources resolved;
+        private final ResolvedSources resolvedSources;
         private final String prefix;
         private final SourceFile file;
         private final DocIndex docs;
         private final Map<String, Completion> proposals = new LinkedHashMap<>();
 
-        Finder(ResolvedSources resolved, String prefix, SourceFile file) {
-            this.resolved = resolved;
+        Finder(ResolvedSources resolvedSources, String prefix, SourceFile file) {
+            this.resolvedSources = resolvedSources;
             this.prefix = prefix;
             this.file = file;
-            docs = new DocIndex(resolved.units().values(), DocTrees.instance(resolved.task()));
+            docs =
+                    new DocIndex(
+                            resolvedSources.units().values(),
+                            DocTrees.instance(resolvedSources.task()));
         }
 
         List<Completion> completions() {
-            var unit = resolved.units().get(file);
+            var unit = resolvedSources.units().get(file);
             var markerPath =
                     unit == null ? null : new MarkerFinder().scan(new TreePath(unit), null);
             if (markerPath != null) {
@@ -115,7 +122,7 @@ public record Completion(String name, String detail, Call call, String doc) {
         }
 
         private void find(TreePath markerPath) {
-            var scope = resolved.trees().getScope(markerPath);
+            var scope = resolvedSources.trees().getScope(markerPath);
             switch (markerPath.getLeaf()) {
                 case MemberSelectTree select ->
                         members(new TreePath(markerPath, select.getExpression()), scope);
@@ -128,20 +135,20 @@ public record Completion(String name, String detail, Call call, String doc) {
         }
 
         private void members(TreePath owner, Scope scope) {
-            var type = resolved.trees().getTypeMirror(owner);
-            var element = resolved.trees().getElement(owner);
+            var type = resolvedSources.trees().getTypeMirror(owner);
+            var element = resolvedSources.trees().getElement(owner);
             var isType = element instanceof TypeElement;
             if (type instanceof ArrayType) {
                 proposals.put("length", new Completion("length", "int", Call.NONE));
-            } else if (declared(type) instanceof DeclaredType declared) {
+            } else if (declared(type) instanceof DeclaredType declaredType) {
                 add(
-                        members(declared, scope)
+                        members(declaredType, scope)
                                 .filter(it ->
                                         isType
                                                 ? it.getModifiers().contains(Modifier.STATIC)
                                                         || it instanceof TypeElement
                                                 : !(it instanceof TypeElement)),
-                        declared);
+                        declaredType);
             }
         }
 
@@ -152,12 +159,12 @@ public record Completion(String name, String detail, Call call, String doc) {
         }
 
         private Stream<? extends Element> members(DeclaredType type, Scope scope) {
-            return resolved
+            return resolvedSources
                     .task()
                     .getElements()
                     .getAllMembers((TypeElement) type.asElement())
                     .stream()
-                    .filter(it -> resolved.trees().isAccessible(scope, it, type))
+                    .filter(it -> resolvedSources.trees().isAccessible(scope, it, type))
                     .filter(it -> !isDeclaredByObject(it));
         }
 
@@ -173,9 +180,9 @@ public record Completion(String name, String detail, Call call, String doc) {
             for (var scope = innermost; scope != null; scope = scope.getEnclosingScope()) {
                 var type = scope.getEnclosingClass();
                 if (type != null && !type.equals(enclosingClass)) {
-                    var declared = (DeclaredType) type.asType();
+                    var declaredType = (DeclaredType) type.asType();
                     add(locals(scope), null);
-                    add(members(declared, scope), declared);
+                    add(members(declaredType, scope), declaredType);
                     enclosingClass = type;
                 } else if (!prefix.isEmpty() || type != null) {
                     add(locals(scope), null);
@@ -184,9 +191,9 @@ public record Completion(String name, String detail, Call call, String doc) {
         }
 
         private static Stream<? extends Element> locals(Scope scope) {
-            var all = new ArrayList<Element>();
-            scope.getLocalElements().forEach(all::add);
-            return all.stream();
+            var elements = new ArrayList<Element>();
+            scope.getLocalElements().forEach(elements::add);
+            return elements.stream();
         }
 
         private void add(Stream<? extends Element> elements, @Nullable DeclaredType receiver) {
@@ -205,14 +212,15 @@ public record Completion(String name, String detail, Call call, String doc) {
                                     key(it, receiver), _ -> completion(it, receiver)));
         }
 
-        /// Returns the key that removes duplicate proposals. Overloads have different keys; a
-        /// hidden or overridden member has the same key as its replacement.
+        /// Returns the key by which duplicate completion proposals are detected: the name,
+        /// plus the parameter types for a method. Overloads therefore stay separate, and an
+        /// overriding method has the same key as the overridden one.
         private String key(Element element, @Nullable DeclaredType receiver) {
             var name = element.getSimpleName().toString();
             return element instanceof ExecutableElement method
                     ? name
                             + signature(method, receiver).getParameterTypes().stream()
-                                    .map(resolved.task().getTypes()::erasure)
+                                    .map(resolvedSources.task().getTypes()::erasure)
                                     .toList()
                     : name;
         }
@@ -233,7 +241,9 @@ public record Completion(String name, String detail, Call call, String doc) {
             var name = element.getSimpleName().toString();
             var entry =
                     docs.find(element)
-                            .or(() -> LibraryDocs.find(element, resolved.task().getElements()));
+                            .or(() ->
+                                    LibraryDocs.find(
+                                            element, resolvedSources.task().getElements()));
             var doc = entry.map(DocIndex.Entry::doc).orElse("");
             if (element instanceof TypeElement) {
                 var kind = element.getKind().toString().toLowerCase(Locale.ROOT);
@@ -272,7 +282,7 @@ public record Completion(String name, String detail, Call call, String doc) {
         private ExecutableType signature(
                 ExecutableElement method, @Nullable DeclaredType receiver) {
             if (receiver != null && !method.getModifiers().contains(Modifier.STATIC)) {
-                var substituted = resolved.task().getTypes().asMemberOf(receiver, method);
+                var substituted = resolvedSources.task().getTypes().asMemberOf(receiver, method);
                 if (substituted.getKind() == TypeKind.EXECUTABLE) {
                     return (ExecutableType) substituted;
                 }
@@ -290,12 +300,12 @@ public record Completion(String name, String detail, Call call, String doc) {
             extends TreePathScanner<@Nullable TreePath, @Nullable Void> {
 
         @Override
-        public @Nullable TreePath visitIdentifier(IdentifierTree tree, @Nullable Void none) {
+        public @Nullable TreePath visitIdentifier(IdentifierTree tree, @Nullable Void unused) {
             return tree.getName().contentEquals(CARET_MARKER) ? getCurrentPath() : null;
         }
 
         @Override
-        public @Nullable TreePath visitMemberSelect(MemberSelectTree tree, @Nullable Void none) {
+        public @Nullable TreePath visitMemberSelect(MemberSelectTree tree, @Nullable Void unused) {
             return tree.getIdentifier().contentEquals(CARET_MARKER)
                     ? getCurrentPath()
                     : super.visitMemberSelect(tree, null);
@@ -303,14 +313,14 @@ public record Completion(String name, String detail, Call call, String doc) {
 
         @Override
         public @Nullable TreePath visitMemberReference(
-                MemberReferenceTree tree, @Nullable Void none) {
+                MemberReferenceTree tree, @Nullable Void unused) {
             return tree.getName().contentEquals(CARET_MARKER)
                     ? getCurrentPath()
                     : super.visitMemberReference(tree, null);
         }
 
         @Override
-        public @Nullable TreePath visitErroneous(ErroneousTree tree, @Nullable Void none) {
+        public @Nullable TreePath visitErroneous(ErroneousTree tree, @Nullable Void unused) {
             return scan((Iterable<? extends Tree>) tree.getErrorTrees(), null);
         }
 

@@ -37,9 +37,10 @@ final class Declarations {
     }
 
     private static Map<String, ByteBuffer> of(Map<String, byte[]> classes) {
-        var named = Maps.filterKeys(classes, name -> !LOCAL.matcher(name).matches());
+        var namedClasses = Maps.filterKeys(classes, name -> !LOCAL.matcher(name).matches());
         return Map.copyOf(
-                Maps.transformValues(named, code -> ByteBuffer.wrap(declarationsOnly(code))));
+                Maps.transformValues(
+                        namedClasses, code -> ByteBuffer.wrap(declarationsOnly(code))));
     }
 
     private static byte[] declarationsOnly(byte[] code) {

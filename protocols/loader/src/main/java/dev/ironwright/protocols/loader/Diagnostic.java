@@ -22,8 +22,8 @@ public record Diagnostic(String file, int line, int column, String message, Stri
     /// `file:line:column: message`, the source line with a caret under the column, and the message's
     /// further lines when it has some.
     public String render() {
-        var first = message.lines().findFirst().orElse("");
-        var text = new StringBuilder(location()).append(": ").append(first);
+        var firstLine = message.lines().findFirst().orElse("");
+        var text = new StringBuilder(location()).append(": ").append(firstLine);
         if (!sourceLine.isEmpty()) {
             text.append('\n').append(sourceLine);
             if (column > 0) {

@@ -70,8 +70,8 @@ final class DocIndex {
         entries.put(name, new Entry(typeDoc.text(), List.of()));
         for (var member : ((ClassTree) path.getLeaf()).getMembers()) {
             var memberPath = new TreePath(path, member);
-            if (member instanceof ClassTree nested) {
-                addType(name + "." + nested.getSimpleName(), memberPath, trees);
+            if (member instanceof ClassTree nestedClass) {
+                addType(name + "." + nestedClass.getSimpleName(), memberPath, trees);
                 continue;
             }
             var doc = DocSummary.of(trees.getDocCommentTree(memberPath), trees).text();

@@ -49,19 +49,21 @@ record DocSummary(String paragraph, Map<String, String> parameters) {
         return text.toString().strip();
     }
 
-    private static String paragraph(List<? extends DocTree> parts, DocTrees trees) {
+    private static String paragraph(List<? extends DocTree> docNodes, DocTrees trees) {
         return PARAGRAPH_BREAK
-                .split(plainText(parts, trees).strip(), 2)[0]
+                .split(plainText(docNodes, trees).strip(), 2)[0]
                 .replaceAll("\\s+", " ")
                 .strip();
     }
 
-    private static String plainText(List<? extends DocTree> parts, DocTrees trees) {
-        return parts.stream().map(part -> plainText(part, trees)).collect(Collectors.joining());
+    private static String plainText(List<? extends DocTree> docNodes, DocTrees trees) {
+        return docNodes.stream()
+                .map(docNode -> plainText(docNode, trees))
+                .collect(Collectors.joining());
     }
 
-    private static String plainText(DocTree part, DocTrees trees) {
-        return switch (part) {
+    private static String plainText(DocTree docNode, DocTrees trees) {
+        return switch (docNode) {
             case TextTree text -> text.getBody();
             case RawTextTree markdown -> markdown.getContent().replace("`", "");
             case LiteralTree code -> code.getBody().getBody();

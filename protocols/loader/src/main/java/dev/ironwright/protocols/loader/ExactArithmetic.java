@@ -79,11 +79,11 @@ public final class ExactArithmetic {
                         .orElse(ClassHierarchyResolver.defaultResolver())
                         .cached();
         var file = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(hierarchy));
-        var ordered = StableCollections.in(classFile, file);
-        var type = file.parse(ordered);
+        var stableClassFile = StableCollections.in(classFile, file);
+        var type = file.parse(stableClassFile);
         return type.methods().stream().anyMatch(ExactArithmetic::needsOverflowChecks)
                 ? file.transformClass(type, transform())
-                : ordered;
+                : stableClassFile;
     }
 
     /// Rewrites the class files in these folders. The build runs this for the built-in
@@ -103,18 +103,18 @@ public final class ExactArithmetic {
 
     private static void rewriteFile(Path path, ClassLoader classes) throws IOException {
         var name = path.getFileName().toString();
-        var compiled = path.resolveSibling(name.replaceFirst("class$", "compiled"));
-        var before = Files.readAllBytes(path);
-        if (Files.exists(compiled)
-                && Arrays.equals(before, in(Files.readAllBytes(compiled), classes))) {
+        var originalCopy = path.resolveSibling(name.replaceFirst("class$", "compiled"));
+        var oldBytes = Files.readAllBytes(path);
+        if (Files.exists(originalCopy)
+                && Arrays.equals(oldBytes, in(Files.readAllBytes(originalCopy), classes))) {
             return;
         }
-        var after = in(before, classes);
-        if (Arrays.equals(before, after)) {
-            Files.deleteIfExists(compiled);
+        var newBytes = in(oldBytes, classes);
+        if (Arrays.equals(oldBytes, newBytes)) {
+            Files.deleteIfExists(originalCopy);
         } else {
-            Files.write(compiled, before);
-            Files.write(path, after);
+            Files.write(originalCopy, oldBytes);
+            Files.write(path, newBytes);
         }
     }
 

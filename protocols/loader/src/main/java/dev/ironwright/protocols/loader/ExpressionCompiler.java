@@ -39,9 +39,11 @@ record ExpressionCompiler(
         int end = closingBraceOffset(text);
         var head = text.substring(0, end) + wrapperPrefix(variables);
         var tail = "\n; } }" + text.substring(end);
-        var rewritten = expression;
+        var rewrittenExpression = expression;
         while (true) {
-            var file = new SourceFile(enclosingType.in().file().name(), head + rewritten + tail);
+            var file =
+                    new SourceFile(
+                            enclosingType.in().file().name(), head + rewrittenExpression + tail);
             var result = compile(file);
             if (result.succeeded()) {
                 rejectImpureCalls(file, head.length());
@@ -51,12 +53,15 @@ record ExpressionCompiler(
             int errorEnd = Math.toIntExact(error.getEndPosition()) - head.length();
             if (!error.getCode().equals(PRIVATE_ACCESS_ERROR)
                     || errorEnd <= 0
-                    || errorEnd > rewritten.length()) {
+                    || errorEnd > rewrittenExpression.length()) {
                 throw new LoadException(messageOf(error));
             }
             // Only the file that declares a record reads its fields by name; others call the
             // accessor.
-            rewritten = rewritten.substring(0, errorEnd) + "()" + rewritten.substring(errorEnd);
+            rewrittenExpression =
+                    rewrittenExpression.substring(0, errorEnd)
+                            + "()"
+                            + rewrittenExpression.substring(errorEnd);
         }
     }
 
@@ -75,38 +80,43 @@ record ExpressionCompiler(
         return head.append(" return\n").toString();
     }
 
-    private MemoryCompiler.Result compile(SourceFile changed) {
-        var all = new ArrayList<SourceFile>();
-        all.add(changed);
-        sources.stream().filter(file -> !file.equals(enclosingType.in().file())).forEach(all::add);
+    private MemoryCompiler.Result compile(SourceFile editedFile) {
+        var allSources = new ArrayList<SourceFile>();
+        allSources.add(editedFile);
+        sources.stream()
+                .filter(file -> !file.equals(enclosingType.in().file()))
+                .forEach(allSources::add);
         var classPath = new ArrayList<>(ClassPath.ofModels());
         classPath.addAll(extraClassPath);
-        return new MemoryCompiler(OPTIONS, classPath, MemoryCompiler.Names.ANY).compile(all);
+        return new MemoryCompiler(OPTIONS, classPath, MemoryCompiler.Names.ANY).compile(allSources);
     }
 
     /// Throws a [LoadException] if the expression uses a clock, randomness, threads or I/O.
-    private void rejectImpureCalls(SourceFile changed, int from) {
-        var before = LINE_END.matcher(changed.text().substring(0, from)).results().count();
-        var parsed = ParsedFile.of(changed);
-        ImpureCalls.in(parsed, new TypeNames(parsed, MemoryCompiler.class.getClassLoader()))
+    private void rejectImpureCalls(SourceFile editedFile, int expressionOffset) {
+        var precedingLines =
+                LINE_END.matcher(editedFile.text().substring(0, expressionOffset))
+                        .results()
+                        .count();
+        var parsedFile = ParsedFile.of(editedFile);
+        ImpureCalls.in(parsedFile, new TypeNames(parsedFile, MemoryCompiler.class.getClassLoader()))
                 .stream()
-                .filter(mistake -> mistake.site().line() > before)
+                .filter(error -> error.site().line() > precedingLines)
                 .findFirst()
-                .ifPresent(mistake -> {
-                    throw new LoadException(mistake.what());
+                .ifPresent(error -> {
+                    throw new LoadException(error.what());
                 });
     }
 
     private static byte[] expressionClass(Map<String, byte[]> classes) {
-        var own =
+        var wrapperClasses =
                 classes.entrySet().stream()
                         .filter(each -> each.getKey().contains("$" + WRAPPER_NAME))
                         .map(Map.Entry::getValue)
                         .toList();
-        if (own.size() != 1) {
+        if (wrapperClasses.size() != 1) {
             throw new LoadException("An expression cannot declare a class.");
         }
-        return own.getFirst();
+        return wrapperClasses.getFirst();
     }
 
     private static Diagnostic<? extends JavaFileObject> firstError(

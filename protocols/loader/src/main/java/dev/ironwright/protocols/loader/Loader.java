@@ -44,20 +44,20 @@ public final class Loader {
 
     /// Loads a model.
     ///
-    /// @param spec a built-in name, a `.java` file, a folder of sources, or a jar; the first
+    /// @param modelName a built-in name, a `.java` file, a folder of sources, or a jar; the first
     ///   three may name a variant, as in `paxos:forgets-vote` or `Paxos.java:forgets-vote`
     /// @throws LoadException if the model is missing, is unreadable or does not compile
     /// @throws MistakeException if the scan finds modelling errors; see [#mistakes]
-    public static Loaded load(String spec) {
-        return load(spec, List.of());
+    public static Loaded load(String modelName) {
+        return load(modelName, List.of());
     }
 
     /// Loads a model that uses libraries; see [#load(String)].
     ///
     /// @param classPath jars and class folders; the project's sources take precedence over them
-    public static Loaded load(String spec, List<Path> classPath) {
+    public static Loaded load(String modelName, List<Path> classPath) {
         var libraries = Libraries.ofUser(classPath);
-        return switch (ModelName.of(spec, Library.builtIn())) {
+        return switch (ModelName.of(modelName, Library.builtIn())) {
             case ModelName.BuiltIn(var entry, var variant) ->
                     variant.map(name -> loadBuiltInVariant(entry, name))
                             .orElseGet(() -> loadBuiltIn(entry, Optional.empty()));
@@ -80,21 +80,26 @@ public final class Loader {
     private static CompiledModel compileJavaFile(
             Path path, Optional<String> suffix, Libraries libraries) {
         var variant = variantSuffix(path, suffix);
-        var where = variant.equals(suffix) ? path.toString() : suffix.orElseThrow() + ".java";
-        var compiled =
+        var modelLocation =
+                variant.equals(suffix) ? path.toString() : suffix.orElseThrow() + ".java";
+        var compiledModel =
                 CompiledModel.inProject(
-                        where, List.of(SourceReader.read(path)), libraries, patch(path, variant));
+                        modelLocation,
+                        List.of(SourceReader.read(path)),
+                        libraries,
+                        patch(path, variant));
         if (!variant.equals(suffix)
-                && !where.equals(compiled.classes().protocol().getSimpleName() + ".java")) {
+                && !modelLocation.equals(
+                        compiledModel.classes().protocol().getSimpleName() + ".java")) {
             throw new LoadException(
                     "no such variant or protocol in %s: %s; check the name after the colon"
                             .formatted(path, suffix.orElseThrow()));
         }
-        return compiled;
+        return compiledModel;
     }
 
-    /// Returns the text after the colon in a model name if it names a variant, and empty if it
-    /// names a class in the file.
+    /// Returns `suffix`, the text after the colon in a model name, if it should be read as a
+    /// variant's name. Returns empty if it names a class in the file instead.
     private static Optional<String> variantSuffix(Path path, Optional<String> suffix) {
         return suffix.filter(name ->
                 SourceReader.variants(path).stream()
@@ -116,20 +121,20 @@ public final class Loader {
     }
 
     /// Compiles edited sources of a loaded model, such as a mutant, with that model's class path.
-    public static Loaded recompile(Model original, List<SourceFile> sources) {
-        var type = original.type();
-        var compiled =
+    public static Loaded recompile(Model originalModel, List<SourceFile> sources) {
+        var type = originalModel.type();
+        var compiledModel =
                 CompiledModel.of(
                         type.getSimpleName() + ".java",
                         sources,
-                        Libraries.ofUser(classPath(original)),
+                        Libraries.ofUser(classPath(originalModel)),
                         Optional.empty());
         var helpers =
-                compiled.classes().all().stream()
+                compiledModel.classes().all().stream()
                         .filter(each -> !each.getPackageName().equals(type.getPackageName()))
                         .map(Class::getName)
                         .collect(Collectors.toSet());
-        return scanAndLoad(compiled.withHelpers(helpers));
+        return scanAndLoad(compiledModel.withHelpers(helpers));
     }
 
     /// Compiles and loads the model in these sources, for an editor.
@@ -158,19 +163,25 @@ public final class Loader {
     /// Reloads a model with additional `java.util.ServiceLoader` providers.
     ///
     /// @param classes a folder with the providers' classes and `META-INF/services`
-    public static Loaded extended(Loaded loaded, Path classes) throws IOException {
+    public static Loaded extended(Loaded loadedModel, Path classes) throws IOException {
         // The loader stays open, because it loads classes for as long as the model is used.
-        var model = new ExtendedClassLoader(loaded.model().type(), classes).model(loaded.model());
+        var model =
+                new ExtendedClassLoader(loadedModel.model().type(), classes)
+                        .model(loadedModel.model());
         return new Loaded(
-                loaded.name(), model, loaded.sources(), loaded.variant(), loaded.warnings());
+                loadedModel.name(),
+                model,
+                loadedModel.sources(),
+                loadedModel.variant(),
+                loadedModel.warnings());
     }
 
     /// Reads a model's sources without loading it, for example to locate load errors.
     ///
     /// @throws LoadException if the sources are missing or unreadable
-    public static Sources sources(String spec) {
+    public static Sources sources(String modelName) {
         return Sources.of(
-                switch (ModelName.of(spec, Library.builtIn())) {
+                switch (ModelName.of(modelName, Library.builtIn())) {
                     case ModelName.BuiltIn(var entry, var variant) ->
                             variant.map(name -> patch(entry, name).applyTo(requireSources(entry)))
                                     .orElseGet(() -> entry.files().sources());
@@ -187,9 +198,9 @@ public final class Loader {
     /// Returns a model's named configurations: the variants that only choose bounds.
     ///
     /// @throws LoadException if the model is missing or a variant is unreadable
-    public static List<Variant> configurations(String spec) {
+    public static List<Variant> configurations(String modelName) {
         List<SourceFile> files =
-                switch (ModelName.of(spec, Library.builtIn())) {
+                switch (ModelName.of(modelName, Library.builtIn())) {
                     case ModelName.BuiltIn(var entry, var _) -> entry.files().variants();
                     case ModelName.JavaFile(var path, var _) -> SourceReader.variants(path);
                     case ModelName.Folder(var path, var _) -> SourceReader.variants(path);
@@ -263,36 +274,36 @@ public final class Loader {
                 new CompiledModel(jar.sources(), classes, warnings, Optional.empty(), Set.of()));
     }
 
-    static Loaded scanAndLoad(CompiledModel compiled) {
-        var sources = Sources.of(compiled.sources());
-        var variant = compiled.variant();
-        var scan = scan(compiled.classes(), sources);
-        var warnings = new ArrayList<>(compiled.warnings());
+    static Loaded scanAndLoad(CompiledModel compiledModel) {
+        var sources = Sources.of(compiledModel.sources());
+        var variant = compiledModel.variant();
+        var scan = scan(compiledModel.classes(), sources);
+        var warnings = new ArrayList<>(compiledModel.warnings());
         warnings.addAll(scan.warnings());
         var errors = new ArrayList<Mistake>();
-        for (var mistake : scan.mistakes()) {
-            if (compiled.tolerates(mistake)) {
-                warnings.add(warning(mistake, sources));
-            } else if (!compiled.isOutside(mistake)) {
-                errors.add(mistake);
+        for (var error : scan.mistakes()) {
+            if (compiledModel.tolerates(error)) {
+                warnings.add(warning(error, sources));
+            } else if (!compiledModel.isOutside(error)) {
+                errors.add(error);
             }
         }
         if (!errors.isEmpty()) {
             throw combinedException(errors);
         }
-        var declared = compiled.classes().model();
-        var model = variant.map(v -> declared.aiming(v.goals())).orElse(declared);
+        var declaredModel = compiledModel.classes().model();
+        var model = variant.map(v -> declaredModel.aiming(v.goals())).orElse(declaredModel);
         var name = model.name() + variant.map(v -> ":" + v.name()).orElse("");
         return new Loaded(name, model, sources, variant, warnings);
     }
 
-    private static Diagnostic warning(Mistake mistake, Sources sources) {
+    private static Diagnostic warning(Mistake error, Sources sources) {
         var text =
-                mistake.what()
+                error.what()
                         + "; the verdict is valid only if no step or claim depends on this code";
-        return sources.locate(mistake.site())
-                .map(span -> Diagnostic.of(span.file(), mistake.site().line(), 0, text))
-                .orElseGet(() -> Diagnostic.of(mistake.site().type(), text));
+        return sources.locate(error.site())
+                .map(span -> Diagnostic.of(span.file(), error.site().line(), 0, text))
+                .orElseGet(() -> Diagnostic.of(error.site().type(), text));
     }
 
     private static MistakeScan scan(ModelClasses classes, Sources sources) {
@@ -309,18 +320,18 @@ public final class Loader {
 
     /// Returns an exception for the first error, with the other errors as suppressed
     /// exceptions.
-    private static MistakeException combinedException(List<Mistake> mistakes) {
-        var thrown = mistakes.getFirst().asException();
-        mistakes.stream().skip(1).map(Mistake::asException).forEach(thrown::addSuppressed);
-        return thrown;
+    private static MistakeException combinedException(List<Mistake> errors) {
+        var exception = errors.getFirst().asException();
+        errors.stream().skip(1).map(Mistake::asException).forEach(exception::addSuppressed);
+        return exception;
     }
 
     /// Returns all errors that the exception carries, starting with its primary error.
-    public static List<Mistake> mistakes(MistakeException thrown) {
-        var others =
-                Arrays.stream(thrown.getSuppressed())
+    public static List<Mistake> mistakes(MistakeException exception) {
+        var suppressedErrors =
+                Arrays.stream(exception.getSuppressed())
                         .filter(MistakeException.class::isInstance)
                         .map(other -> ((MistakeException) other).mistake());
-        return Stream.concat(Stream.of(thrown.mistake()), others).toList();
+        return Stream.concat(Stream.of(exception.mistake()), suppressedErrors).toList();
     }
 }

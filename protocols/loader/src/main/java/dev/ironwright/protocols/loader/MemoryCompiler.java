@@ -72,20 +72,22 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
 
     /// Compiles these files together.
     ///
-    /// @param compiled classes that they may use, by binary name; they come before those of libraries
-    public Result compile(List<SourceFile> sources, Map<String, byte[]> compiled) {
-        return compile(sources, sources, compiled);
+    /// @param compiledClasses classes that they may use, by binary name; they come before those of libraries
+    public Result compile(List<SourceFile> sources, Map<String, byte[]> compiledClasses) {
+        return compile(sources, sources, compiledClasses);
     }
 
     /// Compiles only `toCompile` of a model's files. The other files are provided as classes, which
     /// take precedence over libraries.
     ///
-    /// @param compiled the provided classes, by binary name
+    /// @param compiledClasses the provided classes, by binary name
     Result compile(
-            List<SourceFile> sources, List<SourceFile> toCompile, Map<String, byte[]> compiled) {
+            List<SourceFile> sources,
+            List<SourceFile> toCompile,
+            Map<String, byte[]> compiledClasses) {
         var messages = new DiagnosticCollector<JavaFileObject>();
         var output = new StringWriter();
-        try (var files = fileManager(messages, compiled)) {
+        try (var files = fileManager(messages, compiledClasses)) {
             boolean succeeded = task(sources, toCompile, files, messages, output).call();
             return new Result(
                     succeeded,
@@ -114,14 +116,14 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
     }
 
     private Files fileManager(
-            DiagnosticCollector<JavaFileObject> messages, Map<String, byte[]> compiled)
+            DiagnosticCollector<JavaFileObject> messages, Map<String, byte[]> compiledClasses)
             throws IOException {
         var standard =
                 compiler().getStandardFileManager(messages, Locale.ENGLISH, StandardCharsets.UTF_8);
         if (!classPath.isEmpty()) {
             standard.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
         }
-        return new Files(standard, compiled);
+        return new Files(standard, compiledClasses);
     }
 
     private JavaCompiler.CompilationTask task(
@@ -199,14 +201,14 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
 
         private final Map<String, ByteArrayOutputStream> classes = new HashMap<>();
         private final Map<String, SourceFile> origins = new HashMap<>();
-        private final Map<String, byte[]> compiled;
+        private final Map<String, byte[]> compiledClasses;
         private final Map<String, List<JavaFileObject>> byPackage = new HashMap<>();
 
-        /// @param compiled classes that can be read, by binary name
-        Files(StandardJavaFileManager files, Map<String, byte[]> compiled) {
+        /// @param compiledClasses classes that can be read, by binary name
+        Files(StandardJavaFileManager files, Map<String, byte[]> compiledClasses) {
             super(files);
-            this.compiled = compiled;
-            compiled.forEach((name, code) ->
+            this.compiledClasses = compiledClasses;
+            compiledClasses.forEach((name, code) ->
                     byPackage
                             .computeIfAbsent(packageOf(name), _ -> new ArrayList<>())
                             .add(new CompiledClass(name, code)));
@@ -239,17 +241,17 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
                 boolean recurse)
                 throws IOException {
             var onClassPath = super.list(location, packageName, kinds, recurse);
-            var known = byPackage.getOrDefault(packageName, List.of());
-            if (location != StandardLocation.CLASS_PATH || known.isEmpty()) {
+            var inMemoryClasses = byPackage.getOrDefault(packageName, List.of());
+            if (location != StandardLocation.CLASS_PATH || inMemoryClasses.isEmpty()) {
                 return onClassPath;
             }
-            var all = new ArrayList<>(known);
+            var allClasses = new ArrayList<>(inMemoryClasses);
             for (var file : onClassPath) {
-                if (!compiled.containsKey(inferBinaryName(location, file))) {
-                    all.add(file);
+                if (!compiledClasses.containsKey(inferBinaryName(location, file))) {
+                    allClasses.add(file);
                 }
             }
-            return all;
+            return allClasses;
         }
 
         @Override

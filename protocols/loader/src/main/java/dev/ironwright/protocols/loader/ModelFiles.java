@@ -47,15 +47,15 @@ final class ModelFiles {
     private final Libraries libraries;
     private final List<Diagnostic> warnings = new ArrayList<>();
     private final Set<SourceOutline> protocols = new HashSet<>();
-    private List<SourceFile> selected;
+    private List<SourceFile> selectedFiles;
 
-    /// @param given the protocol's file first
-    ModelFiles(List<SourceFile> given, Libraries libraries) {
+    /// @param initialFiles the protocol's file first
+    ModelFiles(List<SourceFile> initialFiles, Libraries libraries) {
         this.libraries = libraries;
-        tree = new SourceTree(given);
-        main = tree.outline(given.getFirst());
-        selected = SourcePath.withDependencies(given, tree, libraries);
-        var project = tree.scan(selected);
+        tree = new SourceTree(initialFiles);
+        main = tree.outline(initialFiles.getFirst());
+        selectedFiles = SourcePath.withDependencies(initialFiles, tree, libraries);
+        var project = tree.scan(selectedFiles);
         project.stream().filter(file -> tree.inherits(file, PROTOCOLS)).forEach(protocols::add);
         var candidates = new ArrayList<>(project.stream().filter(this::isCandidate).toList());
         addParts(candidates);
@@ -98,14 +98,15 @@ final class ModelFiles {
     }
 
     /// The selected files that are wanted or that the variant changes.
-    List<SourceFile> sources(Optional<VariantPatch> patch, Predicate<SourceFile> wanted) {
+    List<SourceFile> sources(Optional<VariantPatch> patch, Predicate<SourceFile> filter) {
         var files =
                 patch
                         .map(it ->
-                                SourcePath.withDependencies(it.applyTo(selected), tree, libraries))
-                        .orElse(selected)
+                                SourcePath.withDependencies(
+                                        it.applyTo(selectedFiles), tree, libraries))
+                        .orElse(selectedFiles)
                         .stream()
-                        .filter(file -> wanted.test(file) || !selected.contains(file))
+                        .filter(file -> filter.test(file) || !selectedFiles.contains(file))
                         .toList();
         files.forEach(tree::requireDecodable);
         return files;
@@ -128,7 +129,7 @@ final class ModelFiles {
     }
 
     private boolean isSelected(SourceOutline file) {
-        return selected.contains(file.file());
+        return selectedFiles.contains(file.file());
     }
 
     private boolean isImplementation(SourceOutline file) {
@@ -147,12 +148,13 @@ final class ModelFiles {
                                 (!type.supertypes().isEmpty() || file.names().contains("holds"))
                                         && !Collections.disjoint(
                                                 type.components(), STATE_COMPONENTS))
-                || mayHideParts(file);
+                || mayHideDeclarations(file);
     }
 
-    /// Returns true if an unselected file has a syntax error and mentions an action, claim or
-    /// picture type. Its outline is then unreliable, and may miss such a declaration.
-    private boolean mayHideParts(SourceOutline file) {
+    /// Returns true if a file that is not part of the model may declare an action, claim or
+    /// picture that a syntax error hides. The test is whether the file mentions one of those
+    /// types and fails to parse.
+    private boolean mayHideDeclarations(SourceOutline file) {
         boolean namesPart =
                 file.names().stream()
                         .map(name -> name.substring(name.lastIndexOf('.') + 1))
@@ -160,8 +162,8 @@ final class ModelFiles {
         return namesPart && !isSelected(file) && SourcePath.hasSyntaxError(file.file());
     }
 
-    /// Returns true if the file has a top-level action, claim or picture with a component type
-    /// from the protocol's file.
+    /// Returns true if the file declares a top-level action, claim or picture record, and the
+    /// type of one of its components is declared in the protocol's source file.
     private boolean hasTopLevelClaim(SourceOutline file) {
         return file.types().stream()
                 .filter(type -> type.topLevel() && !Collections.disjoint(type.supertypes(), PARTS))
@@ -170,32 +172,32 @@ final class ModelFiles {
                 .anyMatch(main::equals);
     }
 
-    /// Selects the candidate files that belong to the model, and their dependencies. Repeats
-    /// until nothing is added, because a claim may refer to a message that only an added
-    /// action sends.
+    /// Adds the candidate files that belong to the model, and their dependencies. Repeats
+    /// until no file is added, because adding one file can show that another belongs to the
+    /// model too.
     private void addParts(List<SourceOutline> candidates) {
         while (true) {
-            var found =
+            var modelFiles =
                     candidates.stream()
                             .filter(file -> !isSelected(file) && belongsToModel(file))
                             .toList();
-            if (found.isEmpty()) {
+            if (modelFiles.isEmpty()) {
                 return;
             }
-            candidates.removeAll(found);
-            var files = new ArrayList<>(selected);
-            for (var file : found) {
+            candidates.removeAll(modelFiles);
+            var files = new ArrayList<>(selectedFiles);
+            for (var file : modelFiles) {
                 exclusionReason(file)
                         .ifPresentOrElse(
                                 reason -> warn(file, reason), () -> files.add(file.file()));
             }
-            selected = SourcePath.withDependencies(files, tree, libraries);
+            selectedFiles = SourcePath.withDependencies(files, tree, libraries);
         }
     }
 
     private boolean belongsToModel(SourceOutline file) {
-        var reached = transitiveReferences(file);
-        if (reached.stream().noneMatch(this::isSelected)) {
+        var reachableFiles = transitiveReferences(file);
+        if (reachableFiles.stream().noneMatch(this::isSelected)) {
             return false;
         }
         if (tree.references(file).contains(main)
@@ -205,13 +207,14 @@ final class ModelFiles {
         }
         return protocols.stream()
                 .filter(other -> !isSelected(other) && isImplementation(other))
-                .noneMatch(other -> belongsTo(other, file, reached));
+                .noneMatch(other -> belongsTo(other, file, reachableFiles));
     }
 
-    /// Returns true if a file belongs to the protocol `other`, although it uses types of this
-    /// model.
-    private boolean belongsTo(SourceOutline other, SourceOutline file, Set<SourceOutline> reached) {
-        var otherReferences = transitiveReferences(other);
+    /// Returns true if a source file belongs to another protocol in the project, even though
+    /// it uses types of the model being loaded.
+    private boolean belongsTo(
+            SourceOutline otherProtocol, SourceOutline file, Set<SourceOutline> reachableFiles) {
+        var otherReferences = transitiveReferences(otherProtocol);
         boolean inOtherFolder = !tree.siblings().contains(file);
         if (inOtherFolder && otherReferences.contains(file)) {
             return true;
@@ -219,12 +222,12 @@ final class ModelFiles {
         if (tree.references(file).contains(main) && isImplementation(main)) {
             return false;
         }
-        if (reached.contains(other)) {
+        if (reachableFiles.contains(otherProtocol)) {
             return true;
         }
         // Neither protocol is named, so the types that only one of them uses decide.
-        var used = reached.stream().filter(it -> !it.equals(file)).toList();
-        if (used.stream().anyMatch(it -> isSelected(it) && !otherReferences.contains(it))) {
+        var usedFiles = reachableFiles.stream().filter(it -> !it.equals(file)).toList();
+        if (usedFiles.stream().anyMatch(it -> isSelected(it) && !otherReferences.contains(it))) {
             return false;
         }
         var components =
@@ -232,29 +235,29 @@ final class ModelFiles {
                         .flatMap(type -> type.components().stream())
                         .flatMap(name -> tree.resolve(file, name).stream())
                         .toList();
-        return (components.isEmpty() ? used : components)
+        return (components.isEmpty() ? usedFiles : components)
                         .stream()
                                 .anyMatch(it ->
                                         !it.equals(file)
                                                 && !isSelected(it)
                                                 && otherReferences.contains(it))
-                || (file.packageName().equals(other.packageName())
+                || (file.packageName().equals(otherProtocol.packageName())
                         && !file.packageName().equals(main.packageName()));
     }
 
-    /// Returns the file and all files that it refers to, directly or indirectly. References
-    /// out of protocol files are not followed.
+    /// Returns the file and all files that it refers to, directly or indirectly. The traversal
+    /// stops at files that declare a protocol.
     private Set<SourceOutline> transitiveReferences(SourceOutline start) {
-        var reached = new HashSet<>(Set.of(start));
-        var pending = new ArrayDeque<>(reached);
+        var reachableFiles = new HashSet<>(Set.of(start));
+        var pending = new ArrayDeque<>(reachableFiles);
         while (!pending.isEmpty()) {
-            for (var next : tree.references(pending.remove())) {
-                if (reached.add(next) && !protocols.contains(next)) {
-                    pending.add(next);
+            for (var referencedFile : tree.references(pending.remove())) {
+                if (reachableFiles.add(referencedFile) && !protocols.contains(referencedFile)) {
+                    pending.add(referencedFile);
                 }
             }
         }
-        return reached;
+        return reachableFiles;
     }
 
     private Optional<String> exclusionReason(SourceOutline file) {

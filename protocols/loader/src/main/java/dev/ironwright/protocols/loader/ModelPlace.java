@@ -15,37 +15,39 @@ public final class ModelPlace {
     /// model does not exist.
     ///
     /// @param folder the base of relative paths
-    /// @param spec a name accepted by [Loader#load], with or without a variant
-    public static Optional<String> in(Path folder, String spec) {
-        if (isBuiltIn(spec)) {
-            return Optional.of(spec);
+    /// @param modelName a name accepted by [Loader#load], with or without a variant
+    public static Optional<String> in(Path folder, String modelName) {
+        if (isBuiltIn(modelName)) {
+            return Optional.of(modelName);
         }
-        int colon = spec.lastIndexOf(':');
-        return path(folder, spec)
+        int colon = modelName.lastIndexOf(':');
+        return path(folder, modelName)
                 .or(() ->
                         colon <= 0
                                 ? Optional.empty()
-                                : path(folder, spec.substring(0, colon))
-                                        .map(path -> path + spec.substring(colon)));
+                                : path(folder, modelName.substring(0, colon))
+                                        .map(path -> path + modelName.substring(colon)));
     }
 
     /// Resolves a model named in `file`, first in the working directory and then next to the
-    /// file. Returns `spec` unchanged if the model is not found.
-    public static String beside(Path file, String spec) {
-        var here = Path.of("").toAbsolutePath();
-        var folder = here.resolve(file).resolveSibling("");
-        var name = spec.substring(Math.max(spec.lastIndexOf('/'), spec.lastIndexOf('\\')) + 1);
-        return in(here, spec).isPresent()
-                ? spec
-                : in(folder, spec).or(() -> in(folder, name)).orElse(spec);
+    /// file. Returns `modelName` unchanged if the model is not found.
+    public static String beside(Path file, String modelName) {
+        var workingDirectory = Path.of("").toAbsolutePath();
+        var folder = workingDirectory.resolve(file).resolveSibling("");
+        var name =
+                modelName.substring(
+                        Math.max(modelName.lastIndexOf('/'), modelName.lastIndexOf('\\')) + 1);
+        return in(workingDirectory, modelName).isPresent()
+                ? modelName
+                : in(folder, modelName).or(() -> in(folder, name)).orElse(modelName);
     }
 
     /// True of the name of a built-in protocol, or of a variant of one.
-    public static boolean isBuiltIn(String spec) {
-        int colon = spec.lastIndexOf(':');
+    public static boolean isBuiltIn(String modelName) {
+        int colon = modelName.lastIndexOf(':');
         var library = Library.builtIn();
-        return library.entry(spec).isPresent()
-                || colon > 0 && library.entry(spec.substring(0, colon)).isPresent();
+        return library.entry(modelName).isPresent()
+                || colon > 0 && library.entry(modelName.substring(0, colon)).isPresent();
     }
 
     private static Optional<String> path(Path folder, String path) {

@@ -54,13 +54,13 @@ final class ObjectCopier {
     }
 
     Object copyOf(Object value) throws ReflectiveOperationException {
-        var known = copies.putIfAbsent(value, value);
-        if (known != null) {
-            return known;
+        var existingCopy = copies.putIfAbsent(value, value);
+        if (existingCopy != null) {
+            return existingCopy;
         }
         Object copy =
                 switch (value) {
-                    case Class<?> type -> counterpart(type);
+                    case Class<?> type -> inTargetLoader(type);
                     case Enum<?> constant -> copyConstant(constant);
                     case Record record -> copyRecord(record);
                     case Object[] array ->
@@ -68,7 +68,7 @@ final class ObjectCopier {
                                     .toArray(
                                             (Object[])
                                                     Array.newInstance(
-                                                            counterpart(
+                                                            inTargetLoader(
                                                                     array.getClass()
                                                                             .componentType()),
                                                             0));
@@ -94,13 +94,14 @@ final class ObjectCopier {
     /// Copies one field; the objects are null for a static field.
     void copyField(Field field, @Nullable Object source, @Nullable Object target)
             throws ReflectiveOperationException {
-        var other = counterpart(field.getDeclaringClass()).getDeclaredField(field.getName());
+        var targetField =
+                inTargetLoader(field.getDeclaringClass()).getDeclaredField(field.getName());
         field.setAccessible(true);
-        other.setAccessible(true);
-        other.set(target, copy(field.get(source)));
+        targetField.setAccessible(true);
+        targetField.set(target, copy(field.get(source)));
     }
 
-    private Class<?> counterpart(Class<?> type) {
+    private Class<?> inTargetLoader(Class<?> type) {
         try {
             return Class.forName(type.getName(), false, to);
         } catch (ClassNotFoundException _) {
@@ -109,11 +110,11 @@ final class ObjectCopier {
     }
 
     private boolean isReloaded(Class<?> type) {
-        return counterpart(type) != type;
+        return inTargetLoader(type) != type;
     }
 
     private Object copyConstant(Enum<?> constant) throws NoSuchFieldException {
-        return Arrays.stream(counterpart(constant.getDeclaringClass()).getEnumConstants())
+        return Arrays.stream(inTargetLoader(constant.getDeclaringClass()).getEnumConstants())
                 .filter(each -> ((Enum<?>) each).name().equals(constant.name()))
                 .findFirst()
                 .orElseThrow(() -> new NoSuchFieldException(constant.name()));
@@ -128,21 +129,21 @@ final class ObjectCopier {
                 return record;
             }
             values.add(field.get(record));
-            types.add(counterpart(field.getType()));
+            types.add(inTargetLoader(field.getType()));
         }
         if (!isReloaded(record.getClass()) && needNoCopy(values)) {
             return adapt(record);
         }
         var constructor =
-                counterpart(record.getClass())
+                inTargetLoader(record.getClass())
                         .getDeclaredConstructor(types.toArray(Class<?>[]::new));
         constructor.setAccessible(true);
         var copy = constructor.newInstance(copyAll(values).toArray());
         for (var field : fields(copy.getClass())) {
-            var original = record.getClass().getDeclaredField(field.getName());
-            original.setAccessible(true);
+            var sourceField = record.getClass().getDeclaredField(field.getName());
+            sourceField.setAccessible(true);
             field.setAccessible(true);
-            if (!Objects.deepEquals(field.get(copy), copy(original.get(record)))) {
+            if (!Objects.deepEquals(field.get(copy), copy(sourceField.get(record)))) {
                 throw new InstantiationException(
                         "the constructor of %s changes %s each time it runs"
                                 .formatted(copy.getClass().getSimpleName(), field.getName()));
@@ -151,8 +152,9 @@ final class ObjectCopier {
         return copy;
     }
 
-    /// Allocates the copy without running a constructor, as serialization does. The JDK's factory
-    /// is called reflectively because javac's warning about it cannot be suppressed.
+    /// Copies an object field by field. As in deserialization, the class's constructors are
+    /// not run. `ReflectionFactory` is called reflectively, because javac's warning about it
+    /// cannot be suppressed.
     private Object copyObject(Object value) throws ReflectiveOperationException {
         var factory = Class.forName("sun.reflect.ReflectionFactory");
         var constructor =
@@ -163,7 +165,7 @@ final class ObjectCopier {
                                         Constructor.class)
                                 .invoke(
                                         factory.getMethod("getReflectionFactory").invoke(null),
-                                        counterpart(value.getClass()),
+                                        inTargetLoader(value.getClass()),
                                         Object.class.getConstructor());
         var copy = constructor.newInstance();
         copies.put(value, copy);
@@ -175,11 +177,11 @@ final class ObjectCopier {
 
     private List<@Nullable Object> copyAll(Collection<?> values)
             throws ReflectiveOperationException {
-        var all = new ArrayList<@Nullable Object>();
+        var copiedValues = new ArrayList<@Nullable Object>();
         for (var value : values) {
-            all.add(copy(value));
+            copiedValues.add(copy(value));
         }
-        return all;
+        return copiedValues;
     }
 
     private boolean needNoCopy(Collection<?> values) throws ReflectiveOperationException {
@@ -196,18 +198,18 @@ final class ObjectCopier {
         if (needNoCopy(values)) {
             return values;
         }
-        List all = copyAll(values);
+        List copiedElements = copyAll(values);
         return switch (values) {
-            case ImmutableList<?> _ -> ImmutableList.copyOf(all);
-            case ImmutableSet<?> _ -> ImmutableSet.copyOf(all);
-            case EnumSet<?> _ -> EnumSet.copyOf(all);
-            case SortedSet<?> sorted -> {
-                var copy = new TreeSet((Comparator) copy(sorted.comparator()));
-                copy.addAll(all);
+            case ImmutableList<?> _ -> ImmutableList.copyOf(copiedElements);
+            case ImmutableSet<?> _ -> ImmutableSet.copyOf(copiedElements);
+            case EnumSet<?> _ -> EnumSet.copyOf(copiedElements);
+            case SortedSet<?> sortedMap -> {
+                var copy = new TreeSet((Comparator) copy(sortedMap.comparator()));
+                copy.addAll(copiedElements);
                 yield copy;
             }
-            case Set<?> _ -> new LinkedHashSet(all);
-            default -> all;
+            case Set<?> _ -> new LinkedHashSet(copiedElements);
+            default -> copiedElements;
         };
     }
 
@@ -216,22 +218,23 @@ final class ObjectCopier {
         if (needNoCopy(map.keySet()) && needNoCopy(map.values())) {
             return map;
         }
-        Map all =
-                map instanceof SortedMap<?, ?> sorted
-                        ? new TreeMap((Comparator) copy(sorted.comparator()))
+        Map copiedMap =
+                map instanceof SortedMap<?, ?> sortedMap
+                        ? new TreeMap((Comparator) copy(sortedMap.comparator()))
                         : new LinkedHashMap();
         for (var entry : map.entrySet()) {
-            all.put(copy(entry.getKey()), copy(entry.getValue()));
+            copiedMap.put(copy(entry.getKey()), copy(entry.getValue()));
         }
         return switch (map) {
-            case ImmutableMap<?, ?> _ -> ImmutableMap.copyOf(all);
-            case EnumMap<?, ?> _ -> new EnumMap(all);
-            default -> all;
+            case ImmutableMap<?, ?> _ -> ImmutableMap.copyOf(copiedMap);
+            case EnumMap<?, ?> _ -> new EnumMap(copiedMap);
+            default -> copiedMap;
         };
     }
 
-    /// Wraps a lambda, or a test's implementation of a model's interface, so that its arguments
-    /// and results are copied.
+    /// Wraps a lambda, or an object that implements one of the model's interfaces, in a proxy
+    /// for the target class loader. The proxy copies arguments and results between the two
+    /// loaders. Returns any other value unchanged.
     private Object adapt(Object value) {
         if (Proxy.isProxyClass(value.getClass())
                 && Proxy.getInvocationHandler(value) instanceof Adapter adapter) {
@@ -247,7 +250,7 @@ final class ObjectCopier {
         }
         return Proxy.newProxyInstance(
                 to,
-                interfaces.stream().map(this::counterpart).toArray(Class<?>[]::new),
+                interfaces.stream().map(this::inTargetLoader).toArray(Class<?>[]::new),
                 new Adapter(value, from, to));
     }
 
@@ -260,16 +263,18 @@ final class ObjectCopier {
             var reverseCopier = new ObjectCopier(/* from= */ to, /* to= */ from);
             var parameters =
                     Arrays.stream(method.getParameterTypes())
-                            .map(reverseCopier::counterpart)
+                            .map(reverseCopier::inTargetLoader)
                             .toArray(Class<?>[]::new);
-            var original =
+            var targetMethod =
                     reverseCopier
-                            .counterpart(method.getDeclaringClass())
+                            .inTargetLoader(method.getDeclaringClass())
                             .getMethod(method.getName(), parameters);
-            original.setAccessible(true);
+            targetMethod.setAccessible(true);
             try {
                 return new ObjectCopier(from, to)
-                        .copy(original.invoke(target, (Object[]) reverseCopier.copy(arguments)));
+                        .copy(
+                                targetMethod.invoke(
+                                        target, (Object[]) reverseCopier.copy(arguments)));
             } catch (InvocationTargetException e) {
                 throw e.getTargetException();
             }

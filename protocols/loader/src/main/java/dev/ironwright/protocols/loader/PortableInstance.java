@@ -45,12 +45,12 @@ public record PortableInstance(
         model.bounds()
                 .values(instance.bounds())
                 .forEach((name, value) -> bounds.put(name, BoundsType.setting(value)));
-        var nested = Model.parts(model.type()).collect(Collectors.toSet());
-        var beside =
+        var nestedTypes = Model.parts(model.type()).collect(Collectors.toSet());
+        var unnestedTypeNames =
                 Stream.concat(
                                 model.actions().stream().map(ActionType::record),
                                 model.claims().stream().map(ClaimType::record))
-                        .filter(each -> !nested.contains(each))
+                        .filter(each -> !nestedTypes.contains(each))
                         .<String>map(Class::getName)
                         .toList();
         var loaded = model.type().getClassLoader() instanceof ModelClassLoader own ? own : null;
@@ -58,7 +58,7 @@ public record PortableInstance(
                 loaded == null ? Map.of() : loaded.classFilesWithLibraries(),
                 loaded == null ? Set.of() : loaded.exact(),
                 model.type().getName(),
-                beside,
+                unnestedTypeNames,
                 model.claims().stream().map(ClaimType::name).toList(),
                 model.limits().stream().map(StepLimit::name).toList(),
                 bounds,
@@ -71,17 +71,21 @@ public record PortableInstance(
                 classFiles.isEmpty()
                         ? PortableInstance.class.getClassLoader()
                         : new ModelClassLoader(classFiles, exact::contains);
-        var others = new ArrayList<Class<?>>();
-        beside.forEach(name -> others.add(type(name, loader)));
-        var all = Model.of(type(protocol, loader), others);
-        var selected =
+        var unnestedTypes = new ArrayList<Class<?>>();
+        beside.forEach(name -> unnestedTypes.add(type(name, loader)));
+        var fullModel = Model.of(type(protocol, loader), unnestedTypes);
+        var restrictedModel =
                 new Model(
-                        all.type(),
-                        all.bounds(),
-                        all.actions(),
-                        all.claims().stream().filter(it -> claims.contains(it.name())).toList(),
-                        all.limits().stream().filter(it -> limits.contains(it.name())).toList());
-        return selected.within(bounds, Optional.of(network));
+                        fullModel.type(),
+                        fullModel.bounds(),
+                        fullModel.actions(),
+                        fullModel.claims().stream()
+                                .filter(it -> claims.contains(it.name()))
+                                .toList(),
+                        fullModel.limits().stream()
+                                .filter(it -> limits.contains(it.name()))
+                                .toList());
+        return restrictedModel.within(bounds, Optional.of(network));
     }
 
     private static Class<?> type(String name, ClassLoader loader) {

@@ -42,16 +42,16 @@ public record ProtocolClass(Class<?> type) {
             return Loader.load(spec() + variant.map(name -> ":" + name).orElse(""));
         }
         var protocol = new ClassPathProtocol(type, variant);
-        CompiledModel compiled;
+        CompiledModel compiledModel;
         try {
-            compiled = protocol.compile(ClassPathProtocol.Helpers.SOURCE);
+            compiledModel = protocol.compile(ClassPathProtocol.Helpers.SOURCE);
         } catch (LoadException _) {
 
             // A helper may need the build's annotation processors or encoding.
             return withCompiledHelpers(variant);
         }
-        var loaded = Loader.scanAndLoad(compiled);
-        return hasStatefulHelper(compiled) ? withCompiledHelpers(variant) : loaded;
+        var loaded = Loader.scanAndLoad(compiledModel);
+        return hasStatefulHelper(compiledModel) ? withCompiledHelpers(variant) : loaded;
     }
 
     /// Returns true if a helper class has mutable static fields. A test may have configured
@@ -81,12 +81,12 @@ public record ProtocolClass(Class<?> type) {
 
     /// Loads the model with uninstrumented helpers, if a search failed on an overflow that may be in
     /// one of them. Application code, such as a hash function, may rely on wrap-around.
-    public Optional<Loaded> afterOverflow(Loaded loaded, Mistake failure) {
-        var variant = loaded.variant().map(Variant::name);
+    public Optional<Loaded> afterOverflow(Loaded loadedModel, Mistake failure) {
+        var variant = loadedModel.variant().map(Variant::name);
         boolean mayBeInHelper =
                 entry().isEmpty()
                         && failure.what().contains("overflow")
-                        && loaded.sources().parsedFiles().stream()
+                        && loadedModel.sources().parsedFiles().stream()
                                 .anyMatch(
                                         file -> !file.packageName().equals(type.getPackageName()));
         return mayBeInHelper ? Optional.of(withCompiledHelpers(variant)) : Optional.empty();
@@ -95,8 +95,8 @@ public record ProtocolClass(Class<?> type) {
     /// The loaded model, set up by a copy of this object instead of a default instance.
     ///
     /// @throws LoadException if a field cannot be copied
-    public static Model configured(Loaded loaded, Protocol<?> protocol) {
-        return loaded.model().using(ProtocolCopy.of(protocol, loaded));
+    public static Model configured(Loaded loadedModel, Protocol<?> protocol) {
+        return loadedModel.model().using(ProtocolCopy.of(protocol, loadedModel));
     }
 
     /// Returns the protocol's sources, if available, for locating load errors.

@@ -12,9 +12,9 @@ final class ProtocolCopy {
 
     private ProtocolCopy() {}
 
-    static Protocol<?> of(Protocol<?> protocol, Loaded loaded) {
+    static Protocol<?> of(Protocol<?> protocol, Loaded loadedModel) {
         var type = protocol.getClass();
-        var target = loaded.model().type();
+        var target = loadedModel.model().type();
         var copier = new ObjectCopier(type.getClassLoader(), target.getClassLoader());
         try {
             copyStaticFields(type, copier);
@@ -45,13 +45,13 @@ final class ProtocolCopy {
     }
 
     /// Copies the non-final static fields of the classes that enclose the protocol, such as a
-    /// test. These classes are reloaded with the protocol, which resets their fields.
+    /// test class, to their reloaded versions. Reloading would otherwise reset those fields.
     private static void copyStaticFields(Class<?> type, ObjectCopier copier)
             throws ReflectiveOperationException {
-        for (var outer = type.getEnclosingClass();
-                outer != null;
-                outer = outer.getEnclosingClass()) {
-            for (var field : outer.getDeclaredFields()) {
+        for (var enclosingClass = type.getEnclosingClass();
+                enclosingClass != null;
+                enclosingClass = enclosingClass.getEnclosingClass()) {
+            for (var field : enclosingClass.getDeclaredFields()) {
                 if (Modifier.isStatic(field.getModifiers())
                         && !Modifier.isFinal(field.getModifiers())
                         && !field.isSynthetic()) {

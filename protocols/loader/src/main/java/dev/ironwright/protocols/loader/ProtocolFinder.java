@@ -35,7 +35,7 @@ final class ProtocolFinder {
             throw new LoadException(
                     "no such folder: %s; specify a folder of Java sources".formatted(folder));
         }
-        var found = new ArrayList<String>();
+        var modelNames = new ArrayList<String>();
         var trees = new HashMap<Path, SourceTree>();
         for (var path : SourceReader.below(folder.resolve("."), SourceReader::isSource)) {
             try {
@@ -50,13 +50,13 @@ final class ProtocolFinder {
                                 && outline.types().stream()
                                         .anyMatch(type -> !type.supertypes().isEmpty());
                 if (namesProtocol || mayExtendLibrary || file.text().contains("dev.ironwright.")) {
-                    found.addAll(in(outline, tree, libraries, namesProtocol));
+                    modelNames.addAll(in(outline, tree, libraries, namesProtocol));
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
-        return found;
+        return modelNames;
     }
 
     private static SourceFile read(Path path) throws IOException {
@@ -76,23 +76,25 @@ final class ProtocolFinder {
         try (var path = new SourcePath(tree, libraries)) {
             var task = path.task(List.of(file.file()));
             var prefix = file.packageName().isEmpty() ? "" : file.packageName() + ".";
-            var declared =
+            var declaredTypes =
                     file.topLevelNames().stream()
                             .flatMap(name ->
                                     Stream.ofNullable(
                                             task.getElements().getTypeElement(prefix + name)))
                             .flatMap(ProtocolFinder::withMembers)
                             .toList();
-            for (var type : declared) {
-                var all = supertypes(type, task.getTypes());
+            for (var type : declaredTypes) {
+                var allSupertypes = supertypes(type, task.getTypes());
                 if (!type.getModifiers().contains(Modifier.ABSTRACT)) {
-                    unresolved |= all.stream().anyMatch(it -> it.getKind() == TypeKind.ERROR);
-                    if (contains(all, Protocol.class) && !contains(all, Specification.class)) {
+                    unresolved |=
+                            allSupertypes.stream().anyMatch(it -> it.getKind() == TypeKind.ERROR);
+                    if (contains(allSupertypes, Protocol.class)
+                            && !contains(allSupertypes, Specification.class)) {
                         names.add(type.getSimpleName().toString());
                     }
                 }
             }
-            unresolved |= declared.isEmpty() || !file.hasBalancedBraces();
+            unresolved |= declaredTypes.isEmpty() || !file.hasBalancedBraces();
         }
         var name = file.file().name();
         if (names.isEmpty()) {
@@ -122,22 +124,22 @@ final class ProtocolFinder {
 
     /// Returns all erased supertypes of a type, including those that javac could not resolve.
     private static List<TypeMirror> supertypes(TypeElement type, Types types) {
-        var direct = new ArrayList<TypeMirror>(type.getInterfaces());
-        direct.add(type.getSuperclass());
-        var all = new ArrayList<TypeMirror>();
-        for (var each : direct) {
+        var directSupertypes = new ArrayList<TypeMirror>(type.getInterfaces());
+        directSupertypes.add(type.getSuperclass());
+        var allSupertypes = new ArrayList<TypeMirror>();
+        for (var each : directSupertypes) {
             if (each.getKind() == TypeKind.DECLARED
                     && types.asElement(each) instanceof TypeElement parent) {
-                all.add(types.erasure(parent.asType()));
-                all.addAll(supertypes(parent, types));
+                allSupertypes.add(types.erasure(parent.asType()));
+                allSupertypes.addAll(supertypes(parent, types));
             } else {
-                all.add(each);
+                allSupertypes.add(each);
             }
         }
-        return all;
+        return allSupertypes;
     }
 
-    private static boolean contains(List<TypeMirror> types, Class<?> wanted) {
-        return types.stream().map(TypeMirror::toString).anyMatch(wanted.getName()::equals);
+    private static boolean contains(List<TypeMirror> types, Class<?> target) {
+        return types.stream().map(TypeMirror::toString).anyMatch(target.getName()::equals);
     }
 }

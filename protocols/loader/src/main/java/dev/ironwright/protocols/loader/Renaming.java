@@ -61,18 +61,18 @@ public final class Renaming {
             throw new LoadException(
                     "There is nothing to rename here. Select a name that this model declares.");
         }
-        var changed =
+        var renamedFiles =
                 files.stream().map(each -> replaceOccurrences(each, occurrences, name)).toList();
-        requireCompiles(files, changed);
-        var first = occurrences.getFirst();
-        int index = files.indexOf(first.file());
-        if (occurrencesAt(changed, changed.get(index), first.start()).size()
+        requireCompiles(files, renamedFiles);
+        var firstOccurrence = occurrences.getFirst();
+        int index = files.indexOf(firstOccurrence.file());
+        if (occurrencesAt(renamedFiles, renamedFiles.get(index), firstOccurrence.start()).size()
                 != occurrences.size()) {
             throw new LoadException(
                     "“%s” conflicts with another declaration. Choose a different name."
                             .formatted(name));
         }
-        return changed;
+        return renamedFiles;
     }
 
     /// Throws a [LoadException] if the sources compiled before the renaming, but not after it.
@@ -80,8 +80,8 @@ public final class Renaming {
         var compiler = ResolvedSources.compiler();
         var result = compiler.compile(after);
         if (!result.succeeded() && compiler.compile(before).succeeded()) {
-            var first = CompilerMessages.of(result.messages()).errors().getFirst();
-            throw new LoadException("The model would not compile: " + first.message());
+            var firstError = CompilerMessages.of(result.messages()).errors().getFirst();
+            throw new LoadException("The model would not compile: " + firstError.message());
         }
     }
 
@@ -101,20 +101,24 @@ public final class Renaming {
             List<SourceFile> files, SourceFile file, int offset) {
         return ResolvedSources.read(
                 files,
-                resolved -> {
-                    var all = new ArrayList<Occurrence>();
-                    resolved.units()
+                resolvedSources -> {
+                    var allOccurrences = new ArrayList<Occurrence>();
+                    resolvedSources
+                            .units()
                             .forEach((each, unit) ->
-                                    new OccurrenceCollector(resolved, each, unit, all)
+                                    new OccurrenceCollector(
+                                                    resolvedSources, each, unit, allOccurrences)
                                             .scan(new TreePath(unit), null));
                     var targets =
-                            all.stream()
+                            allOccurrences.stream()
                                     .filter(it -> it.covers(file, offset))
                                     .findFirst()
-                                    .map(it -> linkedElements(resolved, it.element(), all))
+                                    .map(it ->
+                                            linkedElements(
+                                                    resolvedSources, it.element(), allOccurrences))
                                     .orElse(Set.of());
                     var starts = new TreeSet<String>();
-                    return all.stream()
+                    return allOccurrences.stream()
                             .filter(it -> targets.contains(it.element()))
                             .filter(it -> starts.add(it.file().name() + ":" + it.start()))
                             .toList();
@@ -125,22 +129,23 @@ public final class Renaming {
     /// parameter of a record component, or a method and its overrides. Returns none if one of
     /// them is declared outside the model.
     private static Set<Element> linkedElements(
-            ResolvedSources resolved, Element element, List<Occurrence> all) {
+            ResolvedSources resolvedSources, Element element, List<Occurrence> allOccurrences) {
         var owner = element.getEnclosingElement();
         var record = owner instanceof ExecutableElement ? owner.getEnclosingElement() : owner;
         if (record instanceof TypeElement type && type.getKind() == ElementKind.RECORD) {
-            var component = componentElements(resolved, type, element);
+            var component = componentElements(resolvedSources, type, element);
             if (!component.isEmpty()) {
                 return component;
             }
         }
-        var linked =
+        var linkedElements =
                 element instanceof ExecutableElement method
-                        ? overrideFamily(resolved, method, all)
+                        ? overrideFamily(resolvedSources, method, allOccurrences)
                         : Set.of(element);
         var isDeclaredInModel =
-                linked.stream().allMatch(it -> resolved.trees().getTree(it) != null || isLocal(it));
-        return isDeclaredInModel ? Set.copyOf(linked) : Set.of();
+                linkedElements.stream()
+                        .allMatch(it -> resolvedSources.trees().getTree(it) != null || isLocal(it));
+        return isDeclaredInModel ? Set.copyOf(linkedElements) : Set.of();
     }
 
     private static boolean isLocal(Element element) {
@@ -148,7 +153,7 @@ public final class Renaming {
     }
 
     private static Set<Element> componentElements(
-            ResolvedSources resolved, TypeElement record, Element element) {
+            ResolvedSources resolvedSources, TypeElement record, Element element) {
         var name = element.getSimpleName();
         var component =
                 record.getRecordComponents().stream()
@@ -157,27 +162,29 @@ public final class Renaming {
         if (component.isEmpty()) {
             return Set.of();
         }
-        var linked = new HashSet<Element>();
-        linked.add(component.get());
-        linked.add(component.get().getAccessor());
+        var linkedElements = new HashSet<Element>();
+        linkedElements.add(component.get());
+        linkedElements.add(component.get().getAccessor());
         ElementFilter.fieldsIn(record.getEnclosedElements()).stream()
                 .filter(it -> it.getSimpleName().equals(name))
-                .forEach(linked::add);
+                .forEach(linkedElements::add);
         ElementFilter.constructorsIn(record.getEnclosedElements()).stream()
-                .filter(resolved.task().getElements()::isCanonicalConstructor)
+                .filter(resolvedSources.task().getElements()::isCanonicalConstructor)
                 .flatMap(it -> it.getParameters().stream())
                 .filter(it -> it.getSimpleName().equals(name))
-                .forEach(linked::add);
-        return linked.contains(element) ? linked : Set.of();
+                .forEach(linkedElements::add);
+        return linkedElements.contains(element) ? linkedElements : Set.of();
     }
 
     /// Returns the method and all methods that override it or that it overrides, transitively.
     private static Set<Element> overrideFamily(
-            ResolvedSources resolved, ExecutableElement method, List<Occurrence> all) {
-        var elements = resolved.task().getElements();
+            ResolvedSources resolvedSources,
+            ExecutableElement method,
+            List<Occurrence> allOccurrences) {
+        var elements = resolvedSources.task().getElements();
         var family = new HashSet<Element>(Set.of(method));
         var candidates = new HashSet<ExecutableElement>();
-        for (var occurrence : all) {
+        for (var occurrence : allOccurrences) {
             if (occurrence.element() instanceof ExecutableElement other
                     && other.getSimpleName().equals(method.getSimpleName())) {
                 candidates.add(other);
@@ -187,22 +194,22 @@ public final class Renaming {
             ElementFilter.methodsIn(elements.getAllMembers(type)).stream()
                     .filter(it -> it.getSimpleName().equals(method.getSimpleName()))
                     .forEach(candidates::add);
-            resolved.task().getTypes().directSupertypes(type.asType()).stream()
-                    .map(resolved.task().getTypes()::asElement)
+            resolvedSources.task().getTypes().directSupertypes(type.asType()).stream()
+                    .map(resolvedSources.task().getTypes()::asElement)
                     .flatMap(it ->
                             ElementFilter.methodsIn(elements.getAllMembers((TypeElement) it))
                                     .stream())
                     .filter(it -> it.getSimpleName().equals(method.getSimpleName()))
                     .forEach(candidates::add);
         }
-        boolean grew = true;
-        while (grew) {
-            grew =
+        boolean hasGrown = true;
+        while (hasGrown) {
+            hasGrown =
                     candidates.removeIf(it ->
                             family.stream()
                                             .anyMatch(known ->
                                                     eitherOverrides(
-                                                            resolved,
+                                                            resolvedSources,
                                                             (ExecutableElement) known,
                                                             it))
                                     && family.add(it));
@@ -211,8 +218,8 @@ public final class Renaming {
     }
 
     private static boolean eitherOverrides(
-            ResolvedSources resolved, ExecutableElement one, ExecutableElement other) {
-        var elements = resolved.task().getElements();
+            ResolvedSources resolvedSources, ExecutableElement one, ExecutableElement other) {
+        var elements = resolvedSources.task().getElements();
         return elements.overrides(one, other, (TypeElement) one.getEnclosingElement())
                 || elements.overrides(other, one, (TypeElement) other.getEnclosingElement());
     }
@@ -221,30 +228,30 @@ public final class Renaming {
     private static final class OccurrenceCollector
             extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
-        private final ResolvedSources resolved;
+        private final ResolvedSources resolvedSources;
         private final SourceFile file;
         private final CompilationUnitTree unit;
         private final List<Occurrence> results;
 
         OccurrenceCollector(
-                ResolvedSources resolved,
+                ResolvedSources resolvedSources,
                 SourceFile file,
                 CompilationUnitTree unit,
                 List<Occurrence> results) {
-            this.resolved = resolved;
+            this.resolvedSources = resolvedSources;
             this.file = file;
             this.unit = unit;
             this.results = results;
         }
 
         private int start(Tree tree) {
-            return (int) resolved.trees().getSourcePositions().getStartPosition(unit, tree);
+            return (int) resolvedSources.trees().getSourcePositions().getStartPosition(unit, tree);
         }
 
         private int end(@Nullable Tree tree) {
             return tree == null
                     ? -1
-                    : (int) resolved.trees().getSourcePositions().getEndPosition(unit, tree);
+                    : (int) resolvedSources.trees().getSourcePositions().getEndPosition(unit, tree);
         }
 
         /// Records an occurrence of a name. Ignores compiler-generated nodes, which are not in
@@ -255,67 +262,74 @@ public final class Renaming {
             }
         }
 
-        /// Records the name of a declaration, which is its first occurrence as a whole word at
-        /// or after the offset `from`.
-        private void addDeclaration(int from, Tree tree, String name, @Nullable Element element) {
-            var word = Pattern.compile("(?<![\\w$])" + Pattern.quote(name) + "(?![\\w$])");
-            var matcher = word.matcher(file.text());
-            if (!name.isEmpty() && from >= 0 && matcher.find(from) && matcher.end() <= end(tree)) {
+        /// Records where a declaration's name appears in the source text. That is the first
+        /// whole-word match at or after the offset `searchStart`.
+        private void addDeclaration(
+                int searchStart, Tree tree, String name, @Nullable Element element) {
+            var wholeWordPattern =
+                    Pattern.compile("(?<![\\w$])" + Pattern.quote(name) + "(?![\\w$])");
+            var matcher = wholeWordPattern.matcher(file.text());
+            if (!name.isEmpty()
+                    && searchStart >= 0
+                    && matcher.find(searchStart)
+                    && matcher.end() <= end(tree)) {
                 add(matcher.start(), name, element);
             }
         }
 
         private @Nullable Element element() {
-            return resolved.trees().getElement(getCurrentPath());
+            return resolvedSources.trees().getElement(getCurrentPath());
         }
 
         @Override
-        public @Nullable Void visitIdentifier(IdentifierTree tree, @Nullable Void none) {
+        public @Nullable Void visitIdentifier(IdentifierTree tree, @Nullable Void unused) {
             add(start(tree), tree.getName().toString(), element());
             return null;
         }
 
         @Override
-        public @Nullable Void visitMemberSelect(MemberSelectTree tree, @Nullable Void none) {
+        public @Nullable Void visitMemberSelect(MemberSelectTree tree, @Nullable Void unused) {
             var name = tree.getIdentifier().toString();
             add(end(tree) - name.length(), name, element());
             return super.visitMemberSelect(tree, null);
         }
 
         @Override
-        public @Nullable Void visitMemberReference(MemberReferenceTree tree, @Nullable Void none) {
+        public @Nullable Void visitMemberReference(
+                MemberReferenceTree tree, @Nullable Void unused) {
             var name = tree.getName().toString();
             add(end(tree) - name.length(), name, element());
             return super.visitMemberReference(tree, null);
         }
 
         @Override
-        public @Nullable Void visitVariable(VariableTree tree, @Nullable Void none) {
+        public @Nullable Void visitVariable(VariableTree tree, @Nullable Void unused) {
             var element = element();
-            int from = Math.max(start(tree), end(tree.getModifiers()));
+            int searchStart = Math.max(start(tree), end(tree.getModifiers()));
             if (element == null || element.getKind() != ElementKind.ENUM_CONSTANT) {
-                from = Math.max(from, end(tree.getType()));
+                searchStart = Math.max(searchStart, end(tree.getType()));
             }
-            addDeclaration(from, tree, tree.getName().toString(), element);
+            addDeclaration(searchStart, tree, tree.getName().toString(), element);
             return super.visitVariable(tree, null);
         }
 
         @Override
-        public @Nullable Void visitMethod(MethodTree tree, @Nullable Void none) {
+        public @Nullable Void visitMethod(MethodTree tree, @Nullable Void unused) {
             var element = element();
             var isConstructor = tree.getName().contentEquals("<init>");
-            var named = isConstructor && element != null ? element.getEnclosingElement() : element;
-            int from = Math.max(start(tree), end(tree.getModifiers()));
+            var namedElement =
+                    isConstructor && element != null ? element.getEnclosingElement() : element;
+            int searchStart = Math.max(start(tree), end(tree.getModifiers()));
             addDeclaration(
-                    Math.max(from, end(tree.getReturnType())),
+                    Math.max(searchStart, end(tree.getReturnType())),
                     tree,
-                    named == null ? "" : named.getSimpleName().toString(),
-                    named);
+                    namedElement == null ? "" : namedElement.getSimpleName().toString(),
+                    namedElement);
             return super.visitMethod(tree, null);
         }
 
         @Override
-        public @Nullable Void visitClass(ClassTree tree, @Nullable Void none) {
+        public @Nullable Void visitClass(ClassTree tree, @Nullable Void unused) {
             addDeclaration(
                     Math.max(start(tree), end(tree.getModifiers())),
                     tree,

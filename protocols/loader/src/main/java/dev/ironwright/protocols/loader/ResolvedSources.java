@@ -43,9 +43,9 @@ record ResolvedSources(JavacTask task, Trees trees, Map<SourceFile, CompilationU
                             var javac = (JavacTask) task;
                             var units = new LinkedHashMap<SourceFile, CompilationUnitTree>();
                             try {
-                                var next = files.iterator();
+                                var fileIterator = files.iterator();
                                 for (var unit : javac.parse()) {
-                                    units.put(next.next(), unit);
+                                    units.put(fileIterator.next(), unit);
                                 }
                                 javac.analyze();
                             } catch (IOException e) {

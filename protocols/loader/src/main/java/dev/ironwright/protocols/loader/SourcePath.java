@@ -57,12 +57,12 @@ final class SourcePath extends ForwardingJavaFileManager<StandardJavaFileManager
         }
         try (var path = new SourcePath(tree, libraries)) {
             path.task(files).analyze();
-            var all = new ArrayList<>(files);
+            var compilationUnits = new ArrayList<>(files);
             path.read.stream()
                     .filter(file -> !names.contains(file.name()))
                     .sorted(Comparator.comparing(SourceFile::name))
-                    .forEach(all::add);
-            return all;
+                    .forEach(compilationUnits::add);
+            return compilationUnits;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -70,7 +70,7 @@ final class SourcePath extends ForwardingJavaFileManager<StandardJavaFileManager
 
     /// Returns true if the compiler's parser rejects the file.
     static boolean hasSyntaxError(SourceFile file) {
-        var found = new DiagnosticCollector<JavaFileObject>();
+        var diagnostics = new DiagnosticCollector<JavaFileObject>();
         var unit = SimpleJavaFileObject.forSource(Path.of(file.name()).toUri(), file.text());
         try {
             ((JavacTask)
@@ -78,7 +78,7 @@ final class SourcePath extends ForwardingJavaFileManager<StandardJavaFileManager
                                     .getTask(
                                             Writer.nullWriter(),
                                             null,
-                                            found,
+                                            diagnostics,
                                             OPTIONS,
                                             null,
                                             List.of(unit)))
@@ -86,7 +86,7 @@ final class SourcePath extends ForwardingJavaFileManager<StandardJavaFileManager
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return found.getDiagnostics().stream()
+        return diagnostics.getDiagnostics().stream()
                 .anyMatch(it -> it.getKind() == javax.tools.Diagnostic.Kind.ERROR);
     }
 

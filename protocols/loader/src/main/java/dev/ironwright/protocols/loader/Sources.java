@@ -62,15 +62,15 @@ public final class Sources {
     }
 
     /// Returns the error with its line number filled in from the sources, if it had none.
-    public Mistake place(Mistake mistake) {
-        var site = mistake.site();
+    public Mistake place(Mistake error) {
+        var site = error.site();
         if (site.line() > 0) {
-            return mistake;
+            return error;
         }
         var line = declared(site.type()).map(type -> type.lineOfName(site.member())).orElse(0);
         var locatedSite =
                 new Mistake.Site(site.type(), site.member(), line, site.action(), site.state());
-        return new Mistake(mistake.kind(), locatedSite, mistake.what(), mistake.usualCause());
+        return new Mistake(error.kind(), locatedSite, error.what(), error.usualCause());
     }
 
     /// Returns a diagnostic that is located at a type's declaration. For internal use; this

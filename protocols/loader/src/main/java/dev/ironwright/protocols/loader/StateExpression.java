@@ -88,14 +88,14 @@ public final class StateExpression {
         }
     }
 
-    /// Returns a lookup from the protocol's module, which defining a nestmate requires. Each
-    /// class loader has its own unnamed module, so a small generated class in that loader
-    /// provides the lookup.
+    /// Returns a `Lookup` in the protocol's module, which is needed to define a nestmate of
+    /// the protocol class. If that module is not ours, obtains the `Lookup` from a small class
+    /// that is generated in the protocol's class loader.
     private static synchronized MethodHandles.Lookup lookupInModuleOf(Class<?> protocol)
             throws ReflectiveOperationException {
-        var own = MethodHandles.lookup();
-        if (protocol.getModule().equals(own.lookupClass().getModule())) {
-            return own;
+        var ownLookup = MethodHandles.lookup();
+        if (protocol.getModule().equals(ownLookup.lookupClass().getModule())) {
+            return ownLookup;
         }
         var name = protocol.getName() + "Door__";
         Class<?> provider;
@@ -103,7 +103,7 @@ public final class StateExpression {
             provider = Class.forName(name, true, protocol.getClassLoader());
         } catch (ClassNotFoundException _) {
             provider =
-                    MethodHandles.privateLookupIn(protocol, own)
+                    MethodHandles.privateLookupIn(protocol, ownLookup)
                             .defineClass(lookupProviderClass(name));
         }
         return (MethodHandles.Lookup) provider.getMethod("lookup").invoke(null);

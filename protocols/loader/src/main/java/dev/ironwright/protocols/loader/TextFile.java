@@ -39,9 +39,9 @@ public final class TextFile {
     /// Decodes the bytes of a file, without the byte-order mark. For internal use; this member
     /// is not public API.
     public static String decode(byte[] bytes) throws UndecodableException {
-        var marked = encodingOf(bytes);
-        var mark = marked.map(charset -> markOf(charset).length).orElse(0);
-        return decode(bytes, mark, marked.orElse(StandardCharsets.UTF_8));
+        var byteOrderMarkEncoding = encodingOf(bytes);
+        var mark = byteOrderMarkEncoding.map(charset -> markOf(charset).length).orElse(0);
+        return decode(bytes, mark, byteOrderMarkEncoding.orElse(StandardCharsets.UTF_8));
     }
 
     /// The encoding that the byte-order mark at the beginning of a file names.

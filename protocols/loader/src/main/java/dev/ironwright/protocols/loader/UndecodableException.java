@@ -11,10 +11,10 @@ public final class UndecodableException extends CharacterCodingException {
     private final int column;
     private final String rule;
 
-    /// @param before the text up to what cannot be read
-    UndecodableException(String before, String rule) {
-        this.line = Math.toIntExact(before.chars().filter(c -> c == '\n').count()) + 1;
-        this.column = before.length() - before.lastIndexOf('\n');
+    /// @param precedingText the text up to what cannot be read
+    UndecodableException(String precedingText, String rule) {
+        this.line = Math.toIntExact(precedingText.chars().filter(c -> c == '\n').count()) + 1;
+        this.column = precedingText.length() - precedingText.lastIndexOf('\n');
         this.rule = rule;
     }
 

@@ -30,10 +30,11 @@ final class ComparisonMutations {
     private ComparisonMutations() {}
 
     static Stream<Edit> in(TargetMethod body) {
-        var binaries = body.all(BinaryExpr.class).stream().filter(each -> !isInLoopHeader(each));
+        var binaries =
+                body.findAll(BinaryExpr.class).stream().filter(each -> !isInLoopHeader(each));
         return Stream.concat(
                 binaries.flatMap(each -> edits(each, body)),
-                body.all(MethodCallExpr.class).stream()
+                body.findAll(MethodCallExpr.class).stream()
                         .filter(call -> call.getNameAsString().equals("allMatch"))
                         .map(call ->
                                 Edit.replace(
@@ -54,23 +55,28 @@ final class ComparisonMutations {
     }
 
     /// Returns the outermost expression that contains the given one.
-    private static Node outermost(Expression part) {
-        return part.getParentNode()
+    private static Node outermost(Expression expression) {
+        return expression
+                .getParentNode()
                 .filter(Expression.class::isInstance)
                 .map(parent -> outermost((Expression) parent))
-                .orElse(part);
+                .orElse(expression);
     }
 
     private static Stream<Edit> edits(BinaryExpr binary, TargetMethod body) {
-        var next = Optional.ofNullable(OFF_BY_ONE.get(binary.getOperator()));
-        if (next.isPresent()) {
-            return Stream.of(replaceOperator(binary, next.get(), body));
+        var offByOneOperator = Optional.ofNullable(OFF_BY_ONE.get(binary.getOperator()));
+        if (offByOneOperator.isPresent()) {
+            return Stream.of(replaceOperator(binary, offByOneOperator.get(), body));
         }
         if (isMajority(binary)) {
-            var half = body.text().of(binary.getLeft());
+            var halfExpression = body.text().of(binary.getLeft());
             return Stream.of(
                     Edit.replace(
-                            Kind.QUORUM, "counts one less than a majority", body, binary, half));
+                            Kind.QUORUM,
+                            "counts one less than a majority",
+                            body,
+                            binary,
+                            halfExpression));
         }
         return isEqualityGuard(binary, body)
                 ? Stream.of(BinaryExpr.Operator.LESS, BinaryExpr.Operator.GREATER)
@@ -83,15 +89,15 @@ final class ComparisonMutations {
         var content = body.text().file().text();
         int begin = body.text().end(binary.getLeft());
         int end = body.text().begin(binary.getRight());
-        var old = binary.getOperator().asString();
-        var between = content.substring(begin, end);
+        var oldOperator = binary.getOperator().asString();
+        var operatorText = content.substring(begin, end);
         return new Edit(
                 Kind.QUORUM,
-                "compares with %s instead of %s".formatted(operator.asString(), old),
+                "compares with %s instead of %s".formatted(operator.asString(), oldOperator),
                 body,
                 begin,
                 end,
-                between.replace(old, operator.asString()));
+                operatorText.replace(oldOperator, operator.asString()));
     }
 
     /// Returns true for an expression of the form `n / 2 + 1`.
@@ -100,13 +106,14 @@ final class ComparisonMutations {
                 && binary.getRight().toString().equals("1")
                 && binary.getLeft()
                         .toBinaryExpr()
-                        .filter(half -> half.getOperator() == BinaryExpr.Operator.DIVIDE)
-                        .filter(half -> half.getRight().toString().equals("2"))
+                        .filter(halfExpression ->
+                                halfExpression.getOperator() == BinaryExpr.Operator.DIVIDE)
+                        .filter(halfExpression -> halfExpression.getRight().toString().equals("2"))
                         .isPresent();
     }
 
-    /// Returns true for the comparison in a guard such as `if (a != b) return skip(…)`, if its
-    /// operands may be numbers. Replacing it with `<` or `>` admits newer or older values.
+    /// Returns true if the expression is the `!=` test of a guard such as `if (a != b) return
+    /// skip(…)`, and its operands may be numbers. Such a test can be mutated to `<` or `>`.
     private static boolean isEqualityGuard(BinaryExpr binary, TargetMethod body) {
         return binary.getOperator() == BinaryExpr.Operator.NOT_EQUALS
                 && Stream.of(binary.getLeft(), binary.getRight())

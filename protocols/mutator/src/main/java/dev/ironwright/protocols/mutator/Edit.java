@@ -14,13 +14,14 @@ import java.util.List;
 record Edit(Kind kind, String what, TargetMethod body, int begin, int end, String replacement) {
 
     /// Writes this instead of the node.
-    static Edit replace(Kind kind, String what, TargetMethod body, Node node, String replacement) {
+    static Edit replace(
+            Kind kind, String description, TargetMethod body, Node node, String replacement) {
         var text = body.text();
-        return new Edit(kind, what, body, text.begin(node), text.end(node), replacement);
+        return new Edit(kind, description, body, text.begin(node), text.end(node), replacement);
     }
 
     /// Leaves out a statement, with the lines that hold nothing else.
-    static Edit remove(Kind kind, String what, TargetMethod body, Node statement) {
+    static Edit remove(Kind kind, String description, TargetMethod body, Node statement) {
         var content = body.text().file().text();
         int begin = body.text().begin(statement);
         int end = body.text().end(statement);
@@ -31,12 +32,12 @@ record Edit(Kind kind, String what, TargetMethod body, int begin, int end, Strin
                 content.substring(lineStart, begin).isBlank()
                         && content.substring(end, lineEnd).isBlank();
         return isAloneOnItsLines
-                ? new Edit(kind, what, body, lineStart, lineEnd, "")
-                : new Edit(kind, what, body, begin, end, "");
+                ? new Edit(kind, description, body, lineStart, lineEnd, "")
+                : new Edit(kind, description, body, begin, end, "");
     }
 
-    /// The file with the edit.
-    SourceFile applied() {
+    /// Returns the source file with this edit applied.
+    SourceFile editedFile() {
         var file = body.text().file();
         var text = file.text();
         return new SourceFile(
@@ -50,14 +51,15 @@ record Edit(Kind kind, String what, TargetMethod body, int begin, int end, Strin
 
     /// Returns the changed lines before the edit.
     List<String> oldLines() {
-        var changed = body.text().file().text().substring(begin, end);
-        int last = changed.endsWith("\n") ? newlines(changed) : newlines(changed) + 1;
-        return body.text().file().lines().subList(line() - 1, line() - 1 + last);
+        var replacedText = body.text().file().text().substring(begin, end);
+        int lineCount =
+                replacedText.endsWith("\n") ? newlines(replacedText) : newlines(replacedText) + 1;
+        return body.text().file().lines().subList(line() - 1, line() - 1 + lineCount);
     }
 
     /// Returns the changed lines after the edit.
     List<String> newLines() {
-        var lines = applied().lines();
+        var lines = editedFile().lines();
         int addedLines = lines.size() - body.text().file().lines().size();
         return lines.subList(line() - 1, line() - 1 + oldLines().size() + addedLines);
     }

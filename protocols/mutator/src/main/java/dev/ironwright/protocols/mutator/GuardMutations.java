@@ -22,13 +22,13 @@ final class GuardMutations {
     private GuardMutations() {}
 
     static Stream<Edit> in(TargetMethod body) {
-        var guards = body.all(IfStmt.class).stream().filter(each -> isGuard(each, body));
-        var parts = body.all(IfStmt.class).stream().map(IfStmt::getCondition);
-        var choices = body.all(ConditionalExpr.class).stream();
+        var guards = body.findAll(IfStmt.class).stream().filter(each -> isGuard(each, body));
+        var ifConditions = body.findAll(IfStmt.class).stream().map(IfStmt::getCondition);
+        var choices = body.findAll(ConditionalExpr.class).stream();
         return Stream.of(
                         guards.map(
                                 guard -> Edit.remove(Kind.GUARD, "drops the guard", body, guard)),
-                        parts.flatMap(condition -> dropEachOperand(condition, body)),
+                        ifConditions.flatMap(condition -> dropEachOperand(condition, body)),
                         choices.flatMap(choice -> mutateConditional(choice, body)))
                 .flatMap(edits -> edits);
     }
@@ -73,24 +73,24 @@ final class GuardMutations {
         return Stream.of();
     }
 
-    private static Edit keepBranch(ConditionalExpr choice, Expression kept, TargetMethod body) {
-        var text = body.text().of(kept);
+    private static Edit keepBranch(
+            ConditionalExpr choice, Expression keptBranch, TargetMethod body) {
+        var text = body.text().of(keptBranch);
         return Edit.replace(Kind.GUARD, "drops the guard", body, choice, text);
     }
 
-    /// Returns one edit for each operand of an `&&` or `||` condition, which removes that
-    /// operand.
+    /// Returns the mutations that each remove one operand from an `&&` or `||` condition.
     private static Stream<Edit> dropEachOperand(Expression condition, TargetMethod body) {
         if (!condition.isBinaryExpr() || !isAndOr(condition.asBinaryExpr().getOperator())) {
             return Stream.of();
         }
         var operator = condition.asBinaryExpr().getOperator();
-        var parts = operands(condition, operator);
-        return IntStream.range(0, parts.size())
+        var operands = operands(condition, operator);
+        return IntStream.range(0, operands.size())
                 .mapToObj(i -> {
-                    var kept = new ArrayList<>(parts);
-                    kept.remove(i);
-                    var operandTexts = kept.stream().map(body.text()::of).toList();
+                    var keptOperands = new ArrayList<>(operands);
+                    keptOperands.remove(i);
+                    var operandTexts = keptOperands.stream().map(body.text()::of).toList();
                     var text = String.join(" " + operator.asString() + " ", operandTexts);
                     return Edit.replace(
                             Kind.GUARD, "drops a part of the condition", body, condition, text);

@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 final class Hunk {
 
     private final List<SourceFile> files;
-    private final List<String> before;
-    private final List<String> after;
+    private final List<String> originalLines;
+    private final List<String> mutatedLines;
     private int commonPrefix;
 
     /// The number of unchanged lines after the hunk.
@@ -20,19 +20,21 @@ final class Hunk {
     /// @param files of the model itself
     Hunk(List<SourceFile> files, Mutant mutant) {
         this.files = files;
-        int changed =
+        int changedFileIndex =
                 IntStream.range(0, files.size())
                         .filter(i -> !files.get(i).equals(mutant.sources().get(i)))
                         .findFirst()
                         .orElseThrow();
-        before = files.get(changed).lines();
-        after = mutant.sources().get(changed).lines();
-        int shorter = Math.min(before.size(), after.size());
-        while (commonPrefix < shorter && before.get(commonPrefix).equals(after.get(commonPrefix))) {
+        originalLines = files.get(changedFileIndex).lines();
+        mutatedLines = mutant.sources().get(changedFileIndex).lines();
+        int minLineCount = Math.min(originalLines.size(), mutatedLines.size());
+        while (commonPrefix < minLineCount
+                && originalLines.get(commonPrefix).equals(mutatedLines.get(commonPrefix))) {
             commonPrefix++;
         }
-        while (commonSuffix < shorter - commonPrefix
-                && fromEnd(before, commonSuffix).equals(fromEnd(after, commonSuffix))) {
+        while (commonSuffix < minLineCount - commonPrefix
+                && fromEnd(originalLines, commonSuffix)
+                        .equals(fromEnd(mutatedLines, commonSuffix))) {
             commonSuffix++;
         }
         while (!isUnique() && (commonPrefix > 0 || commonSuffix > 0)) {
@@ -50,25 +52,28 @@ final class Hunk {
     }
 
     private boolean isUnique() {
-        var old = before.subList(commonPrefix, before.size() - commonSuffix);
-        return old.stream().anyMatch(line -> !line.isBlank())
-                && files.stream().mapToLong(file -> countOccurrences(file.lines(), old)).sum() == 1;
+        var removedLines = originalLines.subList(commonPrefix, originalLines.size() - commonSuffix);
+        return removedLines.stream().anyMatch(line -> !line.isBlank())
+                && files.stream()
+                                .mapToLong(file -> countOccurrences(file.lines(), removedLines))
+                                .sum()
+                        == 1;
     }
 
     /// Counts the occurrences of a sequence of lines. Indentation is ignored, as it is when a
     /// variant is applied.
-    private static long countOccurrences(List<String> lines, List<String> wanted) {
-        return IntStream.rangeClosed(0, lines.size() - wanted.size())
+    private static long countOccurrences(List<String> lines, List<String> sequence) {
+        return IntStream.rangeClosed(0, lines.size() - sequence.size())
                 .filter(at ->
-                        IntStream.range(0, wanted.size())
+                        IntStream.range(0, sequence.size())
                                 .allMatch(i ->
-                                        lines.get(at + i).strip().equals(wanted.get(i).strip())))
+                                        lines.get(at + i).strip().equals(sequence.get(i).strip())))
                 .count();
     }
 
     List<String> lines() {
         return Mutant.diff(
-                before.subList(commonPrefix, before.size() - commonSuffix),
-                after.subList(commonPrefix, after.size() - commonSuffix));
+                originalLines.subList(commonPrefix, originalLines.size() - commonSuffix),
+                mutatedLines.subList(commonPrefix, mutatedLines.size() - commonSuffix));
     }
 }

@@ -49,24 +49,25 @@ record ModelCode(List<TargetMethod> bodies, Map<String, RecordDeclaration> recor
                     "Ghost",
                     "Specification");
 
-    static ModelCode of(Loaded loaded) {
-        var declared = new ArrayList<TargetMethod>();
+    static ModelCode of(Loaded loadedModel) {
+        var declaredMethods = new ArrayList<TargetMethod>();
         var records = new ArrayList<RecordDeclaration>();
-        for (var file : loaded.sources().files()) {
+        for (var file : loadedModel.sources().files()) {
             var unit = parse(file);
             var text = SourceOffsets.of(file);
             for (var type : types(unit).filter(type -> !isPropertyCode(type)).toList()) {
                 type.getMethods()
-                        .forEach(method -> declared.add(new TargetMethod(text, type, method)));
+                        .forEach(method ->
+                                declaredMethods.add(new TargetMethod(text, type, method)));
             }
             records.addAll(unit.findAll(RecordDeclaration.class));
         }
         var actions =
-                loaded.model().actions().stream()
+                loadedModel.model().actions().stream()
                         .map(action -> action.record().getName())
                         .collect(Collectors.toSet());
         return new ModelCode(
-                reachableMethods(declared, body -> actions.contains(nameOf(body.type()))),
+                reachableMethods(declaredMethods, body -> actions.contains(nameOf(body.type()))),
                 records.stream()
                         .collect(
                                 Collectors.toMap(
@@ -120,25 +121,28 @@ record ModelCode(List<TargetMethod> bodies, Map<String, RecordDeclaration> recor
     }
 
     private static List<TargetMethod> reachableMethods(
-            List<TargetMethod> declared, Predicate<TargetMethod> isRoot) {
-        Set<Node> reached = Collections.newSetFromMap(new IdentityHashMap<>());
-        var pending = new ArrayDeque<>(declared.stream().filter(isRoot).toList());
+            List<TargetMethod> declaredMethods, Predicate<TargetMethod> isRoot) {
+        Set<Node> reachedNodes = Collections.newSetFromMap(new IdentityHashMap<>());
+        var pending = new ArrayDeque<>(declaredMethods.stream().filter(isRoot).toList());
         while (!pending.isEmpty()) {
             var body = pending.remove();
-            if (reached.add(body.method())) {
-                callees(body, declared).forEach(pending::add);
+            if (reachedNodes.add(body.method())) {
+                callees(body, declaredMethods).forEach(pending::add);
             }
         }
-        return declared.stream().filter(body -> reached.contains(body.method())).toList();
+        return declaredMethods.stream()
+                .filter(body -> reachedNodes.contains(body.method()))
+                .toList();
     }
 
-    private static Stream<TargetMethod> callees(TargetMethod body, List<TargetMethod> declared) {
-        var calls = body.all(MethodCallExpr.class).stream();
-        var references = body.all(MethodReferenceExpr.class).stream();
+    private static Stream<TargetMethod> callees(
+            TargetMethod body, List<TargetMethod> declaredMethods) {
+        var calls = body.findAll(MethodCallExpr.class).stream();
+        var references = body.findAll(MethodReferenceExpr.class).stream();
         return Stream.concat(
-                calls.flatMap(call -> targets(call, declared)),
+                calls.flatMap(call -> targets(call, declaredMethods)),
                 references.flatMap(reference ->
-                        declared.stream()
+                        declaredMethods.stream()
                                 .filter(each -> isNamed(each, reference.getIdentifier()))));
     }
 
@@ -147,8 +151,9 @@ record ModelCode(List<TargetMethod> bodies, Map<String, RecordDeclaration> recor
         return targets(call, bodies);
     }
 
-    private static Stream<TargetMethod> targets(MethodCallExpr call, List<TargetMethod> declared) {
-        return declared.stream()
+    private static Stream<TargetMethod> targets(
+            MethodCallExpr call, List<TargetMethod> declaredMethods) {
+        return declaredMethods.stream()
                 .filter(each -> isNamed(each, call.getNameAsString()))
                 .filter(each -> accepts(each, call.getArguments().size()));
     }

@@ -37,8 +37,8 @@ public record Mutant(
     }
 
     static Mutant of(int id, Edit edit, List<SourceFile> files) {
-        var changed = new ArrayList<>(files);
-        changed.set(files.indexOf(edit.body().text().file()), edit.applied());
+        var mutatedFiles = new ArrayList<>(files);
+        mutatedFiles.set(files.indexOf(edit.body().text().file()), edit.editedFile());
         return new Mutant(
                 id,
                 edit.kind(),
@@ -46,7 +46,7 @@ public record Mutant(
                 edit.what(),
                 new Place(edit.body().text().file().name(), edit.line()),
                 diff(edit.oldLines(), edit.newLines()),
-                changed);
+                mutatedFiles);
     }
 
     /// Returns the change as a hunk of a `.variant` file.
@@ -58,10 +58,10 @@ public record Mutant(
 
     /// Formats the old and new lines as a diff, without their common indentation.
     static List<String> diff(List<String> oldLines, List<String> newLines) {
-        var both = new ArrayList<>(oldLines);
-        both.addAll(newLines);
+        var allLines = new ArrayList<>(oldLines);
+        allLines.addAll(newLines);
         int commonIndent =
-                both.stream()
+                allLines.stream()
                         .filter(line -> !line.isBlank())
                         .mapToInt(line -> line.length() - line.stripLeading().length())
                         .min()

@@ -23,15 +23,15 @@ public final class Mutator {
     /// resolved.
     ///
     /// @throws MutationException if the source is missing or cannot be parsed
-    public static List<Mutant> mutants(Loaded loaded) {
-        var files = loaded.sources().files();
+    public static List<Mutant> mutants(Loaded loadedModel) {
+        var files = loadedModel.sources().files();
         if (files.isEmpty()) {
             throw new MutationException(
                     "the model %s has no source to mutate; specify its .java"
-                                    .formatted(loaded.name())
+                                    .formatted(loadedModel.name())
                             + " file, or a jar that contains the source");
         }
-        var edits = edits(ModelCode.of(loaded));
+        var edits = edits(ModelCode.of(loadedModel));
         return IntStream.range(0, edits.size())
                 .mapToObj(i -> Mutant.of(i + 1, edits.get(i), files))
                 .toList();
@@ -41,7 +41,7 @@ public final class Mutator {
     /// duplicates.
     private static List<Edit> edits(ModelCode code) {
         var updates = new UpdateMutations(code);
-        var all =
+        var allEdits =
                 code.bodies().stream()
                         .flatMap(body ->
                                 Stream.of(
@@ -51,12 +51,12 @@ public final class Mutator {
                                                 SendMutations.in(body))
                                         .flatMap(edits -> edits))
                         .toList();
-        return all.stream()
+        return allEdits.stream()
                 .map(edit -> edit.body().text().file())
                 .distinct()
                 .flatMap(file -> {
                     var inFile = new TreeSet<>(ORDER);
-                    all.stream()
+                    allEdits.stream()
                             .filter(e -> e.body().text().file().equals(file))
                             .forEach(inFile::add);
                     return inFile.stream();

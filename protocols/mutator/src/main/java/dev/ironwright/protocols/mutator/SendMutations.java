@@ -16,7 +16,7 @@ final class SendMutations {
     private SendMutations() {}
 
     static Stream<Edit> in(TargetMethod body) {
-        return body.all(MethodCallExpr.class).stream()
+        return body.findAll(MethodCallExpr.class).stream()
                 .filter(SendMutations::isSendCall)
                 .flatMap(call -> Stream.of(omitCall(call, body), repeatCall(call, body)));
     }

@@ -20,9 +20,9 @@ record TargetMethod(SourceOffsets text, TypeDeclaration<?> type, MethodDeclarati
         return type.getNameAsString() + "." + method.getNameAsString();
     }
 
-    /// The nodes of this kind in it, in the order of the text. Assertions are skipped: like
+    /// Returns the nodes of this kind in the method, in source order. Assertions are skipped: like
     /// claims, they detect mutants and are not mutated.
-    <N extends Node> List<N> all(Class<N> kind) {
+    <N extends Node> List<N> findAll(Class<N> kind) {
         return method.getBody().stream()
                 .flatMap(body -> body.findAll(kind).stream())
                 .filter(node -> !isInAssertion(node))
@@ -40,15 +40,15 @@ record TargetMethod(SourceOffsets text, TypeDeclaration<?> type, MethodDeclarati
                 method.getParameters().stream()
                         .filter(parameter -> refersTo(parameter.getType().asString(), record))
                         .map(Parameter::getNameAsString);
-        var own =
+        var thisReference =
                 type.equals(record) && !method.isStatic() ? Stream.of("this") : Stream.<String>of();
-        return Stream.concat(own, parameterNames).findFirst();
+        return Stream.concat(thisReference, parameterNames).findFirst();
     }
 
     /// Returns true if a simple or qualified type name refers to the record.
     private static boolean refersTo(String type, RecordDeclaration record) {
-        var qualified = record.getFullyQualifiedName().orElseGet(record::getNameAsString);
-        return ("." + qualified).endsWith("." + type);
+        var qualifiedName = record.getFullyQualifiedName().orElseGet(record::getNameAsString);
+        return ("." + qualifiedName).endsWith("." + type);
     }
 
     /// Returns true if the expression is the method's input: `this`, or a parameter of its

@@ -25,14 +25,14 @@ final class UpdateMutations {
     }
 
     private Stream<Edit> fieldEdits(TargetMethod body) {
-        return body.all(ObjectCreationExpr.class).stream()
+        return body.findAll(ObjectCreationExpr.class).stream()
                 .flatMap(creation -> fieldEdits(creation, body));
     }
 
     private Stream<Edit> fieldEdits(ObjectCreationExpr creation, TargetMethod body) {
         var record = code.record(creation.getType().getNameAsString());
-        var old = record.flatMap(body::oldValueOf);
-        if (old.isEmpty()
+        var oldValue = record.flatMap(body::oldValueOf);
+        if (oldValue.isEmpty()
                 || record.get().getParameters().size() != creation.getArguments().size()) {
             return Stream.of();
         }
@@ -40,16 +40,19 @@ final class UpdateMutations {
                 .boxed()
                 .flatMap(i -> {
                     var name = record.get().getParameter(i).getNameAsString();
-                    return keepOldValue(name, creation.getArgument(i), old.get(), body).stream();
+                    return keepOldValue(name, creation.getArgument(i), oldValue.get(), body)
+                            .stream();
                 });
     }
 
     private static Optional<Edit> keepOldValue(
-            String component, Expression argument, String old, TargetMethod body) {
+            String component, Expression argument, String oldValue, TargetMethod body) {
         var needsQualifier =
-                !old.equals("this") || body.method().getParameterByName(component).isPresent();
+                !oldValue.equals("this") || body.method().getParameterByName(component).isPresent();
         var oldValueForms =
-                Stream.concat(Stream.of(old + "."), needsQualifier ? Stream.of() : Stream.of(""))
+                Stream.concat(
+                                Stream.of(oldValue + "."),
+                                needsQualifier ? Stream.of() : Stream.of(""))
                         .flatMap(qualifier ->
                                 Stream.of(qualifier + component, qualifier + component + "()"));
         return oldValueForms.anyMatch(argument.toString()::equals)
@@ -60,18 +63,18 @@ final class UpdateMutations {
                                 "does not update `" + component + "`",
                                 body,
                                 argument,
-                                "%s.%s()".formatted(old, component)));
+                                "%s.%s()".formatted(oldValue, component)));
     }
 
     private Stream<Edit> callEdits(TargetMethod body) {
-        return body.all(MethodCallExpr.class).stream()
+        return body.findAll(MethodCallExpr.class).stream()
                 .filter(call -> call.getScope().isPresent())
                 .filter(this::returnsItsOwnRecord)
                 .filter(call -> !duplicatesFieldMutant(call))
                 .map(call -> {
                     var scope = body.text().of(call.getScope().orElseThrow());
-                    var what = "omits the call to `" + call.getNameAsString() + "`";
-                    return Edit.replace(Kind.UPDATE, what, body, call, scope);
+                    var description = "omits the call to `" + call.getNameAsString() + "`";
+                    return Edit.replace(Kind.UPDATE, description, body, call, scope);
                 });
     }
 
@@ -87,13 +90,14 @@ final class UpdateMutations {
                 && body.method().getType().asString().equals(record.getNameAsString());
     }
 
-    /// Returns true if this is the only call of a method that updates one field. Omitting the
-    /// call would then duplicate the mutant that omits the update.
+    /// Returns true if the called method updates exactly one field and has no other caller.
+    /// Removing the call would then be equivalent to another mutant, which removes that
+    /// update.
     private boolean duplicatesFieldMutant(MethodCallExpr call) {
         var name = call.getNameAsString();
         var calls =
                 code.bodies().stream()
-                        .flatMap(body -> body.all(MethodCallExpr.class).stream())
+                        .flatMap(body -> body.findAll(MethodCallExpr.class).stream())
                         .filter(each -> each.getNameAsString().equals(name))
                         .count();
         var updates = code.targets(call).flatMap(this::fieldEdits).count();
@@ -101,7 +105,7 @@ final class UpdateMutations {
     }
 
     private static Stream<Edit> writeEdits(TargetMethod body) {
-        return body.all(MethodCallExpr.class).stream()
+        return body.findAll(MethodCallExpr.class).stream()
                 .filter(call -> call.getNameAsString().equals("write"))
                 .filter(call -> call.getArguments().size() == 1)
                 .filter(call -> call.getScope().isPresent())

@@ -48,7 +48,8 @@ public final class ExactCallRewriter {
                                 .anyMatch(it ->
                                         it instanceof DirectMethodHandleDesc method
                                                 && isCall(method)
-                                                && narrows(method.owner(), method.methodName()));
+                                                && isNarrowingConversion(
+                                                        method.owner(), method.methodName()));
         // A captured receiver must have exactly the parameter type of the replacement.
         var type =
                 narrowsReceiver
@@ -58,7 +59,7 @@ public final class ExactCallRewriter {
     }
 
     /// Returns true for `Long.intValue` and the other conversions that can lose high bits.
-    static boolean narrows(ClassDesc owner, String name) {
+    static boolean isNarrowingConversion(ClassDesc owner, String name) {
         return NarrowingMethods.contains(owner.packageName() + "." + owner.displayName(), name);
     }
 
@@ -72,26 +73,26 @@ public final class ExactCallRewriter {
             InvokeDynamicInstruction call,
             MethodTypeDesc type,
             UnaryOperator<ConstantDesc> mapping) {
-        var before = call.bootstrapArgs();
-        var after = before.stream().map(mapping).toArray(ConstantDesc[]::new);
-        if (before.equals(Arrays.asList(after))) {
+        var oldArguments = call.bootstrapArgs();
+        var newArguments = oldArguments.stream().map(mapping).toArray(ConstantDesc[]::new);
+        if (oldArguments.equals(Arrays.asList(newArguments))) {
             return Optional.empty();
         }
         var site =
                 DynamicCallSiteDesc.of(
-                        call.bootstrapMethod(), call.name().stringValue(), type, after);
+                        call.bootstrapMethod(), call.name().stringValue(), type, newArguments);
         return Optional.of(to -> to.invokedynamic(site));
     }
 
     private static ConstantDesc replaceHandle(ConstantDesc argument) {
         if (argument instanceof DirectMethodHandleDesc method && isCall(method)) {
             var type = MethodTypeDesc.ofDescriptor(method.lookupDescriptor());
-            var found = exactReplacement(method.owner(), method.methodName(), type);
-            if (found.isPresent()) {
+            var replacement = exactReplacement(method.owner(), method.methodName(), type);
+            if (replacement.isPresent()) {
                 return MethodHandleDesc.ofMethod(
                         DirectMethodHandleDesc.Kind.STATIC,
-                        owner(found.get()),
-                        found.get().name(),
+                        owner(replacement.get()),
+                        replacement.get().name(),
                         method.kind() == DirectMethodHandleDesc.Kind.VIRTUAL
                                 ? withReceiverParameter(method.owner(), type)
                                 : method.invocationType());
@@ -113,7 +114,7 @@ public final class ExactCallRewriter {
 
     private static Optional<Replacement> exactReplacement(
             ClassDesc owner, String name, MethodTypeDesc type) {
-        if (narrows(owner, name)) {
+        if (isNarrowingConversion(owner, name)) {
             return Optional.of(new Replacement(Exact.class, name));
         }
         var isFloatingPoint = type.returnType().descriptorString().matches("[DF]");

@@ -33,16 +33,16 @@ public final class ExtendedClassLoader extends URLClassLoader {
     }
 
     /// Returns the same model, built from the classes of this loader.
-    public Model model(Model original) {
-        var nested = Model.parts(original.type()).collect(Collectors.toSet());
+    public Model model(Model originalModel) {
+        var nestedTypes = Model.parts(originalModel.type()).collect(Collectors.toSet());
         var unnested =
                 Stream.concat(
-                                original.actions().stream().map(ActionType::record),
-                                original.claims().stream().map(ClaimType::record))
-                        .filter(each -> !nested.contains(each))
+                                originalModel.actions().stream().map(ActionType::record),
+                                originalModel.claims().stream().map(ClaimType::record))
+                        .filter(each -> !nestedTypes.contains(each))
                         .<Class<?>>map(this::reload)
                         .toList();
-        return Model.of(reload(original.type()), unnested);
+        return Model.of(reload(originalModel.type()), unnested);
     }
 
     private Class<?> reload(Class<?> type) {

@@ -67,17 +67,17 @@ public final class ModelClassLoader extends URLClassLoader {
 
     /// The class files of the model and of its libraries, for a process that has neither.
     public Map<String, byte[]> classFilesWithLibraries() {
-        var all = new HashMap<>(classFiles);
+        var allClassFiles = new HashMap<>(classFiles);
         for (var entry : classPath) {
             ClassPath.classesIn(entry)
                     .forEach((name, code) -> {
                         if (getParent().getResource(name.replace('.', '/') + CLASS_SUFFIX)
                                 == null) {
-                            all.putIfAbsent(name, code);
+                            allClassFiles.putIfAbsent(name, code);
                         }
                     });
         }
-        return all;
+        return allClassFiles;
     }
 
     /// The class files by binary name, as they were compiled.
@@ -93,8 +93,8 @@ public final class ModelClassLoader extends URLClassLoader {
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {
-            var own = ownClass(name);
-            return own == null ? super.loadClass(name, resolve) : own;
+            var ownClass = ownClass(name);
+            return ownClass == null ? super.loadClass(name, resolve) : ownClass;
         }
     }
 
@@ -105,10 +105,10 @@ public final class ModelClassLoader extends URLClassLoader {
         if (name.endsWith(REWRITTEN_SUFFIX)) {
             var type =
                     name.substring(0, name.length() - REWRITTEN_SUFFIX.length()).replace('/', '.');
-            var compiled = classFiles.get(type);
-            return compiled == null || !isModel.test(type)
+            var classFile = classFiles.get(type);
+            return classFile == null || !isModel.test(type)
                     ? null
-                    : new ByteArrayInputStream(ExactArithmetic.in(compiled, this));
+                    : new ByteArrayInputStream(ExactArithmetic.in(classFile, this));
         }
         var code =
                 name.endsWith(CLASS_SUFFIX)
@@ -125,7 +125,7 @@ public final class ModelClassLoader extends URLClassLoader {
         if (loaded != null || code == null) {
             return loaded;
         }
-        var defined = isModel.test(name) ? ExactArithmetic.in(code, this) : code;
-        return defineClass(name, defined, 0, defined.length);
+        var bytecode = isModel.test(name) ? ExactArithmetic.in(code, this) : code;
+        return defineClass(name, bytecode, 0, bytecode.length);
     }
 }

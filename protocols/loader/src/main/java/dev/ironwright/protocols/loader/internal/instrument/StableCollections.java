@@ -55,8 +55,8 @@ public final class StableCollections {
                                 replacement(element)
                                         .ifPresentOrElse(
                                                 code -> code.accept(to), () -> to.with(element)));
-        var rewritten = file.transformClass(type, superclass.andThen(bodies));
-        return replaceTypes(file.parse(rewritten), rewritten);
+        var rewrittenClassFile = file.transformClass(type, superclass.andThen(bodies));
+        return replaceTypes(file.parse(rewrittenClassFile), rewrittenClassFile);
     }
 
     private static boolean needsRewriting(MethodModel method) {
@@ -89,9 +89,10 @@ public final class StableCollections {
             return Optional.of(
                     to -> to.pop().invokestatic(target, name, type.dropParameterTypes(1, 2)));
         }
-        var renamed = CollectionReplacements.renamed(owner, name);
-        if (!renamed.equals(name)) {
-            return Optional.of(to -> to.invoke(call.opcode(), target, renamed, type, false));
+        var replacementName = CollectionReplacements.renamed(owner, name);
+        if (!replacementName.equals(name)) {
+            return Optional.of(
+                    to -> to.invoke(call.opcode(), target, replacementName, type, false));
         }
         var wrapper = CollectionReplacements.wrapper(owner, name, count, takesArray(type));
         if (wrapper.isPresent()) {
@@ -133,17 +134,17 @@ public final class StableCollections {
         var result = classFile;
         for (var entry : type.constantPool()) {
             if (entry instanceof Utf8Entry text && text.stringValue().contains("collect/")) {
-                var after = text.stringValue();
+                var newText = text.stringValue();
                 for (var names : CollectionReplacements.TYPES.entrySet()) {
-                    after =
-                            after.replace(
+                    newText =
+                            newText.replace(
                                     names.getKey().replace('.', '/'),
                                     names.getValue().replace('.', '/'));
                 }
-                if (!text.equalsString(after)) {
+                if (!text.equalsString(newText)) {
                     result =
                             new String(result, ISO_8859_1)
-                                    .replace(poolEntry(text.stringValue()), poolEntry(after))
+                                    .replace(poolEntry(text.stringValue()), poolEntry(newText))
                                     .getBytes(ISO_8859_1);
                 }
             }

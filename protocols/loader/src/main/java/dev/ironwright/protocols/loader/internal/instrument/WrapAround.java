@@ -71,7 +71,8 @@ public final class WrapAround {
     /// Returns true if wrap-around is allowed in the instruction at this index.
     public boolean isAllowedAt(int index) {
         if (code.get(index) instanceof InvokeInstruction call) {
-            return ExactCallRewriter.narrows(call.owner().asSymbol(), call.name().stringValue())
+            return ExactCallRewriter.isNarrowingConversion(
+                            call.owner().asSymbol(), call.name().stringValue())
                     && flowsIntoBitwiseOperation(index);
         }
         var opcode = opcode(index);
@@ -100,27 +101,27 @@ public final class WrapAround {
                                 && flowsIntoBitwiseOperation(consumer));
     }
 
-    /// Returns the index of the instruction that pops the result of the given one, or -1 if a
-    /// backward jump comes first. All paths lead to the same instruction, so only one is
-    /// followed.
+    /// Returns the index of the instruction that pops the value pushed by the instruction at
+    /// `index`, or -1 if a backward jump comes first. Only one branch is followed, because all
+    /// branches reach the same consumer.
     private int consumerOf(int index) {
         int slotsAbove = 0;
-        int at = index + 1;
-        while (at < code.size()) {
-            var element = code.get(at);
+        int position = index + 1;
+        while (position < code.size()) {
+            var element = code.get(position);
             var effect = StackEffect.of(element);
             if (effect.popped() > slotsAbove) {
-                return at;
+                return position;
             }
             slotsAbove += effect.pushed() - effect.popped();
             if (element instanceof BranchInstruction jump && isUnconditionalJump(jump.opcode())) {
                 int target = labels.getOrDefault(jump.target(), -1);
-                if (target <= at) {
+                if (target <= position) {
                     return -1;
                 }
-                at = target;
+                position = target;
             } else {
-                at++;
+                position++;
             }
         }
         return -1;

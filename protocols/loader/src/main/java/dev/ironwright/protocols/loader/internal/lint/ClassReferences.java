@@ -13,20 +13,20 @@ import java.util.function.Predicate;
 /// The types and members that a class references, according to its constant pool.
 record ClassReferences(List<PoolEntry> constants) {
 
-    static ClassReferences by(Class<?> type) {
-        var found = new ArrayList<PoolEntry>();
-        ClassFiles.parse(type).ifPresent(file -> file.constantPool().forEach(found::add));
-        return new ClassReferences(found);
+    static ClassReferences of(Class<?> type) {
+        var poolEntries = new ArrayList<PoolEntry>();
+        ClassFiles.parse(type).ifPresent(file -> file.constantPool().forEach(poolEntries::add));
+        return new ClassReferences(poolEntries);
     }
 
     /// Returns true if the class uses a member of the type, or names the type in a descriptor.
     boolean uses(Class<?> type) {
-        var described = "L" + ClassFiles.internalName(type) + ";";
+        var descriptor = "L" + ClassFiles.internalName(type) + ";";
         return usesMember(type, _ -> true)
                 || constants.stream()
                         .anyMatch(constant ->
                                 constant instanceof Utf8Entry text
-                                        && text.stringValue().contains(described));
+                                        && text.stringValue().contains(descriptor));
     }
 
     /// Returns true if the class uses a member of the type with a matching name. A constructor
@@ -45,8 +45,9 @@ record ClassReferences(List<PoolEntry> constants) {
         return uses(type)
                 || constants.stream()
                         .anyMatch(constant ->
-                                constant instanceof ClassEntry other
-                                        && other.name()
+                                constant instanceof ClassEntry classEntry
+                                        && classEntry
+                                                .name()
                                                 .equalsString(ClassFiles.internalName(type)));
     }
 }

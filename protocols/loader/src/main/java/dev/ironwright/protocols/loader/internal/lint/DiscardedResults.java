@@ -38,35 +38,37 @@ record DiscardedResults(ReachableCode code) {
                     Ghost.class);
 
     Stream<IneffectiveCode> find() {
-        var all = code.instructions();
-        return IntStream.range(1, all.size())
-                .filter(i -> discards(all.get(i - 1), all.get(i)))
-                .mapToObj(i -> all.get(i - 1))
+        var instructions = code.instructions();
+        return IntStream.range(1, instructions.size())
+                .filter(i -> discards(instructions.get(i - 1), instructions.get(i)))
+                .mapToObj(i -> instructions.get(i - 1))
                 .flatMap(located ->
                         located.target().flatMap(method -> finding(located, method)).stream());
     }
 
-    /// Returns true if the result of an instruction is discarded: either the next instruction
-    /// pops it, or it is a method reference that implements a void method.
-    private static boolean discards(LocatedInstruction located, LocatedInstruction next) {
-        if (located.instruction() instanceof InvokeDynamicInstruction call) {
-            return located.isLambda()
-                    && call.bootstrapArgs().getFirst() instanceof MethodTypeDesc implemented
-                    && implemented.returnType().equals(ConstantDescs.CD_void);
+    /// Returns true if a call's result is discarded. Either the next instruction pops the
+    /// result, or the call is a method reference that is used as a void method.
+    private static boolean discards(LocatedInstruction instruction, LocatedInstruction next) {
+        if (instruction.instruction() instanceof InvokeDynamicInstruction call) {
+            return instruction.isLambda()
+                    && call.bootstrapArgs().getFirst() instanceof MethodTypeDesc interfaceMethodType
+                    && interfaceMethodType.returnType().equals(ConstantDescs.CD_void);
         }
         return next.instruction().opcode() == Opcode.POP;
     }
 
-    /// Returns the finding for a discarded result, if any. In a library, which the user may be
-    /// unable to change, only essential types are reported, and only as warnings.
-    private Optional<IneffectiveCode> finding(LocatedInstruction located, MemberRefEntry method) {
-        boolean isOwn = code.isOwn(located.type());
+    /// Returns a diagnostic for a call whose result is discarded, or empty if that is
+    /// harmless. In library code, which the user may be unable to change, only the types in
+    /// `ESSENTIAL` are reported, and only as warnings.
+    private Optional<IneffectiveCode> finding(
+            LocatedInstruction instruction, MemberRefEntry method) {
+        boolean isOwn = code.isOwn(instruction.type());
         return resultType(method)
                 .filter(type -> isEssential(type) || (isOwn && isModifiedCopy(method, type)))
                 .filter(_ -> !returnsArgument(method))
                 .map(type ->
                         new IneffectiveCode(
-                                located.site(),
+                                instruction.site(),
                                 "the result of %s(…) is discarded"
                                         .formatted(method.name().stringValue()),
                                 ("%s is immutable, so the call changes nothing. Return the"
@@ -102,19 +104,20 @@ record DiscardedResults(ReachableCode code) {
                         .allMatch(i -> body.get(i - 1).instruction() instanceof LoadInstruction)
                 && body.stream()
                         .flatMap(located -> located.target().stream())
-                        .noneMatch(called -> creates(called, resultType(method).orElseThrow()));
+                        .noneMatch(callee -> creates(callee, resultType(method).orElseThrow()));
     }
 
-    private boolean creates(MemberRefEntry called, Class<?> type) {
-        var built =
-                called.name().equalsString(ConstantDescs.INIT_NAME)
-                        ? code.type(called.owner().asSymbol())
-                        : resultType(called);
-        return built.filter(type::isAssignableFrom).isPresent();
+    private boolean creates(MemberRefEntry callee, Class<?> type) {
+        var createdType =
+                callee.name().equalsString(ConstantDescs.INIT_NAME)
+                        ? code.type(callee.owner().asSymbol())
+                        : resultType(callee);
+        return createdType.filter(type::isAssignableFrom).isPresent();
     }
 
-    /// Returns true for the [Setup] methods that declare symmetry or fairness. Discarding
-    /// their results only adds states and behaviours, so a "Holds" verdict stays correct.
+    /// Returns true for the [Setup] methods that declare symmetry or fairness. Dropping such a
+    /// declaration only makes the checker explore more behaviours, so a "Holds" verdict stays
+    /// correct.
     private boolean isAssumption(MemberRefEntry method) {
         var name = method.name().stringValue().toLowerCase(Locale.ROOT);
         return code.type(method.owner().asSymbol()).filter(Setup.class::equals).isPresent()

@@ -44,12 +44,13 @@ final class IdentityEquals {
     /// Returns true if the method calls `super.equals` or `super.hashCode`, or only returns
     /// `this == other`.
     private static boolean usesIdentity(MethodDeclaration method) {
-        var returned =
+        var returnedExpressions =
                 method.findAll(ReturnStmt.class).stream()
                         .flatMap(each -> each.getExpression().stream())
                         .toList();
         return method.findAll(MethodCallExpr.class).stream().anyMatch(IdentityEquals::callsSuper)
-                || (returned.size() == 1 && comparesThis(returned.getFirst()));
+                || (returnedExpressions.size() == 1
+                        && comparesThis(returnedExpressions.getFirst()));
     }
 
     private static boolean callsSuper(MethodCallExpr call) {

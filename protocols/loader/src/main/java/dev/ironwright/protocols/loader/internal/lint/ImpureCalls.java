@@ -32,7 +32,7 @@ public final class ImpureCalls {
     private final TypeNames names;
     private final Set<String> methods = new HashSet<>();
     private final Set<String> variables = new HashSet<>();
-    private final List<Mistake> mistakes = new ArrayList<>();
+    private final List<Mistake> errors = new ArrayList<>();
 
     private ImpureCalls(ParsedFile file, TypeNames names) {
         this.file = file;
@@ -52,7 +52,7 @@ public final class ImpureCalls {
     public static List<Mistake> in(ParsedFile file, TypeNames names) {
         var finder = new ImpureCalls(file, names);
         file.unit().walk(finder::inspect);
-        return finder.mistakes;
+        return finder.errors;
     }
 
     private void inspect(Node node) {
@@ -94,8 +94,8 @@ public final class ImpureCalls {
         names.resolve(type).ifPresent(owner -> check(node, owner, member));
     }
 
-    /// Checks an unqualified name as a statically imported member, unless the file declares
-    /// that name itself.
+    /// If an unqualified name refers to a statically imported member, checks whether that
+    /// member is impure. Names that the file declares itself are skipped.
     private void checkImported(Node node, String member, Set<String> declaredNames) {
         if (!declaredNames.contains(member)) {
             names.ownerOf(member).ifPresent(owner -> check(node, owner, member));
@@ -110,7 +110,7 @@ public final class ImpureCalls {
                             member.equals("new")
                                     ? "new " + owner.getSimpleName()
                                     : owner.getSimpleName() + "." + member;
-                    mistakes.add(
+                    errors.add(
                             new Mistake(
                                     Mistake.Kind.IMPURE,
                                     file.siteOf(node),

@@ -21,21 +21,24 @@ record LocalDeclarations(ReachableCode code) {
 
     Stream<IneffectiveCode> find(List<Class<?>> classes) {
         var lambdas =
-                code.declared().stream().filter(LocatedInstruction::isLambda).flatMap(this::lambda);
-        var local =
+                code.declaredInstructions().stream()
+                        .filter(LocatedInstruction::isLambda)
+                        .flatMap(this::lambda);
+        var localClassFindings =
                 classes.stream()
                         .filter(type -> type.isAnonymousClass() || type.isLocalClass())
                         .filter(type -> isPart(type) && !Modifier.isAbstract(type.getModifiers()))
                         .filter(type -> code.uses(type.getEnclosingClass()))
                         .map(type -> finding(site(type), type, describeForm(type)));
-        return Stream.concat(lambdas, local);
+        return Stream.concat(lambdas, localClassFindings);
     }
 
-    private Stream<IneffectiveCode> lambda(LocatedInstruction located) {
-        var created = ((InvokeDynamicInstruction) located.instruction()).typeSymbol().returnType();
-        return code.type(created).stream()
+    private Stream<IneffectiveCode> lambda(LocatedInstruction instruction) {
+        var lambdaType =
+                ((InvokeDynamicInstruction) instruction.instruction()).typeSymbol().returnType();
+        return code.type(lambdaType).stream()
                 .filter(LocalDeclarations::isPart)
-                .map(type -> finding(located.site(), type, "a lambda"));
+                .map(type -> finding(instruction.site(), type, "a lambda"));
     }
 
     private static boolean isPart(Class<?> type) {
@@ -49,8 +52,8 @@ record LocalDeclarations(ReachableCode code) {
                         .formatted(type.isRecord() ? "record" : "class", type.getSimpleName());
     }
 
-    private IneffectiveCode finding(Mistake.Site site, Class<?> type, String form) {
-        boolean helper = mayBeCalled(type);
+    private IneffectiveCode finding(Mistake.Site site, Class<?> type, String declarationForm) {
+        boolean mayBeHelper = mayBeCalled(type);
         boolean claim = Claim.class.isAssignableFrom(type);
         var effect = claim ? "is never checked" : "is never taken";
         return new IneffectiveCode(
@@ -58,10 +61,10 @@ record LocalDeclarations(ReachableCode code) {
                 "%s declared as %s %s"
                         .formatted(
                                 claim ? "a claim" : "an action",
-                                form,
-                                helper ? "runs only where the model calls it" : effect),
+                                declarationForm,
+                                mayBeHelper ? "runs only where the model calls it" : effect),
                 "Declare it as a record nested in the protocol class, outside any method.",
-                !helper);
+                !mayBeHelper);
     }
 
     /// Returns true if other reachable code calls a method of the type, directly or through an

@@ -22,21 +22,21 @@ public record MistakeScan(List<Mistake> mistakes, List<Diagnostic> warnings) {
     public static MistakeScan of(ModelClasses classes, Sources sources) {
         var values = new ValueTypes(Set.copyOf(classes.all()));
         var fields = new StaticFields(values);
-        var found = new ArrayList<Mistake>();
-        malformed(classes).ifPresent(found::add);
-        found.addAll(UndeclaredRecords.in(classes));
-        found.addAll(StateTypeCheck.mistakes(classes));
-        classes.all().stream().flatMap(fields::in).forEach(found::add);
+        var errors = new ArrayList<Mistake>();
+        structuralError(classes).ifPresent(errors::add);
+        errors.addAll(UndeclaredRecords.in(classes));
+        errors.addAll(StateTypeCheck.mistakes(classes));
+        classes.all().stream().flatMap(fields::in).forEach(errors::add);
         var warnings = new ArrayList<Diagnostic>();
         UnnestedRecords.of(classes)
                 .excluded()
                 .forEach(excluded -> warnings.add(excluded.warning(sources)));
-        if (found.isEmpty()) {
+        if (errors.isEmpty()) {
             warnings.addAll(UnreceivedMessages.warnings(classes, sources));
         }
         for (var code : IneffectiveCode.in(classes)) {
             if (code.unsound()) {
-                found.add(code.mistake());
+                errors.add(code.mistake());
             } else {
                 warnings.add(code.warning(sources));
             }
@@ -46,16 +46,16 @@ public record MistakeScan(List<Mistake> mistakes, List<Diagnostic> warnings) {
                 warnings.add(file.problem().get());
             } else {
                 var names = new TypeNames(file, classes.protocol().getClassLoader());
-                fields.in(file, names).forEach(found::add);
-                found.addAll(ImpureCalls.in(file, names));
-                IdentityEquals.in(file).forEach(found::add);
-                StateMutationCheck.in(file).forEach(found::add);
+                fields.in(file, names).forEach(errors::add);
+                errors.addAll(ImpureCalls.in(file, names));
+                IdentityEquals.in(file).forEach(errors::add);
+                StateMutationCheck.in(file).forEach(errors::add);
             }
         }
-        return new MistakeScan(sortedDistinct(found, sources), warnings);
+        return new MistakeScan(sortedDistinct(errors, sources), warnings);
     }
 
-    private static Optional<Mistake> malformed(ModelClasses classes) {
+    private static Optional<Mistake> structuralError(ModelClasses classes) {
         try {
             var _ = classes.model();
             return Optional.empty();
@@ -66,14 +66,15 @@ public record MistakeScan(List<Mistake> mistakes, List<Diagnostic> warnings) {
 
     /// Sorts errors in source order and removes duplicates. The bytecode scan and the source
     /// scan may both report the same error.
-    private static List<Mistake> sortedDistinct(List<Mistake> mistakes, Sources sources) {
+    private static List<Mistake> sortedDistinct(List<Mistake> errors, Sources sources) {
         record Key(Mistake.Site site, String rule) {}
-        var distinct = new LinkedHashMap<Key, Mistake>();
-        for (var mistake : mistakes) {
-            var located = sources.place(mistake);
-            distinct.putIfAbsent(new Key(located.site(), located.what()), located);
+        var errorsByKey = new LinkedHashMap<Key, Mistake>();
+        for (var error : errors) {
+            var locatedError = sources.place(error);
+            errorsByKey.putIfAbsent(
+                    new Key(locatedError.site(), locatedError.what()), locatedError);
         }
-        return distinct.values().stream()
+        return errorsByKey.values().stream()
                 .sorted(
                         Comparator.<Mistake>comparingInt(each -> sources.indexOf(each.site()))
                                 .thenComparingInt(each -> each.site().line()))

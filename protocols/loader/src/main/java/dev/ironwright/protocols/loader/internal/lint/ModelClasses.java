@@ -25,18 +25,18 @@ public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
 
     /// Loads these classes anew and finds the one that is the model.
     ///
-    /// @param where the file, for messages
+    /// @param modelLocation the file, for messages
     /// @throws LoadException when there is none, or several
     public static ModelClasses of(
-            Map<String, byte[]> classFiles, String where, List<Path> classPath) {
-        return of(classFiles, where, classPath, _ -> true);
+            Map<String, byte[]> classFiles, String modelLocation, List<Path> classPath) {
+        return of(classFiles, modelLocation, classPath, _ -> true);
     }
 
     /// Loads the classes of a jar, which may also contain libraries. The model's own classes
     /// are those in the protocol's package and in packages with actions or claims.
     public static ModelClasses ofJar(
-            Map<String, byte[]> classFiles, String where, List<Path> classPath) {
-        var uninstrumented = of(classFiles, where, classPath, _ -> false);
+            Map<String, byte[]> classFiles, String modelLocation, List<Path> classPath) {
+        var uninstrumented = of(classFiles, modelLocation, classPath, _ -> false);
         var isInModelPackage =
                 uninstrumented.all.stream()
                         .filter(UnnestedRecords::isPart)
@@ -44,7 +44,7 @@ public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
                         .distinct()
                         .map(ModelClasses::isIn)
                         .reduce(isIn(uninstrumented.protocol.getPackageName()), Predicate::or);
-        var classes = of(classFiles, where, classPath, isInModelPackage);
+        var classes = of(classFiles, modelLocation, classPath, isInModelPackage);
         var ownClasses =
                 classes.all.stream().filter(type -> isInModelPackage.test(type.getName())).toList();
         return new ModelClasses(classes.protocol, ownClasses);
@@ -57,31 +57,32 @@ public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
     /// @param protocol as it is loaded now
     public static ModelClasses of(
             Map<String, byte[]> classFiles, Set<String> model, Class<?> protocol) {
-        var loaded =
+        var loadedClasses =
                 load(
                         Maps.filterKeys(classFiles, model::contains),
                         new ModelClassLoader(classFiles, _ -> true),
                         new ArrayList<>());
-        var own =
-                loaded.stream()
+        var protocolClass =
+                loadedClasses.stream()
                         .filter(type -> type.getName().equals(protocol.getName()))
                         .findFirst()
                         .orElseThrow(() ->
                                 new LoadException(
                                         "cannot find the class file of " + protocol.getName()));
         return new ModelClasses(
-                own, loaded.stream().filter(type -> !isTestCode(type, own)).toList());
+                protocolClass,
+                loadedClasses.stream().filter(type -> !isTestCode(type, protocolClass)).toList());
     }
 
     private static boolean isTestCode(Class<?> type, Class<?> protocol) {
         if (type.getNestHost() != protocol.getNestHost()) {
             return false;
         }
-        var enclosing =
+        var enclosingClasses =
                 Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass).toList();
-        return enclosing.stream().noneMatch(each -> each.isAssignableFrom(protocol))
+        return enclosingClasses.stream().noneMatch(each -> each.isAssignableFrom(protocol))
                 && (protocol.getName().startsWith(type.getName() + "$")
-                        || enclosing.stream()
+                        || enclosingClasses.stream()
                                 .anyMatch(each ->
                                         each.isAnonymousClass()
                                                 || each.isLocalClass()
@@ -97,26 +98,29 @@ public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
 
     private static ModelClasses of(
             Map<String, byte[]> classFiles,
-            String where,
+            String modelLocation,
             List<Path> classPath,
             Predicate<String> isModel) {
-        var broken = new ArrayList<String>();
+        var loadFailures = new ArrayList<String>();
         var classes =
-                load(classFiles, new ModelClassLoader(classFiles, isModel, classPath), broken);
-        return new ModelClasses(protocol(classes, broken, where), classes);
+                load(
+                        classFiles,
+                        new ModelClassLoader(classFiles, isModel, classPath),
+                        loadFailures);
+        return new ModelClasses(protocol(classes, loadFailures, modelLocation), classes);
     }
 
     /// Loads the given classes without initializing them.
     ///
-    /// @param broken receives the names of the classes that cannot be loaded
+    /// @param loadFailures receives the names of the classes that cannot be loaded
     private static List<Class<?>> load(
-            Map<String, byte[]> classFiles, ClassLoader loader, List<String> broken) {
+            Map<String, byte[]> classFiles, ClassLoader loader, List<String> loadFailures) {
         var classes = new ArrayList<Class<?>>();
         for (var name : classFiles.keySet().stream().sorted().toList()) {
             try {
                 classes.add(Class.forName(name, false, loader));
             } catch (ClassNotFoundException | LinkageError e) {
-                broken.add(name + " (" + e.getMessage() + ")");
+                loadFailures.add(name + " (" + e.getMessage() + ")");
             }
         }
         return List.copyOf(classes);
@@ -126,9 +130,11 @@ public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
         return Model.of(protocol, UnnestedRecords.of(this).included());
     }
 
-    private static Class<?> protocol(List<Class<?>> classes, List<String> broken, String where) {
+    private static Class<?> protocol(
+            List<Class<?>> classes, List<String> loadFailures, String modelLocation) {
         var protocols =
-                narrowDown(classes.stream().filter(ModelClasses::isProtocol).toList(), where);
+                narrowDown(
+                        classes.stream().filter(ModelClasses::isProtocol).toList(), modelLocation);
         if (protocols.size() == 1) {
             return protocols.getFirst();
         }
@@ -136,20 +142,21 @@ public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
         var rule =
                 names.isEmpty()
                         ? "no class implements Protocol (classes found: %d%s);"
-                                        .formatted(classes.size(), describeLoadFailures(broken))
+                                        .formatted(
+                                                classes.size(), describeLoadFailures(loadFailures))
                                 + " write `public final class … implements Protocol<Bounds>`"
                         : "the model contains several protocols: %s; load them one at a time"
                                 .formatted(names);
         throw new LoadException(
-                "cannot determine which protocol to load from " + where,
-                List.of(Diagnostic.of(where, rule)));
+                "cannot determine which protocol to load from " + modelLocation,
+                List.of(Diagnostic.of(modelLocation, rule)));
     }
 
-    /// Narrows several protocols down to the one that the file is named after, or otherwise to
-    /// those that are not specifications.
-    private static List<Class<?>> narrowDown(List<Class<?>> protocols, String where) {
-        var file = String.valueOf(Path.of(where).getFileName());
-        var named =
+    /// Chooses among several protocol classes. Prefers the class that has the file's name, and
+    /// otherwise the classes that are not specifications.
+    private static List<Class<?>> narrowDown(List<Class<?>> protocols, String modelLocation) {
+        var file = String.valueOf(Path.of(modelLocation).getFileName());
+        var namedAfterFile =
                 protocols.stream()
                         .filter(type -> file.equals(type.getSimpleName() + ".java"))
                         .toList();
@@ -157,11 +164,13 @@ public record ModelClasses(Class<?> protocol, List<Class<?>> all) {
                 protocols.stream()
                         .filter(type -> !Specification.class.isAssignableFrom(type))
                         .toList();
-        return named.size() == 1 ? named : implementations.isEmpty() ? protocols : implementations;
+        return namedAfterFile.size() == 1
+                ? namedAfterFile
+                : implementations.isEmpty() ? protocols : implementations;
     }
 
-    private static String describeLoadFailures(List<String> broken) {
-        return broken.isEmpty() ? "" : "; failed to load: " + broken;
+    private static String describeLoadFailures(List<String> loadFailures) {
+        return loadFailures.isEmpty() ? "" : "; failed to load: " + loadFailures;
     }
 
     static boolean isProtocol(Class<?> type) {

@@ -84,7 +84,7 @@ final class ReachableCode {
     /// The classes that were compiled with the protocol, without helpers from its class path.
     private final Set<Class<?>> ownClasses;
 
-    private final Map<Class<?>, List<Method>> used = new LinkedHashMap<>();
+    private final Map<Class<?>, List<Method>> methodsOfUsedClasses = new LinkedHashMap<>();
     private final Deque<Method> pending = new ArrayDeque<>();
     private final Set<Method> visited = new HashSet<>();
     private final List<LocatedInstruction> instructions = new ArrayList<>();
@@ -93,9 +93,9 @@ final class ReachableCode {
         index = new ClassIndex(classes.protocol());
         nestHost = classes.protocol().getNestHost();
         ownClasses = Set.copyOf(classes.all());
-        use(classes.protocol());
-        Model.parts(classes.protocol()).forEach(this::use);
-        UnnestedRecords.of(classes).included().forEach(this::use);
+        markUsed(classes.protocol());
+        Model.parts(classes.protocol()).forEach(this::markUsed);
+        UnnestedRecords.of(classes).included().forEach(this::markUsed);
         while (!pending.isEmpty()) {
             var method = pending.remove();
             if (visited.add(method)) {
@@ -110,8 +110,8 @@ final class ReachableCode {
     }
 
     /// The instructions of the model's own used classes, including methods that are never called.
-    List<LocatedInstruction> declared() {
-        return used.values().stream()
+    List<LocatedInstruction> declaredInstructions() {
+        return methodsOfUsedClasses.values().stream()
                 .flatMap(List::stream)
                 .filter(method -> isOwn(method.type))
                 .flatMap(method -> method.body().stream())
@@ -124,7 +124,7 @@ final class ReachableCode {
     }
 
     boolean uses(Class<?> type) {
-        return used.containsKey(type);
+        return methodsOfUsedClasses.containsKey(type);
     }
 
     /// The instructions of a method of the model; empty for any other method.
@@ -145,31 +145,32 @@ final class ReachableCode {
                                 : Optional.empty());
     }
 
-    /// Loads a model class; empty for other classes, and for test code around the protocol.
+    /// Loads the named class if it belongs to the model. Returns empty for any other class,
+    /// including a test class that encloses the protocol.
     private Optional<Class<?>> modelClass(String name) {
         return index.isModelClass(name)
                 ? index.load(name).filter(type -> isOwn(type) || type.getNestHost() != nestHost)
                 : Optional.empty();
     }
 
-    private void visit(LocatedInstruction located) {
-        instructions.add(located);
+    private void visit(LocatedInstruction instruction) {
+        instructions.add(instruction);
         var member =
-                located.instruction instanceof FieldInstruction field
+                instruction.instruction instanceof FieldInstruction field
                         ? Optional.<MemberRefEntry>of(field.field())
-                        : located.target();
-        member.flatMap(it -> modelClass(it.owner().asInternalName())).ifPresent(this::use);
-        located.target().flatMap(this::resolve).ifPresent(pending::add);
+                        : instruction.target();
+        member.flatMap(it -> modelClass(it.owner().asInternalName())).ifPresent(this::markUsed);
+        instruction.target().flatMap(this::resolve).ifPresent(pending::add);
     }
 
-    private void use(Class<?> type) {
+    private void markUsed(Class<?> type) {
         var name = ClassFiles.internalName(type);
         if (uses(type) || modelClass(name).isEmpty()) {
             return;
         }
-        var declared = index.classFile(name).map(ClassModel::methods).orElse(List.of());
-        var methods = declared.stream().map(method -> new Method(type, method)).toList();
-        used.put(type, methods);
+        var declaredMethods = index.classFile(name).map(ClassModel::methods).orElse(List.of());
+        var methods = declaredMethods.stream().map(method -> new Method(type, method)).toList();
+        methodsOfUsedClasses.put(type, methods);
         for (var method : methods) {
             var flags = method.model.flags();
             if (method.model.methodName().stringValue().startsWith("<")
@@ -177,14 +178,14 @@ final class ReachableCode {
                 pending.add(method);
             }
         }
-        Optional.ofNullable(type.getSuperclass()).ifPresent(this::use);
-        List.of(type.getInterfaces()).forEach(this::use);
+        Optional.ofNullable(type.getSuperclass()).ifPresent(this::markUsed);
+        List.of(type.getInterfaces()).forEach(this::markUsed);
     }
 
     private Optional<Method> resolve(MemberRefEntry member) {
         Class<?> type = modelClass(member.owner().asInternalName()).orElse(null);
         for (; type != null; type = type.getSuperclass()) {
-            for (var method : used.getOrDefault(type, List.of())) {
+            for (var method : methodsOfUsedClasses.getOrDefault(type, List.of())) {
                 if (method.model.methodName().equalsString(member.name().stringValue())
                         && method.model.methodType().equalsString(member.type().stringValue())) {
                     return Optional.of(method);

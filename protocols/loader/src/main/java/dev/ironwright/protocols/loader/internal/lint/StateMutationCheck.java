@@ -63,7 +63,7 @@ final class StateMutationCheck {
                 .filter(MethodCallExpr.class::isInstance)
                 .map(MethodCallExpr.class::cast)
                 .filter(finder::mutatesInput)
-                .map(finder::mistake);
+                .map(finder::mutationError);
     }
 
     private boolean mutatesInput(MethodCallExpr call) {
@@ -84,9 +84,9 @@ final class StateMutationCheck {
 
     /// Returns the variable at the start of a chain of accessors, such as `self` in
     /// `self.votes()` or `self.log.entries`. Returns empty for any other expression.
-    private static Optional<String> rootVariable(Expression part) {
+    private static Optional<String> rootVariable(Expression expression) {
         var receiver =
-                switch (part) {
+                switch (expression) {
                     case FieldAccessExpr access -> Optional.of(access.getScope());
                     case MethodCallExpr call when call.getArguments().isEmpty() -> call.getScope();
                     default -> Optional.<Expression>empty();
@@ -97,8 +97,8 @@ final class StateMutationCheck {
                         : rootVariable(scope));
     }
 
-    /// Returns true if the name is a parameter of the enclosing method, and is a packet or a
-    /// record of the model.
+    /// Returns true if the name refers to a parameter of the method that contains the call,
+    /// and that parameter is a packet or one of the model's records.
     private boolean isInputParameter(MethodCallExpr call, String name) {
         return ParsedFile.ancestors(call)
                 .filter(CallableDeclaration.class::isInstance)
@@ -113,7 +113,7 @@ final class StateMutationCheck {
         return type.equals("Packet") || records.contains(type.substring(type.lastIndexOf('.') + 1));
     }
 
-    private Mistake mistake(MethodCallExpr call) {
+    private Mistake mutationError(MethodCallExpr call) {
         return new Mistake(
                 Mistake.Kind.MUTABLE_STATE,
                 file.siteOf(call),

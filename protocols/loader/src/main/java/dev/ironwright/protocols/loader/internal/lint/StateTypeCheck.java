@@ -49,7 +49,7 @@ final class StateTypeCheck {
     private final ValueTypes values;
     private final Set<Class<?>> seen = new HashSet<>();
     private final Deque<Class<?>> pending = new ArrayDeque<>();
-    private final Set<Mistake> mistakes = new LinkedHashSet<>();
+    private final Set<Mistake> errors = new LinkedHashSet<>();
 
     private StateTypeCheck(ModelClasses classes) {
         this.classes = classes;
@@ -62,7 +62,7 @@ final class StateTypeCheck {
         while (!checker.pending.isEmpty()) {
             checker.checkFields(checker.pending.remove());
         }
-        return List.copyOf(checker.mistakes);
+        return List.copyOf(checker.errors);
     }
 
     private void checkRoot(Class<?> type) {
@@ -79,8 +79,8 @@ final class StateTypeCheck {
         }
     }
 
-    /// Checks each class in a type that is stored in a state or message, and queues the
-    /// model's own classes so that their fields are checked too.
+    /// Checks that a type stored in a state or message consists only of immutable value
+    /// classes. Queues the model's own classes, so that their fields are checked too.
     private void checkStoredType(Class<?> owner, String member, Type type) {
         classesIn(type)
                 .forEach(each -> {
@@ -96,12 +96,14 @@ final class StateTypeCheck {
     /// declaration of the type if no field is involved.
     private void report(Class<?> owner, String member, Class<?> type, TypeProblem problem) {
         var atDeclaration = member.isEmpty() && values.own().contains(type);
-        var part = member.isEmpty() ? "" : " in %s.%s".formatted(owner.getSimpleName(), member);
-        mistakes.add(
+        var fieldSuffix =
+                member.isEmpty() ? "" : " in %s.%s".formatted(owner.getSimpleName(), member);
+        errors.add(
                 new Mistake(
                         problem.kind(),
                         Mistake.Site.of(atDeclaration ? type : owner, member),
-                        "%s, but found %s%s".formatted(problem.rule(), type.getSimpleName(), part),
+                        "%s, but found %s%s"
+                                .formatted(problem.rule(), type.getSimpleName(), fieldSuffix),
                         problem.remedy()));
     }
 
@@ -110,10 +112,10 @@ final class StateTypeCheck {
     static Stream<Class<?>> classesIn(Type type) {
         return switch (type) {
             case Class<?> plain -> Stream.of(plain);
-            case ParameterizedType generic ->
+            case ParameterizedType parameterizedType ->
                     Stream.concat(
-                            classesIn(generic.getRawType()),
-                            Arrays.stream(generic.getActualTypeArguments())
+                            classesIn(parameterizedType.getRawType()),
+                            Arrays.stream(parameterizedType.getActualTypeArguments())
                                     .flatMap(StateTypeCheck::classesIn));
             case WildcardType wildcard ->
                     Arrays.stream(wildcard.getUpperBounds()).flatMap(StateTypeCheck::classesIn);

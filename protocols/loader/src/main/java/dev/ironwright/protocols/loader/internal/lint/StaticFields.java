@@ -50,11 +50,11 @@ record StaticFields(ValueTypes values) {
     private Stream<Mistake> checkField(Field field) {
         var site = Mistake.Site.of(field.getDeclaringClass(), field.getName());
         if (!Modifier.isFinal(field.getModifiers())) {
-            return Stream.of(mistake(site, "It is not final."));
+            return Stream.of(staticFieldError(site, "It is not final."));
         }
         return values.problemOf(field.getType()).stream()
                 .filter(problem -> problem.kind() == Mistake.Kind.MUTABLE_STATE)
-                .map(_ -> mistake(site, field.getType().getSimpleName() + " is mutable."));
+                .map(_ -> staticFieldError(site, field.getType().getSimpleName() + " is mutable."));
     }
 
     /// Finds static fields that the source initializes with a mutable object.
@@ -62,7 +62,8 @@ record StaticFields(ValueTypes values) {
         return Stream.concat(initializers(file), staticBlockAssignments(file))
                 .filter(assignment -> createsMutableObject(assignment.value(), names))
                 .map(assignment ->
-                        mistake(assignment.site(file), describeInitializer(assignment.value())));
+                        staticFieldError(
+                                assignment.site(file), describeInitializer(assignment.value())));
     }
 
     /// An assignment to a static field.
@@ -134,7 +135,7 @@ record StaticFields(ValueTypes values) {
                 + "`, which is mutable.";
     }
 
-    private static Mistake mistake(Mistake.Site site, String reason) {
+    private static Mistake staticFieldError(Mistake.Site site, String reason) {
         var type = site.type().substring(site.type().lastIndexOf('.') + 1).replace('$', '.');
         return new Mistake(
                 Mistake.Kind.STATIC_MUTABLE,

@@ -52,13 +52,13 @@ final class UndeclaredRecords {
                 .flatMap(type ->
                         matchingInterface(type)
                                 .filter(_ -> !isUsed(type, classes.all()))
-                                .map(kind -> mistake(type, kind))
+                                .map(kind -> missingInterfaceError(type, kind))
                                 .stream())
                 .toList();
     }
 
-    private static Mistake mistake(Class<?> type, Class<?> kind) {
-        var others =
+    private static Mistake missingInterfaceError(Class<?> type, Class<?> kind) {
+        var alternativesHint =
                 kind == Invariant.class
                         ? " Use `Reachable` for a goal, `Constraint` to bound the"
                                 + " search, or `Final` for terminal states."
@@ -70,7 +70,7 @@ final class UndeclaredRecords {
                         .formatted(withArticle(kind), type.getSimpleName()),
                 ("The checker would ignore it. Write `record %s(…) implements %s`.%s"
                                 + " Remove the type if it is not needed.")
-                        .formatted(type.getSimpleName(), implementsClause(kind), others));
+                        .formatted(type.getSimpleName(), implementsClause(kind), alternativesHint));
     }
 
     private static String withArticle(Class<?> kind) {
@@ -96,18 +96,19 @@ final class UndeclaredRecords {
         return KINDS.stream()
                 .filter(kind ->
                         Arrays.stream(kind.getMethods())
-                                .filter(required -> Modifier.isAbstract(required.getModifiers()))
-                                .allMatch(required -> declares(type, required)))
+                                .filter(interfaceMethod ->
+                                        Modifier.isAbstract(interfaceMethod.getModifiers()))
+                                .allMatch(interfaceMethod -> declares(type, interfaceMethod)))
                 .findFirst();
     }
 
-    private static boolean declares(Class<?> type, Method required) {
+    private static boolean declares(Class<?> type, Method interfaceMethod) {
         return Arrays.stream(type.getDeclaredMethods())
-                .filter(method -> method.getName().equals(required.getName()))
+                .filter(method -> method.getName().equals(interfaceMethod.getName()))
                 .anyMatch(method ->
-                        method.getParameterCount() == required.getParameterCount()
+                        method.getParameterCount() == interfaceMethod.getParameterCount()
                                 && !Modifier.isStatic(method.getModifiers())
-                                && hasMatchingReturnType(method, required)
+                                && hasMatchingReturnType(method, interfaceMethod)
                                 && !isAccessor(type, method));
     }
 
@@ -119,21 +120,21 @@ final class UndeclaredRecords {
 
     /// Returns true if a method's return type matches that of the interface method. Type
     /// arguments count, so `List<String>` does not match `List<Part>`.
-    private static boolean hasMatchingReturnType(Method method, Method required) {
-        return switch (required.getGenericReturnType()) {
+    private static boolean hasMatchingReturnType(Method method, Method interfaceMethod) {
+        return switch (interfaceMethod.getGenericReturnType()) {
             case TypeVariable<?> _ -> true;
-            case ParameterizedType generic
-                    when generic.getActualTypeArguments()[0] instanceof Class<?> ->
-                    generic.equals(method.getGenericReturnType());
-            default -> required.getReturnType().isAssignableFrom(method.getReturnType());
+            case ParameterizedType parameterizedType
+                    when parameterizedType.getActualTypeArguments()[0] instanceof Class<?> ->
+                    parameterizedType.equals(method.getGenericReturnType());
+            default -> interfaceMethod.getReturnType().isAssignableFrom(method.getReturnType());
         };
     }
 
-    /// Returns true if another class uses the type, which is then a helper or a state instead
-    /// of a forgotten claim.
-    private static boolean isUsed(Class<?> type, List<Class<?>> all) {
-        return all.stream()
+    /// Returns true if another class uses the type. A used type is probably a helper or a
+    /// state, and not a claim whose `implements` clause was forgotten.
+    private static boolean isUsed(Class<?> type, List<Class<?>> classes) {
+        return classes.stream()
                 .filter(other -> !(other.getName() + "$").startsWith(type.getName() + "$"))
-                .anyMatch(other -> ClassReferences.by(other).uses(type));
+                .anyMatch(other -> ClassReferences.of(other).uses(type));
     }
 }

@@ -71,7 +71,7 @@ record UnnestedRecords(List<Class<?>> included, List<Exclusion> excluded) {
                         .filter(ModelClasses::isProtocol)
                         .filter(type -> !type.isAssignableFrom(protocol))
                         .toList();
-        var nested =
+        var nestedTypes =
                 Stream.concat(Stream.of(protocol), others.stream())
                         .flatMap(Model::parts)
                         .collect(Collectors.toSet());
@@ -82,13 +82,13 @@ record UnnestedRecords(List<Class<?>> included, List<Exclusion> excluded) {
                         .filter(UnnestedRecords::isPart)
                         .map(Class::getSimpleName)
                         .collect(Collectors.toCollection(HashSet::new));
-        var included = new ArrayList<Class<?>>();
+        var includedTypes = new ArrayList<Class<?>>();
         var excluded = new ArrayList<Exclusion>();
         for (var type : classes.all()) {
-            if (!isPart(type) || nested.contains(type)) {
+            if (!isPart(type) || nestedTypes.contains(type)) {
                 continue;
             }
-            var enclosing = type.getEnclosingClass();
+            var enclosingClass = type.getEnclosingClass();
             boolean mentionsProtocol = mentionsTypesOf(type, protocol);
             if (!mentionsProtocol
                     && others.stream()
@@ -99,10 +99,11 @@ record UnnestedRecords(List<Class<?>> included, List<Exclusion> excluded) {
             }
             if (!mentionsProtocol && !isUnambiguous(type, otherProtocols)) {
                 excluded.add(new Exclusion(type, ambiguityReason(protocol, otherProtocols)));
-            } else if (enclosing != null && Action.class.isAssignableFrom(type)) {
-                excluded.add(new Exclusion(type, wrongEnclosingTypeReason(protocol, enclosing)));
+            } else if (enclosingClass != null && Action.class.isAssignableFrom(type)) {
+                excluded.add(
+                        new Exclusion(type, wrongEnclosingTypeReason(protocol, enclosingClass)));
             } else if (names.add(type.getSimpleName())) {
-                included.add(type);
+                includedTypes.add(type);
             } else {
                 excluded.add(
                         new Exclusion(
@@ -112,7 +113,7 @@ record UnnestedRecords(List<Class<?>> included, List<Exclusion> excluded) {
                                         .formatted(protocol.getSimpleName())));
             }
         }
-        return new UnnestedRecords(List.copyOf(included), List.copyOf(excluded));
+        return new UnnestedRecords(List.copyOf(includedTypes), List.copyOf(excluded));
     }
 
     static boolean isPart(Class<?> type) {
@@ -122,23 +123,24 @@ record UnnestedRecords(List<Class<?>> included, List<Exclusion> excluded) {
                 && !type.isLocalClass();
     }
 
-    /// Returns true if the components or interfaces of an action, claim or picture mention a
-    /// type that is nested in the protocol. Always false for a specification, whose types the
-    /// refinements of other protocols mention too.
+    /// Returns true if the fields or interfaces of a record refer to a type nested in the
+    /// protocol. Returns false if the protocol is a specification, because other protocols
+    /// refer to a specification's types too.
     private static boolean mentionsTypesOf(Class<?> part, Class<?> protocol) {
         if (Specification.class.isAssignableFrom(protocol)) {
             return false;
         }
-        var own = Model.parts(protocol).collect(Collectors.toSet());
+        var protocolTypes = Model.parts(protocol).collect(Collectors.toSet());
         return Stream.concat(
                         Arrays.stream(part.getGenericInterfaces()),
                         Arrays.stream(part.getDeclaredFields()).map(Field::getGenericType))
                 .flatMap(StateTypeCheck::classesIn)
-                .anyMatch(own::contains);
+                .anyMatch(protocolTypes::contains);
     }
 
-    /// Returns true if the type cannot belong to another protocol: either there is none, or
-    /// the type involves hosts and all others are specifications, which have no hosts.
+    /// Returns true if the type cannot belong to any of the other protocols. That is the case
+    /// if there are none. It is also the case if the type involves hosts and they are all
+    /// specifications, which have no hosts.
     private static boolean isUnambiguous(Class<?> type, List<Class<?>> otherProtocols) {
         return otherProtocols.isEmpty()
                 || (otherProtocols.stream().allMatch(Specification.class::isAssignableFrom)
@@ -162,11 +164,11 @@ record UnnestedRecords(List<Class<?>> included, List<Exclusion> excluded) {
                                 .toList());
     }
 
-    private static String wrongEnclosingTypeReason(Class<?> protocol, Class<?> enclosing) {
-        return enclosing.isInterface()
+    private static String wrongEnclosingTypeReason(Class<?> protocol, Class<?> enclosingClass) {
+        return enclosingClass.isInterface()
                 ? "%1$s does not implement %2$s, in which it is nested; write `class %1$s implements …, %2$s`"
-                        .formatted(protocol.getSimpleName(), enclosing.getSimpleName())
+                        .formatted(protocol.getSimpleName(), enclosingClass.getSimpleName())
                 : "it is nested in %s; nest it in %s"
-                        .formatted(enclosing.getSimpleName(), protocol.getSimpleName());
+                        .formatted(enclosingClass.getSimpleName(), protocol.getSimpleName());
     }
 }

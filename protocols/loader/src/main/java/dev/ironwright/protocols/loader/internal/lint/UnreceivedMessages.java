@@ -25,7 +25,7 @@ final class UnreceivedMessages {
 
     private UnreceivedMessages(ModelClasses classes) {
         this.model = classes.model();
-        classes.all().forEach(type -> references.put(type, ClassReferences.by(type)));
+        classes.all().forEach(type -> references.put(type, ClassReferences.of(type)));
     }
 
     static List<Diagnostic> warnings(ModelClasses classes, Sources sources) {
@@ -76,8 +76,8 @@ final class UnreceivedMessages {
                         });
     }
 
-    /// Returns true if a class other than an action may read the message. Only constructing
-    /// the message, as the setup does, does not count.
+    /// Returns true if a class that is not an action may read messages of the given type.
+    /// Merely constructing such a message does not count as reading it.
     private static boolean mayRead(Class<?> type, ClassReferences code, Class<?> message) {
         if (type == message || Action.class.isAssignableFrom(type)) {
             return false;
@@ -87,8 +87,8 @@ final class UnreceivedMessages {
                 : code.names(message);
     }
 
-    /// Returns true if the class is a supertype of the message or encloses it. Such a class
-    /// names the message even if it never uses it.
+    /// Returns true if `type` is a supertype or an enclosing class of the message class. Its
+    /// class file may then refer to the message class without using it.
     private static boolean isSupertypeOrEnclosing(Class<?> type, Class<?> message) {
         return type.isAssignableFrom(message)
                 || (message.getName() + "$").startsWith(type.getName() + "$");

@@ -61,9 +61,8 @@ record ValueTypes(Set<Class<?>> own) {
         return own.contains(type) ? problemOfModelClass(type) : problemOfLibraryClass(type);
     }
 
-    /// Returns the reason why one of the model's classes is not a value type, if any.
-    /// Component types and subclasses are checked separately, and the fields of an enum count
-    /// as static fields.
+    /// Returns the reason why a class of the model is not an immutable value type, or empty if
+    /// it is one. Enums always pass here. Field types and subclasses are checked separately.
     private Optional<TypeProblem> problemOfModelClass(Class<?> type) {
         if (type.isEnum()) {
             return Optional.empty();

@@ -21,13 +21,13 @@ public record DeclaredType(String name, ParsedFile in, TypeDeclaration<?> tree) 
 
     /// Returns the lines of the type, including its doc comment.
     public Span span() {
-        var first = DocComment.firstLine(in.file().lines(), ParsedFile.lineOf(tree));
-        return new Span(in.file(), first, lastLineOf(tree));
+        var firstLine = DocComment.firstLine(in.file().lines(), ParsedFile.lineOf(tree));
+        return new Span(in.file(), firstLine, lastLineOf(tree));
     }
 
     /// The text of its doc comment.
     public Optional<String> doc() {
-        return DocComment.above(in.file().lines(), ParsedFile.lineOf(tree));
+        return DocComment.textAbove(in.file().lines(), ParsedFile.lineOf(tree));
     }
 
     /// The lines of the member with this name: a component, field, method or constant.
@@ -59,8 +59,8 @@ public record DeclaredType(String name, ParsedFile in, TypeDeclaration<?> tree) 
                 .findFirst();
     }
 
-    /// Returns the named nodes of a member: each variable of a field declaration, and none for
-    /// a constructor, whose name in a class file is `<init>`.
+    /// Returns the syntax nodes that give a member its name. A field declaration has one for
+    /// each variable. A constructor has none, because class files call it `<init>`.
     private static Stream<? extends Node> namedNodes(BodyDeclaration<?> member) {
         return switch (member) {
             case FieldDeclaration field -> field.getVariables().stream();

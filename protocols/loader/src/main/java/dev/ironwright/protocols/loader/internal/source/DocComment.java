@@ -19,22 +19,26 @@ public final class DocComment {
     ///
     /// @param declarationLine the first line of the declaration with its annotations, from 1
     static int firstLine(List<String> lines, int declarationLine) {
-        var first = declarationLine;
-        while (first > 1 && lines.get(first - 2).strip().startsWith("///")) {
-            first--;
+        var commentStart = declarationLine;
+        while (commentStart > 1 && lines.get(commentStart - 2).strip().startsWith("///")) {
+            commentStart--;
         }
-        if (first == declarationLine && first > 1 && lines.get(first - 2).strip().endsWith("*/")) {
-            var opening = first - 1;
-            while (opening > 1 && !lines.get(opening - 1).contains("/*")) {
-                opening--;
+        if (commentStart == declarationLine
+                && commentStart > 1
+                && lines.get(commentStart - 2).strip().endsWith("*/")) {
+            var openingLine = commentStart - 1;
+            while (openingLine > 1 && !lines.get(openingLine - 1).contains("/*")) {
+                openingLine--;
             }
-            return lines.get(opening - 1).strip().startsWith("/**") ? opening : declarationLine;
+            return lines.get(openingLine - 1).strip().startsWith("/**")
+                    ? openingLine
+                    : declarationLine;
         }
-        return first;
+        return commentStart;
     }
 
     /// The text of the comment above line `declarationLine`, without what marks it as a comment.
-    static Optional<String> above(List<String> lines, int declarationLine) {
+    static Optional<String> textAbove(List<String> lines, int declarationLine) {
         var comment = lines.subList(firstLine(lines, declarationLine) - 1, declarationLine - 1);
         var text = comment.stream().map(DocComment::stripMarkers).collect(Collectors.joining("\n"));
         return comment.isEmpty() ? Optional.empty() : Optional.of(text.strip());
@@ -55,9 +59,9 @@ public final class DocComment {
             }
             paragraph.add(line.strip());
         }
-        var all = String.join(" ", paragraph);
-        var end = SENTENCE_END.matcher(all);
-        return end.find() ? all.substring(0, end.start() + 1) : all;
+        var paragraphText = String.join(" ", paragraph);
+        var end = SENTENCE_END.matcher(paragraphText);
+        return end.find() ? paragraphText.substring(0, end.start() + 1) : paragraphText;
     }
 
     /// The comment of the top-level class with this name, found without parsing the text.
@@ -65,17 +69,17 @@ public final class DocComment {
         var declaration = "(\\w+ +)*class +" + simpleName + "\\b.*";
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).matches(declaration)) {
-                return above(lines, aboveAnnotations(lines, i + 1));
+                return textAbove(lines, aboveAnnotations(lines, i + 1));
             }
         }
         return Optional.empty();
     }
 
     private static int aboveAnnotations(List<String> lines, int declarationLine) {
-        var first = declarationLine;
-        while (first > 1 && lines.get(first - 2).startsWith("@")) {
-            first--;
+        var commentStart = declarationLine;
+        while (commentStart > 1 && lines.get(commentStart - 2).startsWith("@")) {
+            commentStart--;
         }
-        return first;
+        return commentStart;
     }
 }

@@ -32,13 +32,13 @@ public record ParsedFile(SourceFile file, CompilationUnit unit, List<Problem> pr
             CacheBuilder.newBuilder().maximumSize(64).softValues().build();
 
     public static ParsedFile of(SourceFile file) {
-        var known = CACHE.getIfPresent(file);
-        if (known != null) {
-            return known;
+        var cachedFile = CACHE.getIfPresent(file);
+        if (cachedFile != null) {
+            return cachedFile;
         }
-        var parsed = parse(file);
-        CACHE.put(file, parsed);
-        return parsed;
+        var parsedFile = parse(file);
+        CACHE.put(file, parsedFile);
+        return parsedFile;
     }
 
     private static ParsedFile parse(SourceFile file) {

@@ -44,15 +44,15 @@ public final class SourceOutline {
         }
         for (int i = 0; i < tokens.size(); i++) {
             var token = tokens.get(i);
-            var next = i + 1 < tokens.size() ? tokens.get(i + 1) : ";";
+            var nextToken = i + 1 < tokens.size() ? tokens.get(i + 1) : ";";
             switch (token) {
                 case "{" -> depth++;
                 case "}" -> depth--;
-                case "package" -> packageName = isName(next) ? next : "";
-                case "import" -> imports.add(next);
+                case "package" -> packageName = isName(nextToken) ? nextToken : "";
+                case "import" -> imports.add(nextToken);
                 default -> {
-                    if (TYPE_KEYWORDS.contains(token) && isName(next)) {
-                        types.add(type(next, tokens.subList(i + 2, tokens.size())));
+                    if (TYPE_KEYWORDS.contains(token) && isName(nextToken)) {
+                        types.add(type(nextToken, tokens.subList(i + 2, tokens.size())));
                     } else if (isName(token)) {
                         names.add(token);
                     }
@@ -145,21 +145,21 @@ public final class SourceOutline {
                 }
                 end = Math.max(end, offset + 1);
                 var token = text.substring(offset, end);
-                boolean continues =
+                boolean continuesName =
                         !tokens.isEmpty()
                                 && (token.equals(".")
                                         ? isName(tokens.getLast())
                                         : isName(token) && tokens.getLast().endsWith("."));
-                tokens.add(continues ? tokens.removeLast() + token : token);
+                tokens.add(continuesName ? tokens.removeLast() + token : token);
             }
             offset = end;
         }
         return tokens;
     }
 
-    /// Returns the offset after the whitespace character, comment or literal at `offset`, or `offset`
-    /// if there is none. Of an unclosed comment or literal, only the opening delimiter is
-    /// skipped.
+    /// Skips the whitespace character, comment or literal at `offset`, and returns the offset
+    /// after it. Returns `offset` if there is nothing to skip. If a comment or literal is
+    /// never closed, skips only its opening delimiter.
     private static int endOfIgnored(String text, int offset) {
         char first = text.charAt(offset);
         if (first == '"' || first == '\'') {

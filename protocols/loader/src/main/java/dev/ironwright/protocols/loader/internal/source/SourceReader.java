@@ -73,7 +73,7 @@ public final class SourceReader {
     public static List<SourceFile> sources(Path folder) {
         var main = folder.resolve("src/main/java");
         // Appending "." makes the walk follow a symbolic link to the folder.
-        var found =
+        var paths =
                 below(
                                 (Files.isDirectory(main) ? main : folder).resolve("."),
                                 SourceReader::isSource)
@@ -81,13 +81,13 @@ public final class SourceReader {
                         .map(file -> read(file, file.normalize().toString()))
                         .sorted(Comparator.comparing(file -> !PROTOCOL.matcher(file.text()).find()))
                         .toList();
-        if (found.isEmpty()) {
+        if (paths.isEmpty()) {
             throw new LoadException(
                     "the folder %s contains no .java files; specify the folder that"
                                     .formatted(folder)
                             + " contains the model's source");
         }
-        return found;
+        return paths;
     }
 
     /// The files of the variants of a Java file: `Paxos.forgets-vote.variant` beside `Paxos.java`;
@@ -136,27 +136,27 @@ public final class SourceReader {
         return String.valueOf(file.getFileName());
     }
 
-    /// The files in a folder that are wanted, sorted.
+    /// Returns the matching files directly in a folder, sorted.
     public static List<Path> inside(Path folder, Predicate<Path> filter) {
         try (var files = Files.list(folder)) {
             return files.filter(filter).sorted().toList();
         } catch (IOException e) {
-            throw unreadable(folder, e);
+            throw unreadableFolderError(folder, e);
         }
     }
 
-    /// The files in a folder and below it that are wanted, sorted; hidden folders are left out.
+    /// Returns the matching files in a folder and its visible subfolders, sorted.
     public static List<Path> below(Path folder, Predicate<Path> filter) {
-        var found = new ArrayList<Path>();
+        var paths = new ArrayList<Path>();
         try {
-            Files.walkFileTree(folder, new Collector(folder, filter, found));
+            Files.walkFileTree(folder, new Collector(folder, filter, paths));
         } catch (IOException e) {
-            throw unreadable(folder, e);
+            throw unreadableFolderError(folder, e);
         }
-        return found.stream().sorted().toList();
+        return paths.stream().sorted().toList();
     }
 
-    private static LoadException unreadable(Path folder, IOException cause) {
+    private static LoadException unreadableFolderError(Path folder, IOException cause) {
         return new LoadException(
                 "the folder cannot be read: %s (%s); check its permissions"
                         .formatted(folder, cause.getMessage()),
@@ -167,18 +167,18 @@ public final class SourceReader {
 
         private final Path root;
         private final Predicate<Path> filter;
-        private final List<Path> found;
+        private final List<Path> paths;
 
-        Collector(Path root, Predicate<Path> filter, List<Path> found) {
+        Collector(Path root, Predicate<Path> filter, List<Path> paths) {
             this.root = root;
             this.filter = filter;
-            this.found = found;
+            this.paths = paths;
         }
 
         @Override
         public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-            var hidden = String.valueOf(folder.getFileName()).startsWith(".");
-            return hidden && !folder.equals(root)
+            var isHidden = String.valueOf(folder.getFileName()).startsWith(".");
+            return isHidden && !folder.equals(root)
                     ? FileVisitResult.SKIP_SUBTREE
                     : FileVisitResult.CONTINUE;
         }
@@ -186,7 +186,7 @@ public final class SourceReader {
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
             if (filter.test(file)) {
-                found.add(file);
+                paths.add(file);
             }
             return FileVisitResult.CONTINUE;
         }

@@ -38,13 +38,13 @@ public final class SourceTree {
     private final Map<String, Map<String, SourceOutline>> packages = new HashMap<>();
     private final Map<SourceOutline, Set<SourceOutline>> references = new HashMap<>();
     private final Map<SourceFile, LoadException> undecodable = new HashMap<>();
-    private final List<SourceOutline> given;
+    private final List<SourceOutline> initialFiles;
     private final List<Diagnostic> warnings = new ArrayList<>();
 
     /// @param files take precedence over other declarations; the first locates the project
     public SourceTree(List<SourceFile> files) {
-        given = files.stream().map(this::outline).toList();
-        main = given.getFirst();
+        initialFiles = files.stream().map(this::outline).toList();
+        main = initialFiles.getFirst();
         folder = Path.of(main.file().name()).resolveSibling("");
         var root = absolute(folder);
         if (!main.packageName().isEmpty() && root.endsWith(main.packageName().replace('.', '/'))) {
@@ -52,8 +52,8 @@ public final class SourceTree {
         }
         roots.add(root);
         if (root.endsWith("java") && root.resolve("../..").normalize().endsWith("src")) {
-            var other = root.endsWith("main/java") ? "test" : "main";
-            roots.add(root.resolve("../../" + other + "/java").normalize());
+            var otherSourceSet = root.endsWith("main/java") ? "test" : "main";
+            roots.add(root.resolve("../../" + otherSourceSet + "/java").normalize());
         }
     }
 
@@ -62,10 +62,12 @@ public final class SourceTree {
     }
 
     public SourceOutline outline(SourceFile file) {
-        var known =
+        var cachedOutline =
                 outlines.computeIfAbsent(
                         absolute(Path.of(file.name())), _ -> new SourceOutline(file));
-        return known.file().text().equals(file.text()) ? known : new SourceOutline(file);
+        return cachedOutline.file().text().equals(file.text())
+                ? cachedOutline
+                : new SourceOutline(file);
     }
 
     /// Throws a [LoadException] if the file is not in a supported encoding.
@@ -77,7 +79,7 @@ public final class SourceTree {
     }
 
     public boolean isGiven(SourceFile file) {
-        return given.stream().anyMatch(it -> it.file().name().equals(file.name()));
+        return initialFiles.stream().anyMatch(it -> it.file().name().equals(file.name()));
     }
 
     /// The files and folders that could not be scanned.
@@ -103,7 +105,7 @@ public final class SourceTree {
     }
 
     private Map<String, SourceOutline> readPackage(String name) {
-        var files = new ArrayList<>(given);
+        var files = new ArrayList<>(initialFiles);
         files.addAll(siblings());
         try {
             roots.forEach(root -> files.addAll(outlinesIn(root.resolve(name.replace('.', '/')))));
@@ -115,7 +117,8 @@ public final class SourceTree {
         for (var file : files) {
             file.topLevelNames().stream()
                     .filter(type ->
-                            given.contains(file) || file.file().simpleName().equals(type + ".java"))
+                            initialFiles.contains(file)
+                                    || file.file().simpleName().equals(type + ".java"))
                     .forEach(type -> types.putIfAbsent(type, file));
         }
         files.forEach(file -> file.topLevelNames().forEach(type -> types.putIfAbsent(type, file)));
@@ -124,31 +127,31 @@ public final class SourceTree {
 
     /// All files that can refer to the given ones. No package can refer to the unnamed package.
     public Set<SourceOutline> scan(List<SourceFile> files) {
-        var all = new LinkedHashSet<>(siblings());
-        all.addAll(types(main.packageName()).values());
+        var allFiles = new LinkedHashSet<>(siblings());
+        allFiles.addAll(types(main.packageName()).values());
         if (files.stream().anyMatch(file -> !outline(file).packageName().isEmpty())) {
-            roots.forEach(root -> scan(root, all));
+            roots.forEach(root -> scan(root, allFiles));
         }
-        return all;
+        return allFiles;
     }
 
-    private void scan(Path root, Set<SourceOutline> all) {
+    private void scan(Path root, Set<SourceOutline> allFiles) {
         int limit = root.endsWith("java") || root.endsWith("src") ? Integer.MAX_VALUE : MAX_FOLDERS;
         var pending = new ArrayDeque<>(List.of(root));
         for (int count = 0; count < limit && !pending.isEmpty(); count++) {
-            var next = pending.remove();
+            var folder = pending.remove();
             var name =
-                    root.relativize(next)
+                    root.relativize(folder)
                             .toString()
                             .replace(root.getFileSystem().getSeparator(), ".");
             var files =
-                    outlinesIn(next).stream()
+                    outlinesIn(folder).stream()
                             .filter(file -> roots.size() > 1 || file.packageName().equals(name))
                             .toList();
-            all.addAll(files);
+            allFiles.addAll(files);
             // A folder that has only files of other packages is another project.
-            if (name.isEmpty() || !files.isEmpty() || outlinesIn(next).isEmpty()) {
-                pending.addAll(list(next, SourceTree::isPackageFolder));
+            if (name.isEmpty() || !files.isEmpty() || outlinesIn(folder).isEmpty()) {
+                pending.addAll(list(folder, SourceTree::isPackageFolder));
             }
         }
         if (!pending.isEmpty()) {
@@ -171,8 +174,8 @@ public final class SourceTree {
     }
 
     private static boolean isCycle(Path link) throws IOException {
-        for (var above = link.getParent(); above != null; above = above.getParent()) {
-            if (Files.isSameFile(above, link)) {
+        for (var ancestor = link.getParent(); ancestor != null; ancestor = ancestor.getParent()) {
+            if (Files.isSameFile(ancestor, link)) {
                 return true;
             }
         }
@@ -184,38 +187,38 @@ public final class SourceTree {
         return references.computeIfAbsent(
                 file,
                 _ -> {
-                    var found = new LinkedHashSet<SourceOutline>();
+                    var referencedFiles = new LinkedHashSet<SourceOutline>();
                     file.names().stream()
                             .filter(name -> !file.declares(firstSegment(name)))
-                            .forEach(name -> resolve(file, name).ifPresent(found::add));
-                    found.remove(file);
-                    return found;
+                            .forEach(name -> resolve(file, name).ifPresent(referencedFiles::add));
+                    referencedFiles.remove(file);
+                    return referencedFiles;
                 });
     }
 
     /// The file that declares the type with which a name begins. A missing import of the protocol
     /// or a sibling's wrong package does not hide a reference: the compiler has to report those.
-    public Optional<SourceOutline> resolve(SourceOutline from, String name) {
+    public Optional<SourceOutline> resolve(SourceOutline referringFile, String name) {
         var head = firstSegment(name);
         var suffix = "." + head;
-        for (var imported : from.imports()) {
-            if (imported.endsWith(suffix)) {
-                return resolveQualified(imported).or(() -> resolveMisplaced(from, head));
+        for (var importName : referringFile.imports()) {
+            if (importName.endsWith(suffix)) {
+                return resolveQualified(importName).or(() -> resolveMisplaced(referringFile, head));
             }
         }
-        return Optional.ofNullable(types(from.packageName()).get(head))
+        return Optional.ofNullable(types(referringFile.packageName()).get(head))
                 .or(() ->
-                        from.imports().stream()
+                        referringFile.imports().stream()
                                 .filter(it -> it.endsWith("."))
                                 .flatMap(it -> resolveQualified(it + head).stream())
                                 .findFirst())
                 .or(() -> resolveQualified(name))
-                .or(() -> resolveMisplaced(from, head));
+                .or(() -> resolveMisplaced(referringFile, head));
     }
 
-    private Optional<SourceOutline> resolveMisplaced(SourceOutline from, String type) {
+    private Optional<SourceOutline> resolveMisplaced(SourceOutline referringFile, String type) {
         return Optional.ofNullable(types(main.packageName()).get(type))
-                .filter(file -> file.equals(main) || siblings().contains(from));
+                .filter(file -> file.equals(main) || siblings().contains(referringFile));
     }
 
     private Optional<SourceOutline> resolveQualified(String name) {
@@ -278,9 +281,9 @@ public final class SourceTree {
                                 .toList());
     }
 
-    private static List<Path> list(Path directory, Predicate<Path> wanted) {
+    private static List<Path> list(Path directory, Predicate<Path> filter) {
         return Files.isDirectory(directory) && Files.isReadable(directory)
-                ? SourceReader.inside(directory, wanted)
+                ? SourceReader.inside(directory, filter)
                 : List.of();
     }
 

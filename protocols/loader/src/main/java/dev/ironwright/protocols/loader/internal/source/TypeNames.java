@@ -19,13 +19,13 @@ public final class TypeNames {
 
     private final ParsedFile file;
     private final ClassLoader loader;
-    private final Set<String> declared;
+    private final Set<String> declaredNames;
     private final Map<String, Optional<Class<?>>> cache = new HashMap<>();
 
     public TypeNames(ParsedFile file, ClassLoader loader) {
         this.file = file;
         this.loader = loader;
-        this.declared =
+        this.declaredNames =
                 file.unit().stream()
                         .filter(TypeDeclaration.class::isInstance)
                         .map(type -> ((TypeDeclaration<?>) type).getNameAsString())
@@ -35,16 +35,19 @@ public final class TypeNames {
     /// Resolves a simple or qualified class name. Returns empty for a class that the file
     /// declares, and for a name that does not start with an uppercase letter.
     public Optional<Class<?>> resolve(String name) {
-        var simple = name.substring(name.lastIndexOf('.') + 1);
-        if (simple.isEmpty() || !Character.isUpperCase(simple.charAt(0))) {
+        var simpleName = name.substring(name.lastIndexOf('.') + 1);
+        if (simpleName.isEmpty() || !Character.isUpperCase(simpleName.charAt(0))) {
             return Optional.empty();
         }
-        var found = cache.get(name);
-        if (found == null) {
-            found = name.equals(simple) ? resolveSimple(name) : resolveQualified(name, simple);
-            cache.put(name, found);
+        var cachedType = cache.get(name);
+        if (cachedType == null) {
+            cachedType =
+                    name.equals(simpleName)
+                            ? resolveSimple(name)
+                            : resolveQualified(name, simpleName);
+            cache.put(name, cachedType);
         }
-        return found;
+        return cachedType;
     }
 
     /// The class whose member of this name is imported statically.
@@ -70,15 +73,15 @@ public final class TypeNames {
                 .anyMatch(each -> each.getName().equals(member));
     }
 
-    private Optional<Class<?>> resolveQualified(String name, String simple) {
-        var outer = name.substring(0, name.length() - simple.length() - 1);
-        return resolve(outer)
-                .flatMap(type -> loadClass(type.getName() + "." + simple))
+    private Optional<Class<?>> resolveQualified(String name, String simpleName) {
+        var qualifier = name.substring(0, name.length() - simpleName.length() - 1);
+        return resolve(qualifier)
+                .flatMap(type -> loadClass(type.getName() + "." + simpleName))
                 .or(() -> loadClass(name));
     }
 
     private Optional<Class<?>> resolveSimple(String name) {
-        if (declared.contains(name)) {
+        if (declaredNames.contains(name)) {
             return Optional.empty();
         }
         return imports(each -> !each.isStatic() && !each.isAsterisk() && !each.isModule())
@@ -110,8 +113,8 @@ public final class TypeNames {
                 .map(ModuleDescriptor.Exports::source);
     }
 
-    private Stream<ImportDeclaration> imports(Predicate<ImportDeclaration> wanted) {
-        return file.unit().getImports().stream().filter(wanted);
+    private Stream<ImportDeclaration> imports(Predicate<ImportDeclaration> filter) {
+        return file.unit().getImports().stream().filter(filter);
     }
 
     /// Loads a class by its fully qualified name, in which a dot may also precede a nested

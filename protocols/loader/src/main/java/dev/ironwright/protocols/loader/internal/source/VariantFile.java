@@ -86,10 +86,10 @@ final class VariantFile {
     }
 
     /// Reads the hunk that starts at a line index, and returns the index of the line after it.
-    private int readHunk(int begin) {
+    private int readHunk(int startIndex) {
         var oldLines = new ArrayList<String>();
         var newLines = new ArrayList<String>();
-        var index = begin;
+        var index = startIndex;
         for (; index < lines.size() && !lines.get(index).isBlank(); index++) {
             var line = lines.get(index);
             if (!isEdit(line) || (line.charAt(0) == '-' && !newLines.isEmpty())) {
@@ -103,9 +103,10 @@ final class VariantFile {
         }
         if (oldLines.isEmpty()) {
             throw syntaxError(
-                    begin + 1, "the hunk has no lines to replace; begin it with a `- old` line");
+                    startIndex + 1,
+                    "the hunk has no lines to replace; begin it with a `- old` line");
         }
-        hunks.add(new Variant.Hunk(begin + 1, oldLines, newLines));
+        hunks.add(new Variant.Hunk(startIndex + 1, oldLines, newLines));
         return index;
     }
 

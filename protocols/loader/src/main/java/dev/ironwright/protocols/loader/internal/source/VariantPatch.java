@@ -32,14 +32,17 @@ public record VariantPatch(SourceFile file, Variant variant) {
     /// The variant with this name, among these files; the others are not looked into.
     ///
     /// @throws LoadException naming those there are when there is none
-    public static VariantPatch named(String wanted, String model, List<SourceFile> files) {
+    public static VariantPatch named(String variantName, String model, List<SourceFile> files) {
         var names = files.stream().map(VariantPatch::nameOf).toList();
-        if (!names.contains(wanted)) {
+        if (!names.contains(variantName)) {
             throw new LoadException(
                     "no such variant of %s: %s%s"
-                            .formatted(model, wanted, ClosestName.suggestion(wanted, names)));
+                            .formatted(
+                                    model,
+                                    variantName,
+                                    ClosestName.suggestion(variantName, names)));
         }
-        return read(files.get(names.indexOf(wanted)));
+        return read(files.get(names.indexOf(variantName)));
     }
 
     /// A source location that matches the old lines of a hunk.
@@ -58,12 +61,12 @@ public record VariantPatch(SourceFile file, Variant variant) {
         var hunksByLine = new HashMap<SourceFile, TreeMap<Integer, Variant.Hunk>>();
         var errors = new ArrayList<Diagnostic>();
         for (var hunk : variant.hunks()) {
-            var found = sources.stream().flatMap(file -> matchesOf(hunk, file)).toList();
-            if (found.size() != 1) {
-                errors.add(matchCountError(hunk, sources, found));
+            var matches = sources.stream().flatMap(file -> matchesOf(hunk, file)).toList();
+            if (matches.size() != 1) {
+                errors.add(matchCountError(hunk, sources, matches));
                 continue;
             }
-            var match = found.getFirst();
+            var match = matches.getFirst();
             var fileHunks = hunksByLine.computeIfAbsent(match.file, _ -> new TreeMap<>());
             if (overlaps(fileHunks, match.line, hunk)) {
                 errors.add(
@@ -96,43 +99,49 @@ public record VariantPatch(SourceFile file, Variant variant) {
     }
 
     private static Stream<Match> matchesOf(Variant.Hunk hunk, SourceFile file) {
-        var old = hunk.oldLines();
+        var oldLines = hunk.oldLines();
         var lines = file.lines();
-        return IntStream.rangeClosed(0, lines.size() - old.size())
-                .filter(at ->
-                        IntStream.range(0, old.size())
-                                .allMatch(
-                                        i -> lines.get(at + i).strip().equals(old.get(i).strip())))
-                .mapToObj(at -> new Match(file, at));
+        return IntStream.rangeClosed(0, lines.size() - oldLines.size())
+                .filter(lineIndex ->
+                        IntStream.range(0, oldLines.size())
+                                .allMatch(i ->
+                                        lines.get(lineIndex + i)
+                                                .strip()
+                                                .equals(oldLines.get(i).strip())))
+                .mapToObj(lineIndex -> new Match(file, lineIndex));
     }
 
     private static boolean overlaps(
-            TreeMap<Integer, Variant.Hunk> hunksByLine, int at, Variant.Hunk hunk) {
-        var before = hunksByLine.floorEntry(at);
-        var after = hunksByLine.ceilingKey(at);
-        return (before != null && before.getKey() + before.getValue().oldLines().size() > at)
-                || (after != null && at + hunk.oldLines().size() > after);
+            TreeMap<Integer, Variant.Hunk> hunksByLine, int lineIndex, Variant.Hunk hunk) {
+        var previousHunk = hunksByLine.floorEntry(lineIndex);
+        var nextHunkLine = hunksByLine.ceilingKey(lineIndex);
+        return (previousHunk != null
+                        && previousHunk.getKey() + previousHunk.getValue().oldLines().size()
+                                > lineIndex)
+                || (nextHunkLine != null && lineIndex + hunk.oldLines().size() > nextHunkLine);
     }
 
     private static String applyHunks(
             List<String> lines, TreeMap<Integer, Variant.Hunk> hunksByLine) {
-        var edited = new ArrayList<String>();
-        for (int at = 0; at < lines.size(); at++) {
-            var hunk = hunksByLine.get(at);
+        var patchedLines = new ArrayList<String>();
+        for (int lineIndex = 0; lineIndex < lines.size(); lineIndex++) {
+            var hunk = hunksByLine.get(lineIndex);
             if (hunk == null) {
-                edited.add(lines.get(at));
+                patchedLines.add(lines.get(lineIndex));
             } else {
-                edited.addAll(reindent(hunk, lines.get(at)));
-                at += hunk.oldLines().size() - 1;
+                patchedLines.addAll(reindent(hunk, lines.get(lineIndex)));
+                lineIndex += hunk.oldLines().size() - 1;
             }
         }
-        return String.join("\n", edited) + "\n";
+        return String.join("\n", patchedLines) + "\n";
     }
 
-    /// Returns the hunk's new lines, re-indented by the difference between the matched source
-    /// line `first` and the hunk's first old line.
-    private static List<String> reindent(Variant.Hunk hunk, String first) {
-        var shift = indent(first) - indent(hunk.oldLines().getFirst());
+    /// Returns the hunk's new lines, shifted so that their indentation matches the source
+    /// file.
+    ///
+    /// @param matchedLine the source line that matched the hunk's first old line
+    private static List<String> reindent(Variant.Hunk hunk, String matchedLine) {
+        var shift = indent(matchedLine) - indent(hunk.oldLines().getFirst());
         return hunk.newLines().stream()
                 .map(line -> " ".repeat(Math.max(0, indent(line) + shift)) + line.strip())
                 .map(String::stripTrailing)
@@ -144,17 +153,17 @@ public record VariantPatch(SourceFile file, Variant variant) {
     }
 
     private Diagnostic matchCountError(
-            Variant.Hunk hunk, List<SourceFile> sources, List<Match> found) {
+            Variant.Hunk hunk, List<SourceFile> sources, List<Match> matches) {
         return errorAt(
                 hunk,
                 "the old lines of a hunk must occur exactly once in %s, but occur %d times%s"
                         .formatted(
                                 names(sources),
-                                found.size(),
-                                found.isEmpty()
+                                matches.size(),
+                                matches.isEmpty()
                                         ? "; copy them from the source"
                                         : " at %s; add a line of context before or after"
-                                                .formatted(found)));
+                                                .formatted(matches)));
     }
 
     private Diagnostic errorAt(Variant.Hunk hunk, String message) {
