@@ -13,9 +13,10 @@ read -ra ironwright <<<"${IRONWRIGHT:-}"
 # caches|arguments of "check"
 workloads='GROUP_RESULTS PACKET_MASKS|multi-paxos
 PASSING_PAIRS|two-phase-commit --set resourceManagers=8 --property Consistent
-STEPS HOST_GROUPS|two-phase-commit --set resourceManagers=8
+HOST_GROUPS|two-phase-commit --set resourceManagers=9 --property Consistent
+STEPS|two-phase-commit --set resourceManagers=8
 PACKET_SEARCHES|iron-kv:large --max-depth 9
-HOST_GROUPS READ_TRACKING|iron-rsl:large --max-depth 27'
+READ_TRACKING|iron-rsl:large --max-depth 27'
 
 caches='' models=()
 while [ $# -gt 0 ]; do

@@ -20,6 +20,7 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -223,6 +224,7 @@ class LimitsTest {
     }
 
     /// For any state limit, an incomplete verdict never covers the depth of the violation.
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4})
     void stateLimitedSearchReportsOnlyCompletedLevels(int workers) {

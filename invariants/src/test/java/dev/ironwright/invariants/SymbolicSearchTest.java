@@ -25,6 +25,7 @@ import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -82,6 +83,7 @@ class SymbolicSearchTest {
         assertEquals(26, report.census().symbolic().orElseThrow().nodes());
     }
 
+    @Tag("integration")
     @Test
     void aClaimOverAllHostsIsEvaluatedOnTheFieldsThatItReads() {
         var claim =

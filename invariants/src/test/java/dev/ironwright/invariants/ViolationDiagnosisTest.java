@@ -190,6 +190,7 @@ class ViolationDiagnosisTest {
         assertTrue(premises.get("two say so") > 0);
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void numberOfViolatingAssignmentsMatchesReference(Network network) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.launcher.grading.Lab;
 import dev.ironwright.launcher.grading.Level;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,6 +134,7 @@ class CourseTest {
                 read("/lock/handout/GradedClaims.java"));
     }
 
+    @Tag("integration")
     @Test
     void packedLabLetsStudentsGradeItsPublicLevels() throws IOException {
         assertEquals(0, pack().exit());

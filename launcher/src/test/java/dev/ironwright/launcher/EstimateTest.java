@@ -3,6 +3,7 @@ package dev.ironwright.launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /// Tests the `estimate` command, which predicts the size of a state space.
 class EstimateTest {
 
+    @Tag("integration")
     @Test
     void reportsGrowthFactorsAndFieldsThatNoClaimReads() {
         var run = Run.of("estimate", "two-phase-commit", "--set", "resourceManagers=5");
@@ -44,6 +46,7 @@ class EstimateTest {
     }
 
     /// Each recommendation must be accepted by `check` and give the predicted state count.
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -21,6 +21,7 @@ import dev.ironwright.workbench.services.Threads;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +96,7 @@ class FrontEndAgreementTest {
         assertAgrees(samples.mutation().reportProperty().get(), Run.of("mutate", modelName));
     }
 
+    @Tag("integration")
     @Test
     void windowAndCommandBothRefuseToGenerateAViolatedModel(
             @TempDir Path window, @TempDir Path terminal) {

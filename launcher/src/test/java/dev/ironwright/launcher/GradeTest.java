@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.ironwright.launcher.grading.Zips;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ class GradeTest {
 
     @TempDir private Path folder;
 
+    @Tag("integration")
     @Test
     void correctSolutionGetsFullMarks() {
         var run = Run.of("grade", LAB, SOLUTION);
@@ -32,6 +34,7 @@ class GradeTest {
         assertEquals("100 of 100 points.", run.verdict());
     }
 
+    @Tag("integration")
     @Test
     void nonTerminatingSubmissionIsStopped() throws IOException {
         var nonTerminatingSource =
@@ -73,6 +76,7 @@ class GradeTest {
         assertTrue(run.err().replaceAll("\\s+", " ").contains("points must be given"), run.err());
     }
 
+    @Tag("integration")
     @Test
     void unknownBoundInALevelIsReportedAsAnInvalidLab() throws IOException {
         var lab = Files.readString(Path.of(LAB, "lab.json")).replace("lastTurn", "lastTurm");
@@ -86,6 +90,7 @@ class GradeTest {
         assertTrue(run.err().contains("lastTurm"), run.err());
     }
 
+    @Tag("integration")
     @Test
     void batchGradesEachSubmissionIndependently() throws IOException {
         var submissionsFolder = Files.createDirectory(folder.resolve("all"));
@@ -121,6 +126,7 @@ class GradeTest {
         assertTrue(results.startsWith("{\"score\":100,"), results);
     }
 
+    @Tag("integration")
     @Test
     void gradesAZippedCanvasExportAndReportsEveryFile() throws IOException {
         var source =

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -190,6 +191,7 @@ class InductTest {
         assertEquals("unreachable", counterexample.get("reach").getAsString());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             textBlock =

@@ -106,6 +106,7 @@ class InferTest {
                 runWithPastedLemmas.out() + runWithPastedLemmas.err());
     }
 
+    @Tag("integration")
     @Test
     void printedLemmasCanBePastedIntoTheModel() throws IOException {
         var source = source("lock-server", "LockServer.java");
@@ -131,6 +132,7 @@ class InferTest {
         return Files.writeString(folder.resolve(model + ".java"), text.replace(from, to));
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"Collected, server.state().pending()", "SharedMessages, world.notes()"})
     void lemmasQuantifyOverTheElementsOfCollections(String model, String collection)
@@ -226,6 +228,7 @@ class InferTest {
     }
 
     /// Restricted to its reachable values, a single record would make every true invariant inductive.
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"induct", "infer"})
     void inductAndInferRejectAStateTypeWithTooManyValues(String command) throws IOException {

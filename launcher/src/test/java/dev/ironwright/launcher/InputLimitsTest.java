@@ -8,6 +8,7 @@ import dev.ironwright.invariants.itf.ItfException;
 import dev.ironwright.invariants.itf.ItfFile;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -137,6 +138,7 @@ class InputLimitsTest {
         assertTrue(rejectedCount > 0 && rejectedCount < 5_000, "rejected " + rejectedCount);
     }
 
+    @Tag("integration")
     @Test
     void outOfMemoryErrorRecommendsOnlyOptionsThatTheCommandAccepts() throws Exception {
         var trace = file("large.itf.json", trace("[" + "{},".repeat(2_000_000) + "{}]"));

@@ -63,6 +63,7 @@ class LessonsTest {
         }
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @MethodSource("pages")
     void quickLessonCommandsGiveTheDocumentedResults(Path page) throws IOException {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class MutateTest {
         assertTrue(run.verdict().startsWith("Score: 0 of 1 mutant killed (0%)"), run.out());
     }
 
+    @Tag("integration")
     @Test
     void savedMutantsCanBeGradedAsPerStudentExercises() throws IOException {
         var names = Files.writeString(folder.resolve("students.txt"), "anna\nben\n\ncarol\n");
@@ -151,6 +153,7 @@ class MutateTest {
         assertTrue(text.verdict().contains("1 reached a limit (--max-states 30)"), text.out());
     }
 
+    @Tag("integration")
     @Test
     void everyMutantOfTheLockIsKilled() {
         var json = mutate("lock", "--format", "json").json();

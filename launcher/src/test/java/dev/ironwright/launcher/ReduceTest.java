@@ -3,6 +3,7 @@ package dev.ironwright.launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ class ReduceTest {
         return file("bug.itf.json");
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"1", "5", "77"})
     void interleavedTraceReducesToTheSameNumberOfAtomicSteps(String seed) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static java.util.Objects.requireNonNull;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,6 +85,7 @@ class ResumeTest {
         return folder.resolve("saved");
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -139,6 +141,7 @@ class ResumeTest {
     }
 
     /// It was written by a version whose IronRSL had other classes.
+    @Tag("integration")
     @Test
     void changedBuiltInProtocolIsRecheckedOnResume() throws IOException {
         var copy = copyOf("saved-iron-rsl");
@@ -175,6 +178,7 @@ class ResumeTest {
         assertFalse(run.err().contains("Rechecking"), run::err);
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"leader-vote, off", "leader-vote, on", "leader-lease, off"})
     void searchesWithFaultsAndClocksResume(String model, String symmetry) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class SaveAsTest {
         assertTrue(run.err().contains("U+0378"), run.err());
     }
 
+    @Tag("integration")
     @Test
     void multiPageExportDoesNotOverwriteAnExistingFile() throws IOException {
         var steps = "host0: Tick\n".repeat(260);

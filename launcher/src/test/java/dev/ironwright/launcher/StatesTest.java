@@ -17,6 +17,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Instance;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
 class StatesTest {
 
     /// The oracle enumerates every global state and collects each host's transitions.
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource({
         "two-phase-commit, resourceManagers=2",

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.estimate.SymbolicTrial;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -156,6 +157,7 @@ class SymbolicCheckTest {
 
     /// The explicit searches cannot finish 10^12 states on any machine, and the trial has a budget
     /// of states instead of time.
+    @Tag("integration")
     @Test
     void incompleteCheckAndEstimateRecommendSymbolicSearch() throws IOException {
         var model = counters("set: hosts=2\n");
@@ -187,6 +189,7 @@ class SymbolicCheckTest {
         assertTrue(run.err().contains(option.replaceAll("=.*", "")), run.err());
     }
 
+    @Tag("integration")
     @Test
     void generateTestsTheSameTransitionsAfterSymbolicAndExplicitSearch() {
         var explicit =

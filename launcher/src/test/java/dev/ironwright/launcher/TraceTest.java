@@ -3,6 +3,7 @@ package dev.ironwright.launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -134,6 +135,7 @@ class TraceTest {
         assertTrue(!run.out().contains("Accepted"), run.out());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"die-hard", "missionaries", "philosophers", "paxos:forgets-vote"})
     void everyKindOfWrittenTraceFileIsAcceptedUnchanged(String model) {

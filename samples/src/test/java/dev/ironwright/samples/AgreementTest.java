@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 /// Compares the model checker with the simple reference implementation.
 class AgreementTest {
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void checkerAgreesWithReferenceOnRandomProtocols(Network network) {

@@ -195,6 +195,7 @@ class InductionTest {
 
     /// A subset of [#threeAcceptorPaxosProofFailsWithoutAnyOneLemma]. With two acceptors
     /// every quorum contains both, so `VoteWithinPromise` is not needed.
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

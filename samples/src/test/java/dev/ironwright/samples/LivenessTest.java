@@ -83,6 +83,7 @@ class LivenessTest {
         assertTrue(lasso("peterson:dawdles", "").stutters());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             textBlock =
@@ -130,6 +131,7 @@ class LivenessTest {
         assertEquals(List.of(taken, acked), links.stream().map(LinkReport::sound).toList());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"two-phase-commit:waits-for-somebody", "iron-rsl:forgets-the-requests"})
     void failedLivenessProofIsNotReportedAsAViolation(String model) {
@@ -137,6 +139,7 @@ class LivenessTest {
         assertTrue(claim.answer() instanceof LivenessVerdict.Broken);
     }
 
+    @Tag("integration")
     @Test
     void timedStageOfProofChainReportsItsTimingAssumption() {
         var timings =

@@ -107,6 +107,7 @@ abstract class SeededBugsTest {
     }
 
     /// A variant that exceeds the state limit fails here, and belongs in [#LARGE].
+    @Tag("integration")
     @ParameterizedTest
     @MethodSource("smallVariants")
     void smallVariantHasItsExpectedVerdict(String modelName) {

@@ -18,6 +18,7 @@ import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -49,6 +50,7 @@ class SequenceGeometryTest {
         }
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @MethodSource("scenarios")
     void shippedScenarioIsReadable(Path file) throws IOException {

@@ -12,6 +12,7 @@ import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.Why;
 import dev.ironwright.protocols.loader.Loader;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Tests the detection and explanation of non-linearizable histories in the samples.
+@Tag("integration")
 class ServicesTest {
 
     /// The configurations in which these claims hold are tested in [SeededBugsTest].

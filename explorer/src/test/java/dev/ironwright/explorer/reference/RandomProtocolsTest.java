@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.ironwright.protocols.Network;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Arrays;
@@ -15,6 +16,7 @@ import java.util.stream.LongStream;
 /// Tests that the random protocols are varied enough for differential testing.
 class RandomProtocolsTest {
 
+    @Tag("integration")
     @Test
     void randomProtocolsProduceEveryVerdict() {
         var verdicts =

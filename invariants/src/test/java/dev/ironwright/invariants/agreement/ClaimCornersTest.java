@@ -13,6 +13,7 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 /// Tests edge cases of quantification in claims.
 class ClaimCornersTest {
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED_DUPLICATING", "UNORDERED_LOSSY", "ORDERED_LOSSY"})
     void eachClaimCheckedAloneMatchesReferenceExplorer(Network network) {

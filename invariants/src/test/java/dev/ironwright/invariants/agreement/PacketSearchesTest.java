@@ -88,6 +88,7 @@ class PacketSearchesTest {
                 : List.of(Findings.of(report), report.verdict());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"Contains, true", "Matches, true", "Iterates, false", "Collects, false"})
     void cachingSkipsMostEvaluationsOfClaimThatOnlyQueriesPackets(String claim, boolean cacheable) {

@@ -18,6 +18,7 @@ import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Instance;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,7 @@ class ResumeAfterEditTest {
 
     @TempDir Path folder;
 
+    @Tag("integration")
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "bounds method, 91, 1",

@@ -122,6 +122,7 @@ class WorkersTest {
     }
 
     /// Broken by thousands of states of one level, so that every worker finds it at once.
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void simultaneousViolationsGiveSameVerdictForAnyWorkerCount(Network network) {

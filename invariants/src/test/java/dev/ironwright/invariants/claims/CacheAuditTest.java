@@ -24,6 +24,7 @@ import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -79,6 +80,7 @@ class CacheAuditTest {
         }
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void auditDetectsDeliberatelyCorruptedCacheEntries(ClaimCache cache) {

@@ -15,6 +15,7 @@ import dev.ironwright.invariants.claims.monitor.Claims;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -52,6 +53,7 @@ class CacheSwitchTest {
         }
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void disablingOneCacheLeavesItEmptyAndKeepsTheResult(ClaimCache cache) {

@@ -18,6 +18,7 @@ import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -56,6 +57,7 @@ class ReadPartsTest {
         }
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void randomClaimsGiveTheSameResultsWithAndWithoutReadTracking(Network network) {

@@ -19,6 +19,7 @@ import dev.ironwright.invariants.fixtures.SavedSearch;
 import dev.ironwright.invariants.fixtures.TraceValidator;
 import dev.ironwright.protocols.Network;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ class FullDiskTest {
 
     @TempDir Path folder;
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void searchStoppedByFullDiskResumesOnLargerDisk(Network network) throws IOException {

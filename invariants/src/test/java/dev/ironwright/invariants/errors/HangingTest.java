@@ -30,6 +30,7 @@ import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.model.Mistake;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -107,6 +108,7 @@ class HangingTest {
         assertEquals(Optional.of("Count(twice=true)"), assertHangReported(report).site().action());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4})
     void hangingStepIsReportedWithActionAndState(int workers) {
@@ -230,6 +232,7 @@ class HangingTest {
                     "Look", InFilter.class,
                     "Counter", InStart.class);
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"Ponders", "Sleeper", "Look", "Counter"})
     void hangInClaimOrGhostUpdateOrFilterOrInitializerIsReported(String name) {

@@ -61,6 +61,7 @@ class RandomGraphLivenessTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void constraintKeepsVerdictOrMakesItUndecided() {
         var seen = new TreeSet<String>();

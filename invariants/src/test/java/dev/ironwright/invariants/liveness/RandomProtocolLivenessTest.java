@@ -44,6 +44,7 @@ class RandomProtocolLivenessTest {
             "Arrives Arrives-not Goes Goes-not Leads Leads-not Recurs Recurs-not Settles"
                     + " Settles-not back disabled gap no_help sound starved unfair";
 
+    @Tag("integration")
     @Test
     void livenessVerdictMatchesReferenceOnRandomProtocols() {
         var seen = new TreeSet<String>();

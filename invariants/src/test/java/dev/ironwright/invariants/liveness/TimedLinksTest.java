@@ -14,6 +14,7 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.TreeSet;
 
 /// Compares the tick bounds of proof chain links with exhaustive traversal, on random
 /// protocols.
+@Tag("integration")
 class TimedLinksTest {
 
     private static final Plan PLAN = Plan.DEFAULT.withWorkers(1).withDeadlock(false);

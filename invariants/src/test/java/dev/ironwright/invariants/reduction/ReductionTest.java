@@ -36,6 +36,7 @@ class ReductionTest {
     private static final Parcel TO_B = new Parcel("a", "b", "ping");
     private static final Parcel TO_A = new Parcel("b", "a", "pong");
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void everyInterleavingReducesToSequenceOfAtomicSteps(Network network) {

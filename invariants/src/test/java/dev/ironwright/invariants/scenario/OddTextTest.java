@@ -20,6 +20,7 @@ import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -111,6 +112,7 @@ class OddTextTest {
         return Model.of(Speaker.class).within(Map.of("label", label), Optional.empty());
     }
 
+    @Tag("integration")
     @Test
     void unusualStringsInMessagesSurviveRoundTrip() {
         var instance = instance("x");

@@ -18,6 +18,7 @@ import dev.ironwright.invariants.scenario.PathFinder.Way;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -118,6 +119,7 @@ class PathFinderTest {
     }
 
     /// Compares the path length with the checker's counterexample on random protocols.
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void pathFromInitialStateIsAsShortAsCounterexample(Network network) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.fixtures.Sweeps;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,6 +140,7 @@ class ScenarioPropertiesTest {
                 });
     }
 
+    @Tag("integration")
     @Test
     void corruptedScenarioEitherParsesOrFailsWithValidLineNumber() {
         long rejected =

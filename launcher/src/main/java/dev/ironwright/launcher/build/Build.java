@@ -39,7 +39,7 @@ public final class Build {
             "samples/src/main/java/dev/ironwright/samples/twophasecommit";
 
     private static final Pattern MODULE =
-            Pattern.compile("\\[INFO\\] Building Ironwright ([a-z][^ ]*).*");
+            Pattern.compile("\\[INFO\\] Building Ironwright (?!test )([a-z][^ ]*).*");
     private static final Pattern ERROR = Pattern.compile("\\[(ERROR|FATAL)\\] [^T].*");
     private static final Pattern ADVICE = Pattern.compile(".*(Help 1|[Rr]e-run|For more).*");
     private static final int ERRORS_SHOWN = 12;

@@ -19,6 +19,7 @@ import dev.ironwright.invariants.mutation.MutantRunner;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.mutator.Mutator;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import java.util.EnumSet;
 import java.util.Locale;
 
 /// Enforces the allowed dependencies between modules and packages.
+@Tag("integration")
 class ArchitectureTest {
     /// A module and the modules that it may use. If its folder has sources, its rules must
     /// match at least one class, so that no rule holds vacuously.

@@ -79,6 +79,7 @@ class LabsTest {
         return all.stream();
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @FieldSource("LABS")
     void theReferenceSolutionPassesEveryLevel(String name) throws IOException {

@@ -3,6 +3,7 @@ package dev.ironwright.launcher.grading;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ class LockLabTest {
     }
 
     /// Each record would hide the violation of a lock that accepts stale packets.
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

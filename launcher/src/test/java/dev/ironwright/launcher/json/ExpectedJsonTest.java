@@ -10,6 +10,7 @@ import com.google.gson.JsonParser;
 
 import dev.ironwright.launcher.Main;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ class ExpectedJsonTest {
 
     @TempDir private Path folder;
 
+    @Tag("integration")
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',
@@ -75,6 +77,7 @@ class ExpectedJsonTest {
         assertMatchesFile(name, run(command + " --workers 1 --format json"));
     }
 
+    @Tag("integration")
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',

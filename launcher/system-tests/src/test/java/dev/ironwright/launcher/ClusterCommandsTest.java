@@ -9,6 +9,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.HostCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class ClusterCommandsTest {
         cluster.stop(index);
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void replacingEveryDiskUnderLoadLosesNoWrite(Service service) throws Exception {
@@ -101,6 +103,7 @@ class ClusterCommandsTest {
         }
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void aBackupOfAMajorityRestoresEveryServer(Service service) throws Exception {
@@ -128,6 +131,7 @@ class ClusterCommandsTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void dataDirectoryFromAnEarlierRestoreStopsOnlyTheServerUsingIt() throws Exception {
         var service = Service.RAFT_SERVICE;
@@ -158,6 +162,7 @@ class ClusterCommandsTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void backupsAreConsistentWhileShardsMove() throws Exception {
         var code = GeneratedSamples.code("iron-kv");
@@ -199,6 +204,7 @@ class ClusterCommandsTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void clusterSurvivesMembershipChangeAndReplacingTwoOfFiveServers() throws Exception {
         var service = Service.RAFT_SERVICE;

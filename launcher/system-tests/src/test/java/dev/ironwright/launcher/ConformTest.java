@@ -133,6 +133,7 @@ class ConformTest {
         assertEquals(17, Run.of("trace", trace).exit());
     }
 
+    @Tag("integration")
     @Test
     void detectsAHostThatRunsAnotherVersion() throws IOException {
         simulate("lock", "lock:forgets-the-epoch");
@@ -141,6 +142,7 @@ class ConformTest {
         assertTrue(run.json().get("place").getAsString().contains("host2.steps.jsonl:"), run::out);
     }
 
+    @Tag("integration")
     @Test
     void claimsAreCheckedOnLoggedStates() throws IOException {
         simulate("lock:hands-it-to-all");
@@ -149,6 +151,7 @@ class ConformTest {
         assertEquals("violated", run.json().get("verdict").getAsString());
     }
 
+    @Tag("integration")
     @Test
     void receivingAnUnsentPacketIsADivergence() throws IOException {
         simulate("two-phase-commit");
@@ -162,6 +165,7 @@ class ConformTest {
     }
 
     /// A server may be stopped before it has written anything.
+    @Tag("integration")
     @Test
     void hostWithAnEmptyLogIsStillCounted() throws IOException {
         simulate("lock");

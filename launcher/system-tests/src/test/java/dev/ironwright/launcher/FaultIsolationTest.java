@@ -18,6 +18,7 @@ import dev.ironwright.runtime.simulation.Faults;
 import dev.ironwright.runtime.simulation.Simulation;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ class FaultIsolationTest {
         return new String(host.state().get(), UTF_8).contains(text);
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"IRON_RSL, iron-rsl", "RAFT_SERVICE, raft-service"})
     void aMajorityServesWithBoundedStorageAndTheMinorityCatchesUp(Service service, String model) {
@@ -107,6 +109,7 @@ class FaultIsolationTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void aFailingStateMachineFailsOnlyItsRequest() throws IOException {
         var source =
@@ -153,6 +156,7 @@ class FaultIsolationTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void ironKvDiscardsTheSessionOfAnAbsentClientAndRejectsItsRetry() {
         var code = GeneratedSamples.code("iron-kv");
@@ -175,6 +179,7 @@ class FaultIsolationTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void evictedClientsGetAnError() {
         var code = GeneratedSamples.code("iron-rsl");
@@ -208,6 +213,7 @@ class FaultIsolationTest {
                 counts.getLast() <= counts.size() + simulation.expiredClients(), counts::toString);
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -3,6 +3,7 @@ package dev.ironwright.launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Simulates a full disk by running commands under a file size limit.
+@Tag("integration")
 class FullDiskTest {
 
     /// The shell counts this limit in blocks of 512 or 1024 bytes.

@@ -28,6 +28,7 @@ class GenerateTest {
         assertTrue(Files.exists(out.resolve("README.md")));
     }
 
+    @Tag("integration")
     @Test
     void generatedReadmeDescribesHowTheCodeWasChecked() throws IOException {
         var out = folder.resolve("project");
@@ -54,6 +55,7 @@ class GenerateTest {
         assertFalse(Files.exists(folder.resolve("pom.xml")));
     }
 
+    @Tag("integration")
     @Test
     void incompleteSearchComparesOnlyTheReachedTransitions() {
         var out = folder.resolve("part");
@@ -62,6 +64,7 @@ class GenerateTest {
         assertTrue(run.out().contains("stopped at --max-states 200"), run.out());
     }
 
+    @Tag("integration")
     @Test
     void violatedModelIsReportedInsteadOfGenerated() {
         var run = Run.of("generate", "lock:announces-the-next", "--out", folder.toString());
@@ -95,6 +98,7 @@ class GenerateTest {
             }
             """;
 
+    @Tag("integration")
     @Test
     void generatedProjectUsesTheGivenParametersAndListsTheRest() throws IOException {
         var model = Files.writeString(folder.resolve("Hand.java"), SWITCHED).toString();
@@ -186,6 +190,7 @@ class GenerateTest {
             }
             """;
 
+    @Tag("integration")
     @Test
     void handEditedCodeIsKeptIfItMatchesTheModel() throws IOException {
         var out = folder.resolve("lock");
@@ -206,6 +211,7 @@ class GenerateTest {
         assertEquals(SIGN, Files.readString(host.resolveSibling("Sign.java")));
     }
 
+    @Tag("integration")
     @Test
     void divergingHandEditedCodeIsReportedWithTheFirstDifferentStep() throws IOException {
         var out = folder.resolve("lock");

@@ -154,6 +154,7 @@ class KilledServersTest {
                 });
     }
 
+    @Tag("integration")
     @Test
     void killedServersKeepAcknowledgedWrites() throws Exception {
         kill(Service.IRON_RSL, 2, 1);
@@ -167,6 +168,7 @@ class KilledServersTest {
     }
 
     /// The state is larger than the frame limit for other messages.
+    @Tag("integration")
     @Test
     void restartedServerCatchesUpWithALargeState() throws Exception {
         assertRestartedServerCatchesUp(3, 900_000);

@@ -32,6 +32,7 @@ class KilledTest {
 
     @TempDir Path folder;
 
+    @Tag("integration")
     @Test
     void searchResumesToTheSameCountsAfterAFewKills() throws Exception {
         assertSameAfter(3, 1);

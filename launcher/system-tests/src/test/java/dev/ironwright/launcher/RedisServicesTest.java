@@ -15,6 +15,7 @@ import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.RunningServer;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +67,7 @@ class RedisServicesTest {
     private HostCode code;
     private ClusterConfiguration configuration;
 
+    @Tag("integration")
     @Test
     void ironRslStoresBytes() throws Exception {
         generate("iron-rsl");
@@ -74,6 +76,7 @@ class RedisServicesTest {
         exercise("set.application = key_value", "9=", "9");
     }
 
+    @Tag("integration")
     @Test
     void raftServiceStoresBytes() throws Exception {
         generate("raft-service");
@@ -90,6 +93,7 @@ class RedisServicesTest {
         assertEquals(bulk("12"), exchange("GET 9\n"));
     }
 
+    @Tag("integration")
     @Test
     void ironKvTracesFromBeforeBinaryValuesStillReplay() throws Exception {
         var trace = Path.of(getClass().getResource("released-iron-kv.itf.json").toURI());

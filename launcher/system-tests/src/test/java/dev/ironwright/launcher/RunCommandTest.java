@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ class RunCommandTest {
 
     @TempDir Path folder;
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -72,6 +74,7 @@ class RunCommandTest {
     }
 
     /// The servers must exit even if the launcher is killed.
+    @Tag("integration")
     @Test
     void serversExitWhenTheLauncherExits() throws Exception {
         var launched =

@@ -21,6 +21,7 @@ import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ class RunningSamplesTest {
 
     private static final int STEPS = 1_000;
 
+    @Tag("integration")
     @Test
     void savedStateOfAnotherHostIsRejected() {
         var code = GeneratedSamples.code("two-phase-commit");
@@ -120,6 +122,7 @@ class RunningSamplesTest {
 
     /// Two clients write and read their own keys while a third moves the keys between hosts,
     /// on a lossy network.
+    @Tag("integration")
     @Test
     void ironKvKeepsEveryAcknowledgedWrite() {
         var code = GeneratedSamples.code("iron-kv");

@@ -126,6 +126,7 @@ class SamplesGenerationTest {
                         entry.variants().stream().map(bug -> entry.name() + ":" + bug.name()));
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @MethodSource("madeOfHosts")
     void generatedCodeMatchesEveryExploredTransition(String name) {
@@ -140,6 +141,7 @@ class SamplesGenerationTest {
         assertEquals(names(loaded.model().actions()), enabledActions(report));
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @MethodSource("large")
     void generatedCodeMatchesEveryTransitionOfAPartialSearch(String name) {
@@ -175,6 +177,7 @@ class SamplesGenerationTest {
     }
 
     /// The generated tests are compiled too.
+    @Tag("integration")
     @Test
     void generatedCodeHasNoWarnings() {
         var classes = new HashMap<String, byte[]>();
@@ -194,6 +197,7 @@ class SamplesGenerationTest {
 
     /// Hosts run at random and are repeatedly restored from their saved state. A twin that is
     /// never restored must produce the same output from the same input.
+    @Tag("integration")
     @ParameterizedTest
     @MethodSource("all")
     void generatedHostsResumeFromTheirSavedState(String name) throws IOException {
@@ -270,6 +274,7 @@ class SamplesGenerationTest {
         assertTrue(rejection.getMessage().contains(": action "), rejection::getMessage);
     }
 
+    @Tag("integration")
     @Test
     void everySampleIsListedAsGeneratedOrRejected() {
         for (var entry : Library.builtIn().entries()) {
@@ -278,6 +283,7 @@ class SamplesGenerationTest {
         }
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

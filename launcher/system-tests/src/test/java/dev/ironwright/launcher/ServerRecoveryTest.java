@@ -13,6 +13,7 @@ import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostStoppedException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -120,6 +121,7 @@ class ServerRecoveryTest {
         assertContains(reason, assertThrows(IOException.class, start).getMessage());
     }
 
+    @Tag("integration")
     @Test
     void codeChangeRequiresACleanShutdownButCommentChangeDoesNot() throws IOException {
         try (var cluster = startTillCluster(withoutFee, 3)) {
@@ -153,6 +155,7 @@ class ServerRecoveryTest {
         }
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"time, output", "hidden, state"})
     void nondeterministicReplayIsRejectedUnlessForced(String request, String digest)
@@ -173,6 +176,7 @@ class ServerRecoveryTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void journalsOfEarlierReleasesReplayWithHashIterationOrder() throws IOException {
         var source =
@@ -199,6 +203,7 @@ class ServerRecoveryTest {
         }
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"0", "Long.parseLong(saved + '!')"})
     void journalIsKeptIfTheNewSnapshotCannotBeRestored(String restored) throws IOException {
@@ -211,6 +216,7 @@ class ServerRecoveryTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void deeplyNestedStateIsRestoredAndAllowsOnlyAppendedFields() throws IOException {
         var code = model(LEDGER);
@@ -230,6 +236,7 @@ class ServerRecoveryTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void addedParameterReplaysWithItsEarlierValue() throws IOException {
         var code = model(LEDGER.replace("20000", "3"));
@@ -248,6 +255,7 @@ class ServerRecoveryTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void errorInAStepLeavesNoSnapshot() throws IOException {
         var code =
@@ -282,6 +290,7 @@ class ServerRecoveryTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void restartAcceptsChangesOnlyToTuningParameters() throws IOException {
         var code = GeneratedSamples.code("raft-service");
@@ -302,6 +311,7 @@ class ServerRecoveryTest {
     }
 
     /// The archive was written by release ce24411b.
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"iron-rsl", "iron-kv", "raft-service"})
     void dataDirectoriesOfEarlierReleasesAreMigrated(String model) throws Exception {

@@ -204,6 +204,7 @@ class SimulatedServicesTest {
         return new String(bytes, UTF_8);
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"IRON_RSL, 20", "RAFT_SERVICE, 75"})
     void servicesAreLinearizableUnderFaults(Service service, int seeds) {
@@ -212,6 +213,7 @@ class SimulatedServicesTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void raftIsLinearizableDuringMembershipChanges() {
         for (long seed = 0; seed < 40; seed++) {

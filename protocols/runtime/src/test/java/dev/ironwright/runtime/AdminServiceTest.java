@@ -5,6 +5,7 @@ import static dev.ironwright.runtime.LocalCluster.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ class AdminServiceTest {
                 });
     }
 
+    @Tag("integration")
     @Test
     void captureFailsAfterPauseHasExpired() throws Exception {
         try (var cluster = new LocalCluster(ECHO, 2);

@@ -11,6 +11,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ironwright.runtime.internal.session.RequestTracker;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -109,6 +110,7 @@ final class ClientTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void cancelledRequestsFreeTheirSessions() throws Exception {
         try (var cluster = new LocalCluster(ECHO, 2, Optional.of(folder), _ -> Optional.empty());

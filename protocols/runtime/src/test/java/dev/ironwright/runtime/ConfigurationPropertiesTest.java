@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,7 @@ class ConfigurationPropertiesTest {
                 Files.writeString(folder.resolve("cluster.conf"), text), new EchoCode());
     }
 
+    @Tag("integration")
     @Test
     void whitespaceAndLineOrderDoNotChangeConfiguration() throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
@@ -117,6 +119,7 @@ class ConfigurationPropertiesTest {
                 .toString();
     }
 
+    @Tag("integration")
     @Test
     void corruptedFileIsValidOrRejectedWithItsPathInError() throws IOException {
         int rejectedCount = 0;

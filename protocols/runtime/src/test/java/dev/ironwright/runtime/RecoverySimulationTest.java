@@ -9,6 +9,7 @@ import dev.ironwright.runtime.simulation.Faults;
 import dev.ironwright.runtime.simulation.Simulation;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -30,6 +31,7 @@ class RecoverySimulationTest {
         return new Simulation(seed, plan, Faults.random(new SplittableRandom(~seed)));
     }
 
+    @Tag("integration")
     @Test
     void recoveryWithDamagedFilesOrEditedCodeFailsOrLosesNothing() {
         int rejectedCount = 0;

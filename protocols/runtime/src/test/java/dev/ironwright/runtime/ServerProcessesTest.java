@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ class ServerProcessesTest {
 
     @TempDir Path folder;
 
+    @Tag("integration")
     @Test
     void killedServerRespondsAfterRestart() throws Exception {
         try (var servers = start(Map.of());
@@ -46,6 +48,7 @@ class ServerProcessesTest {
     }
 
     /// A server's input closes when its parent process is killed.
+    @Tag("integration")
     @Test
     void childServerExitsWhenItsStandardInputCloses() throws Exception {
         try (var servers = start(Map.of())) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ final class ServerTest {
         assertEquals(2, process.waitFor());
     }
 
+    @Tag("integration")
     @Test
     void terminationSignalShutsServerDownWithStatusZero() throws Exception {
         int port;
@@ -62,6 +64,7 @@ final class ServerTest {
         assertTrue(Files.exists(folder.resolve("replica0")));
     }
 
+    @Tag("integration")
     @Test
     void startFailsWhenAddressIsInUse() throws Exception {
         try (var occupiedSocket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

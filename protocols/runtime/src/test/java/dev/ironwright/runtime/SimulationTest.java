@@ -92,6 +92,7 @@ class SimulationTest {
                 .flatMapToLong(host -> Arrays.stream(((Beacons.Beacon) host).latest()));
     }
 
+    @Tag("integration")
     @Test
     void newestMessageIsDeliveredWhenQueueOverflowDropsOthers() {
         long lost = 0;
@@ -101,6 +102,7 @@ class SimulationTest {
         assertTrue(lost > 0, "nothing was lost");
     }
 
+    @Tag("integration")
     @Test
     void replicatedLogsAgreeUnderRandomFaults() {
         for (long seed = 0; seed < 200; seed++) {

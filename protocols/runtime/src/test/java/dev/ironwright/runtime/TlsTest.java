@@ -13,6 +13,7 @@ import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +56,7 @@ final class TlsTest {
                 server -> Optional.ofNullable(trustedCertificates.get(server.toString())));
     }
 
+    @Tag("integration")
     @Test
     void clientWithCertificateFromTrustedAuthorityIsServed() throws Exception {
         try (var cluster = cluster();
@@ -74,6 +76,7 @@ final class TlsTest {
         assertRefused(Optional.empty(), "certificate");
     }
 
+    @Tag("integration")
     @Test
     void clientsWithoutCertificateAreRefused() throws Exception {
         var trusting =
@@ -138,6 +141,7 @@ final class TlsTest {
                 error.getMessage());
     }
 
+    @Tag("integration")
     @Test
     void clientsOnTheIoThreadExchangeLargeMessages() throws Exception {
         try (var cluster = cluster()) {
@@ -153,6 +157,7 @@ final class TlsTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void onlyAServerCertificatePermitsABackup() throws Exception {
         try (var cluster = cluster()) {

@@ -45,6 +45,7 @@ class IronKvTest {
     }
 
     /// Each goal is listed with the number of steps in its shortest trace.
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             textBlock =

@@ -71,6 +71,7 @@ class IronRslTest {
     }
 
     /// A lemma fails no later than the refinement, so only the refinement is checked here.
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             textBlock =

@@ -68,6 +68,7 @@ class MultiPaxosTest {
     }
 
     /// Checks only the main claim, because a lemma would be violated first.
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             textBlock =

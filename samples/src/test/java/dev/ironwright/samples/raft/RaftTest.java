@@ -70,6 +70,7 @@ class RaftTest {
     }
 
     /// Checks only the main claim, because a lemma would be violated first.
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             textBlock =

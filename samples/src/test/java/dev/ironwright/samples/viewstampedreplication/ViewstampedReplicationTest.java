@@ -64,6 +64,7 @@ class ViewstampedReplicationTest {
         assertEquals(List.of("AskNext"), neverEnabled.map(ActionCoverage::action).toList());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             textBlock =

@@ -46,6 +46,7 @@ class SavedTreeTest {
 
     @TempDir private Path folder;
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(
             strings = {"raft", "viewstamped-replication", "iron-rsl", "iron-kv", "multi-paxos"})

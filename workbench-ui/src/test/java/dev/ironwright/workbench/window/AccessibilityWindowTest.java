@@ -19,6 +19,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.TreeView;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks that every control is reachable by keyboard and has an accessible name.
+@Tag("integration")
 class AccessibilityWindowTest {
 
     /// The style classes of buttons whose actions are also bound to Enter, Up or Down.

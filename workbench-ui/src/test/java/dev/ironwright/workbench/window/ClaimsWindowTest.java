@@ -16,6 +16,7 @@ import dev.ironwright.workbench.theme.Theme;
 import javafx.scene.control.TabPane;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,7 @@ class ClaimsWindowTest {
             }
             """;
 
+    @Tag("integration")
     @Test
     void violatedClaimShowsItsExplanationAndOpensItsTrace() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -92,6 +94,7 @@ class ClaimsWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void allClaimsViolatedInTheLastStateAreMarkedViolated() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -104,6 +107,7 @@ class ClaimsWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void unreachedGoalShowsTheDisabledActionAndClosestTrace(@TempDir Path folder)
             throws IOException {
@@ -146,6 +150,7 @@ class ClaimsWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void failedLivenessProofChainShowsItsStages() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
@@ -164,6 +169,7 @@ class ClaimsWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void failedInductionCheckShowsItsCounterexample() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -195,6 +201,7 @@ class ClaimsWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void inferredLemmasAreShownAndCanBeInsertedIntoTheSource(@TempDir Path folder)
             throws IOException {

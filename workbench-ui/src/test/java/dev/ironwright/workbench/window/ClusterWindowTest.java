@@ -12,6 +12,7 @@ import dev.ironwright.workbench.trace.model.StepRow;
 
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.net.URISyntaxException;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Tests starting a cluster, sending requests and restarting a server from the Cluster page.
+@Tag("integration")
 class ClusterWindowTest {
 
     @Test

@@ -14,6 +14,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 
 import org.fxmisc.richtext.CodeArea;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class EditorWindowTest {
 
     private static final String EDITOR = ".source .styled-text-area";
 
+    @Tag("integration")
     @Test
     void editorSupportsAutoIndentCompletionRenameReplaceAndErrorMarks(@TempDir Path folder)
             throws IOException {

@@ -14,6 +14,7 @@ import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ class ExercisesWindowTest {
 
     @TempDir private Path folder;
 
+    @Tag("integration")
     @Test
     void quizScenarioStopsAtEachQuestionUntilItIsAnswered() throws IOException {
         var file = Files.writeString(folder.resolve("vote.scenario"), QUIZ);

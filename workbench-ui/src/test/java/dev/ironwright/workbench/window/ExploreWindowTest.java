@@ -21,6 +21,7 @@ import javafx.scene.control.ContextMenu;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import java.util.Optional;
 /// Tests the Explore page with mouse and keyboard input, and saves screenshots.
 class ExploreWindowTest {
 
+    @Tag("integration")
     @Test
     void userCanStepUndoAndBranchWithMouseAndKeyboard() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -74,6 +76,7 @@ class ExploreWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void shortestPathToAGoalCanBeSavedAsAScenario(@TempDir Path folder) throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -102,6 +105,7 @@ class ExploreWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void randomStepKeyExtendsThePathAndEnabledActionsAreListedFirst() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -177,6 +181,7 @@ class ExploreWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void explorationContinuesFromTheSelectedCounterexampleStep() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
@@ -199,6 +204,7 @@ class ExploreWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void steppingThroughALibraryScenarioShowsItsNotes() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -222,6 +228,7 @@ class ExploreWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void viewChangeScenarioShowsEveryHostWithoutViolations() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -242,6 +249,7 @@ class ExploreWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void refinementViolationShowsTheSpecificationNextToTheTrace() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {

@@ -9,9 +9,11 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests finding a trace's steps by number, text and changed field.
+@Tag("integration")
 class FindStepsWindowTest {
 
     @Test

@@ -22,6 +22,7 @@ import javafx.scene.control.Slider;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import java.util.List;
 /// Tests the host view and the panes around it with mouse and keyboard input.
 class HostViewWindowTest {
 
+    @Tag("integration")
     @Test
     void packetDeliveryPacketDropAndHostIsolationCanBeUndone() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -92,6 +94,7 @@ class HostViewWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void playbackDeliversPacketsAutomaticallyUntilPaused() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
@@ -112,6 +115,7 @@ class HostViewWindowTest {
         }
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"iron-kv", "two-phase-commit", "peterson"})
     void everyHostGetsACardWithOrWithoutACustomPicture(String model) {
@@ -129,6 +133,7 @@ class HostViewWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void explorationBranchesCanBeComparedSavedAndReopened(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -176,6 +181,7 @@ class HostViewWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void searchFromOutsideTheBoundsGetsAWarningLabelAndAStateLimit() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {

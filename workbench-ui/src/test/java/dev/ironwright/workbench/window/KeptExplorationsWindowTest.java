@@ -16,6 +16,7 @@ import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import java.util.List;
 /// Checks that explorations survive opening a scenario, changing bounds and undoing removals.
 class KeptExplorationsWindowTest {
 
+    @Tag("integration")
     @Test
     void previousExplorationCanBeRestoredAfterOpeningAScenario() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -61,6 +63,7 @@ class KeptExplorationsWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void undoRevertsJumpsBranchRemovalsAndRestarts() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {

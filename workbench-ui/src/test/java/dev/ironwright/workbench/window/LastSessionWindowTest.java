@@ -9,9 +9,11 @@ import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks that the last model and page are restored at startup.
+@Tag("integration")
 class LastSessionWindowTest {
 
     @Test

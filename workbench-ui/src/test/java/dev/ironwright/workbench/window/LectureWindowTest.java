@@ -12,6 +12,7 @@ import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Follows the keyboard instructions of the lecture in `course/view-changes/lesson.md`.
+@Tag("integration")
 class LectureWindowTest {
 
     private static final String PROTOCOL = "viewstamped-replication";

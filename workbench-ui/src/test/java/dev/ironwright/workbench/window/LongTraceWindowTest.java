@@ -12,6 +12,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 
 /// Tests watches, step collapsing, host hiding and comparison on a long trace of heartbeats.
+@Tag("integration")
 class LongTraceWindowTest {
 
     /// A leader that writes to its log after every twenty heartbeats.

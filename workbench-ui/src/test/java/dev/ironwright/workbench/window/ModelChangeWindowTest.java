@@ -8,11 +8,13 @@ import dev.ironwright.workbench.trace.sequence.SequenceView;
 
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Set;
 
 /// Checks that the Trace page's watches and filters belong to one model.
+@Tag("integration")
 class ModelChangeWindowTest {
 
     private record Filters(int watches, Set<String> hidden, String whyNot, boolean changesOnly) {}

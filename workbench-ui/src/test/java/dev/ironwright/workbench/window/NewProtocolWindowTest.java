@@ -10,6 +10,7 @@ import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 /// Checks that a project created from a template compiles and satisfies its claims.
 class NewProtocolWindowTest {
 
+    @Tag("integration")
     @Test
     void newProjectAndItsImplementationCanShareAParentFolder(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {

@@ -9,6 +9,7 @@ import dev.ironwright.workbench.theme.Theme;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Tests the display and export of custom state pictures, histories and state graphs.
+@Tag("integration")
 class PictureWindowTest {
 
     @Test

@@ -14,6 +14,7 @@ import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Presents the scenarios of the lessons on Paxos and view changes, and saves screenshots.
+@Tag("integration")
 class PresentationWindowTest {
 
     @ParameterizedTest

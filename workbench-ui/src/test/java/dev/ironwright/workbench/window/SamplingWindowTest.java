@@ -10,11 +10,13 @@ import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests size estimation and random simulation from the Search page.
 class SamplingWindowTest {
 
+    @Tag("integration")
     @Test
     void stateCountEstimateReportsASmallModelAsFullyExplored() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -55,6 +57,7 @@ class SamplingWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void violationFoundBySimulationOpensAsATrace() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {

@@ -17,11 +17,13 @@ import dev.ironwright.workbench.trace.detail.ChainsViewModel.Status;
 
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
 /// Tests searching from a selected state, and the display of its position in a proof chain.
+@Tag("integration")
 class SearchFromStateWindowTest {
 
     @Test

@@ -12,6 +12,7 @@ import dev.ironwright.workbench.trace.sequence.CondensedSequence;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Tests that a scenario's sequence diagram is readable in the window, and is exported as shown.
+@Tag("integration")
 class SequenceWindowTest {
 
     private static final Path SAMPLES =

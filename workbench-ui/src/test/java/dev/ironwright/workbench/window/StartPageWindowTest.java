@@ -9,6 +9,7 @@ import dev.ironwright.workbench.fixtures.Relays;
 import dev.ironwright.workbench.source.ModelState;
 import dev.ironwright.workbench.theme.Theme;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import java.util.List;
 /// Tests the start page's examples and buttons.
 class StartPageWindowTest {
 
+    @Tag("integration")
     @Test
     void viewChangeExamplesOpenOnTheExplorePageWithTheLibraryHidden() {
         // Wide enough that the Explore page would otherwise keep the library.
@@ -42,6 +44,7 @@ class StartPageWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void smallExamplesOpenInTheEditor() {
         try (var window = new OpenWindow(Theme.LIGHT, 1097, 617)) {

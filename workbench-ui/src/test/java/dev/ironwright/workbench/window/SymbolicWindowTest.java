@@ -11,6 +11,7 @@ import dev.ironwright.workbench.theme.Theme;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests symbolic search in the window.
@@ -43,6 +44,7 @@ class SymbolicWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void symbolicSearchIsTheDefaultOnlyWhileASymbolicModelVariantIsOpen() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {

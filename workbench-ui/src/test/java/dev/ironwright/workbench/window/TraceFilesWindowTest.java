@@ -10,6 +10,7 @@ import dev.ironwright.workbench.theme.Theme;
 import javafx.scene.input.DroppedFile;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Tests exporting a trace, reopening it and comparing it with the saved copy.
+@Tag("integration")
 class TraceFilesWindowTest {
 
     @Test

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 /// Tests mutation testing, code generation and trace reduction from the window.
 class TrialsWindowTest {
 
+    @Tag("integration")
     @Test
     void generatingCodeForAFailingModelShowsTheViolation(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -40,6 +41,7 @@ class TrialsWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void codeGenerationAndTraceReductionReportSuccess(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -62,6 +64,7 @@ class TrialsWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void cancelledMutationRunListsTheMutantsTestedSoFar() {
         try (var window = new OpenWindow(Theme.LIGHT, 1097, 617)) {

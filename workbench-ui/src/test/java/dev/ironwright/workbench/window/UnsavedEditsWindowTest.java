@@ -13,6 +13,7 @@ import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class UnsavedEditsWindowTest {
 
     @TempDir private Path folder;
 
+    @Tag("integration")
     @Test
     void saveCopyAsksBeforeOverwritingAFile() throws IOException {
         var existing = folder.resolve("Peterson.java");
@@ -49,6 +51,7 @@ class UnsavedEditsWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void copyOfAMultiFileModelIsSavedToANewFolder() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -65,6 +68,7 @@ class UnsavedEditsWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void externalChangeIsReloadedUnlessItConflictsWithEdits() throws IOException {
         var file = writeRelay();
@@ -93,6 +97,7 @@ class UnsavedEditsWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void conflictCanBeResolvedWithTheEditorOrDiskVersion() throws IOException {
         var file = writeRelay();
@@ -119,6 +124,7 @@ class UnsavedEditsWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void openingAnotherModelAsksToSaveEdits() throws IOException {
         var file = writeRelay();
@@ -154,6 +160,7 @@ class UnsavedEditsWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void closingDuringASearchAsksForConfirmation() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -171,6 +178,7 @@ class UnsavedEditsWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void unsavedEditsAreRecoveredAfterACrash() throws IOException {
         var file = writeRelay();

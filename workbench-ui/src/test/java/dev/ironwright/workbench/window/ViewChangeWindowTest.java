@@ -11,6 +11,7 @@ import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.control.Labeled;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.List;
 class ViewChangeWindowTest {
     private static final String RUN = "#run-until-quiet";
 
+    @Tag("integration")
     @Test
     void ironRslChangesLeaderWithinTenClicks() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -42,6 +44,7 @@ class ViewChangeWindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void viewstampedReplicationChangesPrimaryWithinTenClicks() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {

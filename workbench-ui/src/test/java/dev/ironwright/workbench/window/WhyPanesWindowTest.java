@@ -11,11 +11,13 @@ import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Checks the explanation shown for each kind of failed claim.
+@Tag("integration")
 class WhyPanesWindowTest {
 
     @ParameterizedTest(name = "{0}")

@@ -17,6 +17,7 @@ import dev.ironwright.workbench.trace.detail.WhyNotViewModel;
 import javafx.scene.control.TreeView;
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ class WindowTest {
                                 .allMatch(pane -> pane.lookup(".current-line") != null));
     }
 
+    @Tag("integration")
     @Test
     void checkingABuggyPaxosOpensTheTraceAtTheFailingStep() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -96,6 +98,7 @@ class WindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void longSearchCanBePausedAndStopped() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -122,6 +125,7 @@ class WindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void correctModelPassesAndDeselectingAClaimUpdatesTheCommandLine() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -142,6 +146,7 @@ class WindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void keyboardShortcutsEditSaveUndoAndRunAModel(@TempDir Path folder) throws IOException {
         var file = folder.resolve("Relay.java");
@@ -175,6 +180,7 @@ class WindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void bannerAndNoticesStillUpdateAfterGarbageCollection() {
         try (var window = new OpenWindow(Theme.LIGHT, 1000, 800)) {
@@ -208,6 +214,7 @@ class WindowTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void compileErrorsAreListedWithTheirLocation(@TempDir Path folder) throws IOException {
         var file = folder.resolve("Broken.java");

@@ -43,6 +43,7 @@ class InductionAgreementTest {
     private static final List<String> INBOX_CLAIMS =
             List.of("Pair", "Lies", "LiesBeside", "FewAtOnce", "Parts");
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void solverAgreesWithBruteForceOnRandomModels(Network network) {
@@ -60,6 +61,7 @@ class InductionAgreementTest {
         seeds(6, 1_000).forEach(InductionAgreementTest::assertInboxAgreement);
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED_DUPLICATING", "UNORDERED"})
     void solverAgreesWithBruteForceUnderFaults(Network network) {

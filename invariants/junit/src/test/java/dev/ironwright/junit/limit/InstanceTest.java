@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.protocols.Protocol;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.AssertionFailedError;
 
@@ -85,6 +86,7 @@ class InstanceTest {
         assertFails("nanoTime", new Impure());
     }
 
+    @Tag("integration")
     @Test
     void integerOverflowInClassOutsideTheModelIsNotAnError() {
         assertHolds(new Limit(2));

@@ -30,6 +30,7 @@ import dev.ironwright.invariants.report.document.Document;
 import dev.ironwright.invariants.report.text.DocumentText;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -144,6 +145,7 @@ class WorkflowsTest {
         assertEquals(List.of(), report.trials());
     }
 
+    @Tag("integration")
     @Test
     void generationWritesProjectThatMatchesTheModel(@TempDir Path parent) {
         var folder = parent.resolve("turnstile");

@@ -12,6 +12,7 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -146,6 +147,7 @@ class AdviceTest {
 
     /// The asymmetry lies beyond the state limit, so only a complete search with fewer voters
     /// finds it.
+    @Tag("integration")
     @Test
     void doesNotSuggestSymmetryThatFailsOnlyInDeepStates() {
         var limitedPlan = PLAN.withMaxStates(2_500);
@@ -201,6 +203,7 @@ class AdviceTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void suggestsLimitingUnboundedField() {
         var instance = Model.of(Watch.class).within(Map.of(), Optional.empty());

@@ -27,6 +27,7 @@ import dev.ironwright.protocols.StepConstraint;
 import dev.ironwright.protocols.When;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -214,6 +215,7 @@ class TruncationTest {
                 found.claims().getFirst().truncations());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource({
         "3, 0, false, holds-within",

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.launcher.Main;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 
 /// Tests `.ci/check-protocols`, the script behind the GitHub Action.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a shell script")
+@Tag("integration")
 class CheckProtocolsTest {
 
     private static final Path TEMPLATE =

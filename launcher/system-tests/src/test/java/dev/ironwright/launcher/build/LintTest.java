@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Runs Maven with the project's lint configuration on sources with seeded faults.
+@Tag("integration")
 class LintTest {
     private static final String FAULTY =
             """

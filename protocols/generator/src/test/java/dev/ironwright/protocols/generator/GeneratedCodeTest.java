@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.protocols.generator.compile.MemoryLoader;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ class GeneratedCodeTest {
         loader = new MemoryLoader(compiled.classes(), GeneratedCodeTest.class.getClassLoader());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"LockService", "Shapes", "States", "Letters", "Raft"})
     void generatedCodecTestPasses(String model) throws ReflectiveOperationException {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.protocols.loader.Loaded;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,7 @@ class GeneratorTest {
         assertEquals(Models.text("golden/Host.txt"), text(project, "lockservice/Host.java"));
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"LockService", "Shapes", "States", "Letters", "Raft", "Gossip"})
     void generatedCodeMatchesModelOnReachableInputs(String name) {
@@ -37,6 +39,7 @@ class GeneratorTest {
         assertTrue(counts.messages() > 0);
     }
 
+    @Tag("integration")
     @Test
     void methodNamesInCommentsDoNotGenerateSupportMethods() {
         var comment = "/// The holder hands";

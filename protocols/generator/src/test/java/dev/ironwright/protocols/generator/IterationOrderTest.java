@@ -13,6 +13,7 @@ import dev.ironwright.protocols.internal.collect.StableHashSet;
 import dev.ironwright.protocols.internal.collect.StableMap;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.HashMap;
@@ -121,6 +122,7 @@ class IterationOrderTest {
             Long.valueOf(big % 8).intValue()
             """;
 
+    @Tag("integration")
     @Test
     void modelAndGeneratedCodeAgreeOnIterationOrderAndOverflow()
             throws ReflectiveOperationException {
@@ -178,6 +180,7 @@ class IterationOrderTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void stableHashMapMatchesTreeMapUnderRandomOperations() {
         var random = Seeds.random(1);

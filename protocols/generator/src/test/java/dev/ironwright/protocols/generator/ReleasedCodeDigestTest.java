@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.protocols.loader.Loader;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 
 /// Pins the code digests of the built-in services. A server with another digest refuses to replay
 /// a released journal, so neither these models nor their generated code may change unnoticed.
+@Tag("integration")
 class ReleasedCodeDigestTest {
 
     private static final String SAMPLES = "../../samples/src/main/java/dev/ironwright/samples/";

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -143,6 +144,7 @@ class EditorServicesTest {
                 completions.getFirst().doc().startsWith("Returns a view"), completions::toString);
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
@@ -203,6 +205,7 @@ class EditorServicesTest {
                         && renamedSources.contains("new Host(rest.size())"));
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',

@@ -3,6 +3,7 @@ package dev.ironwright.protocols.loader;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -46,6 +47,7 @@ class FreshJvmTest {
         assertFalse(output.contains("ZipFileSystem"), "a source was looked for");
     }
 
+    @Tag("integration")
     @Test
     void missingCompilerIsReportedOnlyWhenNeeded() throws IOException {
         var options = List.of("--limit-modules", "java.compiler,java.logging,jdk.zipfs");

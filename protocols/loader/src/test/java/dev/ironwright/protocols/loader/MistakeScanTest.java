@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.protocols.loader.internal.source.SourceReader;
 import dev.ironwright.protocols.model.Mistake;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,7 @@ class MistakeScanTest {
     private static final Path MODELS = Path.of("src/test/resources/models");
 
     /// These models mark the lines where a mistake is to be found with `// ! KIND`.
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(
             strings = {

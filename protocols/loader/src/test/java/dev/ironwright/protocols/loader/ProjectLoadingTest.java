@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.MistakeException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +72,7 @@ class ProjectLoadingTest {
         assertEquals("toy", Loader.recompile(loaded.model(), loaded.sources().files()).name());
     }
 
+    @Tag("integration")
     @Test
     void claimsAndActionsAreFoundInEveryPackage() throws IOException {
         source("main", "core", "Rules", RULES);
@@ -97,6 +99,7 @@ class ProjectLoadingTest {
         }
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -177,6 +180,7 @@ class ProjectLoadingTest {
                 Loader.load(toy()).warnings().stream().map(Diagnostic::file).toList());
     }
 
+    @Tag("integration")
     @Test
     void protocolsThatShareAHelperKeepTheirOwnClaims() throws IOException {
         source("main", "core", "Rules", RULES);

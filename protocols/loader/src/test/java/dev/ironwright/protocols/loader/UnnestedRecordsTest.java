@@ -8,6 +8,7 @@ import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.MistakeException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +108,7 @@ class UnnestedRecordsTest {
         assertThrows(LoadException.class, () -> Loader.load(folder.toString()));
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

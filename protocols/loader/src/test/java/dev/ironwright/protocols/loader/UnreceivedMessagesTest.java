@@ -3,6 +3,7 @@ package dev.ironwright.protocols.loader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ class UnreceivedMessagesTest {
         assertTrue(warning.sourceLine().contains("record Hello"), warning.render());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(
             strings = {

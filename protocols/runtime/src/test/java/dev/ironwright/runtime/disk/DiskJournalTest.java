@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +114,7 @@ class DiskJournalTest {
                 refusal.getMessage());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(ints = {1, 512})
     void damageAtAnyOffsetIsRejectedAndLeftInPlace(int length) throws IOException {

@@ -8,6 +8,7 @@ import dev.ironwright.runtime.disk.DiskJournal;
 import dev.ironwright.runtime.disk.Journal;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -113,6 +114,7 @@ class JournalPropertiesTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void oneDamagedFileIsRejectedOrLosesNothing() throws IOException {
         int rejectedCount = 0;

@@ -10,6 +10,7 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -145,6 +146,7 @@ class PictureDiagramTest {
         return pen;
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"row", "ring", "list", "one"})
     void textsDoNotOverlapInAnyLayout(String place) {

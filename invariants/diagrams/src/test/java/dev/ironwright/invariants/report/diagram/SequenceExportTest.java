@@ -10,6 +10,7 @@ import dev.ironwright.invariants.report.diagram.Sequence.Row;
 
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.text.PDFTextStripper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -52,6 +53,7 @@ class SequenceExportTest {
         return IntStream.rangeClosed(1, last).boxed().toList();
     }
 
+    @Tag("integration")
     @Test
     void pdfHasEveryStepOnceAndTheHostsOnEveryPage() throws IOException {
         var export = PdfFile.of(pages(pingPong(60, "Ball"), PdfFile.pageHeight(400)));

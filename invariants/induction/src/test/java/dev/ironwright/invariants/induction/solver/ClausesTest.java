@@ -7,6 +7,7 @@ import com.google.common.collect.HashMultiset;
 
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Arrays;
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Tests that an abandoned call leaves the incremental problem intact.
+@Tag("integration")
 class ClausesTest {
     private static final int VARIABLES = 60;
 

@@ -10,6 +10,7 @@ import dev.ironwright.protocols.loader.ModelText;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.TextFile;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ class SourceReaderTest {
         assertEquals("toy:small", Loader.load(folder + ":small").name());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"Piece (old.java", "Piece[1].java", "Piece*.java", "+.java"})
     void siblingFileWithSpecialCharactersInNameDoesNotBreakLoading(String unusualName)
@@ -74,6 +76,7 @@ class SourceReaderTest {
         assertTrue(message.startsWith("the model name \"" + modelName + "\" is empty"), message);
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
     void encodingIsDetectedFromByteOrderMark(String name) throws IOException {

@@ -7,6 +7,7 @@ import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -70,6 +71,7 @@ class VariantPropertiesTest {
         return patch.applyTo(List.of(source)).getFirst().lines();
     }
 
+    @Tag("integration")
     @Test
     void hunksInAnyOrderReplaceExactlyTheirLines() {
         for (int seed = 0; seed < SEEDS; seed++) {
