@@ -280,11 +280,13 @@ class InferTest {
     @ParameterizedTest
     @MethodSource("safetyBugs")
     void inferFindsNoInductiveInvariantForSeededSafetyBugs(String bug, String property) {
+        // Inference does not finish on this one bug. For the others, a timeout is a failure.
+        boolean mayTimeOut = bug.equals("paxos:oldest-vote");
         var run =
                 run(
-                        "infer %s --property %s --max-states 1 --max-time 20s --format json"
-                                .formatted(bug, property));
-        assertTrue(Set.of(16, 78).contains(run.exit()), run.out() + run.err());
+                        "infer %s --property %s --max-states 1 --max-time %s --format json"
+                                .formatted(bug, property, mayTimeOut ? "20s" : "10m"));
+        assertTrue(run.exit() == 16 || (mayTimeOut && run.exit() == 78), run.out() + run.err());
         assertTrue(run.json().getAsJsonArray("lemmas").isEmpty(), run::out);
     }
 

@@ -133,6 +133,10 @@ public final class WorkbenchViewModel {
                         explore.bugHuntProperty(),
                         this::whyNotReady,
                         this::instantiate);
+        subscribeToChanges();
+    }
+
+    private void subscribeToChanges() {
         source.stateProperty().subscribe(this::onModelStateChanged);
         source.dirtyProperty().subscribe(this::onDirtyChanged);
         run.stateProperty().subscribe(this::onRunStateChanged);

@@ -30,8 +30,8 @@ import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.model.Mistake;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;

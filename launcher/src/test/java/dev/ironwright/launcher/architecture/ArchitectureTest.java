@@ -19,8 +19,8 @@ import dev.ironwright.invariants.mutation.MutantRunner;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.mutator.Mutator;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

@@ -15,8 +15,8 @@ import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.RunningServer;
 import dev.ironwright.testing.Seeds;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -13,8 +13,8 @@ import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostStoppedException;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
