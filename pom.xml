@@ -182,7 +182,6 @@
         <groupId>dev.ironwright</groupId>
         <artifactId>ironwright-test-support</artifactId>
         <version>${project.version}</version>
-        <scope>test</scope>
       </dependency>
 
       <dependency>

@@ -121,6 +121,7 @@
     <dependency>
       <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-test-support</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

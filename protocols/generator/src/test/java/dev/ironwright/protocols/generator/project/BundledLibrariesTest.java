@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.generator.project;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -85,6 +87,28 @@ class BundledLibrariesTest {
         Files.delete(app.resolve("lib/ironwright-loader-1.2.jar"));
         var message = assertThrows(IOException.class, this::version).getMessage();
         assertTrue(message.contains("reinstall") && message.endsWith("loader-1.2.jar"), message);
+    }
+
+    @Test
+    void actualModulesNeedNoTestSupportInANewProject() throws IOException {
+        var root = Path.of(System.getProperty("tests.root"));
+        var modules =
+                Pattern.compile("<module>(.*)</module>")
+                        .matcher(Files.readString(root.resolve("pom.xml")));
+        while (modules.find()) {
+            var pom = Files.readString(root.resolve(modules.group(1)).resolve("pom.xml"));
+            var artifact =
+                    Pattern.compile("ironwright-[a-z-]+")
+                            .matcher(pom)
+                            .results()
+                            .findFirst()
+                            .orElseThrow()
+                            .group();
+            jar("lib", artifact, pom);
+        }
+        var files = BundledLibraries.of(new Installation(app), "1.2").files().keySet().toString();
+        assertTrue(files.contains("ironwright-explorer"), files);
+        assertFalse(files.contains("test-support"), files);
     }
 
     private String version() throws IOException {
