@@ -91,8 +91,6 @@
     <tests.excluded>integration,long,stress</tests.excluded>
     <!-- If not empty, only tests with these tags run. -->
     <tests.included />
-    <!-- The base seed of randomized tests. -->
-    <tests.seed>0</tests.seed>
     <!-- JVM options for tests; some modules override them. -->
     <tests.jvm>-ea --enable-native-access=ALL-UNNAMED</tests.jvm>
     <!-- One test JVM per core. -->
@@ -415,7 +413,6 @@
             <excludedGroups>${tests.excluded}</excludedGroups>
             <systemPropertyVariables>
               <tests.root>${maven.multiModuleProjectDirectory}</tests.root>
-              <tests.seed>${tests.seed}</tests.seed>
             </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
