@@ -113,4 +113,11 @@ public record Doc(List<String> prose, Map<String, List<String>> parameters) {
         }
         return List.copyOf(lines.subList(first, last));
     }
+
+    /// @deprecated Use [#commentWithTags].
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public List<String> whole() {
+        return commentWithTags();
+    }
 }

@@ -40,4 +40,25 @@ public final class Indent {
         }
         return line.substring(removedSpaces);
     }
+
+    /// @deprecated Use [#stripContinuationLines].
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public static String cut(String text, int spaces) {
+        return stripContinuationLines(text, spaces);
+    }
+
+    /// @deprecated Use [#continuationLines].
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public static String hang(String text, int spaces) {
+        return continuationLines(text, spaces);
+    }
+
+    /// @deprecated Use [#allLines].
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public static String by(int spaces, String text) {
+        return allLines(spaces, text);
+    }
 }
