@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -119,10 +120,10 @@ public final class Packages {
                         "collector.options")) {
             copy(root.resolve(".mvn").resolve(option), folder.resolve("options").resolve(option));
         }
-        for (var text : List.of("LICENSE", "NOTICE")) {
-            copy(root.resolve(text), folder.resolve(text));
-        }
-        for (var file : Documentation.files(root)) {
+        // The documentation may link to the licence files, and thus include them already.
+        var texts = new LinkedHashSet<>(List.of(Path.of("LICENSE"), Path.of("NOTICE")));
+        texts.addAll(Documentation.files(root));
+        for (var file : texts) {
             copy(root.resolve(file), folder.resolve(file));
         }
         saveOutput("share/man/man1/ironwright.1", "manual");
