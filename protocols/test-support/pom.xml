@@ -13,7 +13,7 @@
 
   <artifactId>ironwright-test-support</artifactId>
   <name>Ironwright test support</name>
-  <description>Seeds for the randomized tests of all modules</description>
+  <description>Seeds and temporary folders for the tests of all modules</description>
 
   <properties>
     <!-- Not released. -->

@@ -262,7 +262,7 @@ class CheckTest {
         assertEquals("impure", error(run, "kind"));
         assertEquals("Careless.java", Path.of(error(run, "file")).getFileName().toString());
         assertEquals("8", error(run, "line"));
-        assertTrue(run.err().contains("Careless.java:8: "), run.err());
+        assertTrue(run.unwrappedErr().contains("Careless.java:8: "), run.err());
     }
 
     @Test
@@ -338,7 +338,7 @@ class CheckTest {
         var run = Run.of("check", "lock:keeps-the-lock", "--trace", "-");
         assertEquals(12, run.exit());
         assertEquals(2, run.json().getAsJsonArray("states").size());
-        assertTrue(run.err().contains("Violated: "), run.err());
+        assertTrue(run.unwrappedErr().contains("Violated: "), run.err());
     }
 
     @Test

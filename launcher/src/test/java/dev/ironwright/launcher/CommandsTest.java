@@ -115,15 +115,15 @@ class CommandsTest {
         var run = Run.of(line.split(" "));
         assertEquals(151, run.exit());
         assertEquals("", run.out());
-        assertTrue(run.err().replaceAll("\\s+", " ").contains(advice), run.err());
+        assertTrue(run.unwrappedErr().contains(advice), run.err());
     }
 
     @Test
     void missingDisplaySuggestsHeadlessCommands() {
         var run = Run.of();
         assertEquals(153, run.exit());
-        assertTrue(run.err().contains("There is no display"), run.err());
-        assertTrue(run.err().contains("./ironwright check two-phase-commit"), run.err());
+        assertTrue(run.unwrappedErr().contains("There is no display"), run.err());
+        assertTrue(run.unwrappedErr().contains("./ironwright check two-phase-commit"), run.err());
     }
 
     /// Text that roff would interpret as a request must be escaped.

@@ -184,7 +184,7 @@ class CourseTest {
         Files.writeString(lab.resolve("handout/HandOver.java"), SOLVED.replace("// end\n", "\n"));
         var run = pack();
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains("handout/HandOver.java:9"), run.err());
+        assertTrue(run.unwrappedErr().contains("handout/HandOver.java:9"), run.err());
         assertFalse(Files.exists(folder.resolve("lock.zip")));
     }
 
@@ -194,7 +194,7 @@ class CourseTest {
         Files.writeString(lab.resolve("handout/HandOver.java"), editedSolution);
         var run = pack();
         assertEquals(151, run.exit());
-        assertTrue(run.err().replaceAll("\\s+", " ").contains("`// end: return …;`"), run.err());
+        assertTrue(run.unwrappedErr().contains("`// end: return …;`"), run.err());
     }
 
     @Test

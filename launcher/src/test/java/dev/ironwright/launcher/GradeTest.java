@@ -73,7 +73,7 @@ class GradeTest {
                 "{\"title\": \"Lab\", \"files\": [\"A.java\"], \"levels\": [{\"name\": \"one\"}]}");
         var run = Run.of("grade", folder.toString(), SOLUTION);
         assertEquals(151, run.exit());
-        assertTrue(run.err().replaceAll("\\s+", " ").contains("points must be given"), run.err());
+        assertTrue(run.unwrappedErr().contains("points must be given"), run.err());
     }
 
     @Tag("integration")
@@ -87,7 +87,7 @@ class GradeTest {
         }
         var run = Run.of("grade", folder.toString(), SOLUTION);
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains("lastTurm"), run.err());
+        assertTrue(run.unwrappedErr().contains("lastTurm"), run.err());
     }
 
     @Tag("integration")
@@ -177,7 +177,7 @@ class GradeTest {
         var zip = Files.writeString(folder.resolve("submissions.zip"), "<html>Log in</html>");
         var run = Run.of("grade", LAB, "--all", zip.toString());
         assertEquals(151, run.exit());
-        assertTrue(run.err().replaceAll("\\s+", " ").contains("not a zip file"), run.err());
+        assertTrue(run.unwrappedErr().contains("not a zip file"), run.err());
     }
 
     @Test

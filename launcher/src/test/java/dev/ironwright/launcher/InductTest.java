@@ -203,7 +203,7 @@ class InductTest {
     void inductRejectsUnsupportedArguments(String model, String invariant, String expectedMessage) {
         var run = Run.of("induct", model, "--invariant", invariant);
         assertEquals(151, run.exit(), run.out() + run.err());
-        assertTrue(run.err().replaceAll("\\s+", " ").contains(expectedMessage), run.err());
+        assertTrue(run.unwrappedErr().contains(expectedMessage), run.err());
     }
 
     /// A token ring on a non-duplicating network.

@@ -224,7 +224,7 @@ class InferTest {
     void inferRejectsAPropertyThatIsNotAStateInvariant(String property, String expectedMessage) {
         var run = run("infer lock --property " + property);
         assertEquals(151, run.exit(), run.out() + run.err());
-        assertTrue(run.err().replaceAll("\\s+", " ").contains(expectedMessage), run::err);
+        assertTrue(run.unwrappedErr().contains(expectedMessage), run::err);
     }
 
     /// Restricted to its reachable values, a single record would make every true invariant inductive.
@@ -234,7 +234,7 @@ class InferTest {
     void inductAndInferRejectAStateTypeWithTooManyValues(String command) throws IOException {
         var run = Run.of(command, copy("SharedMessages", "", "").toString(), "--set", "rounds=12");
         assertEquals(151, run.exit(), run.out() + run.err());
-        assertTrue(run.err().replaceAll("\\s+", " ").contains("lower rounds"), run::err);
+        assertTrue(run.unwrappedErr().contains("lower rounds"), run::err);
     }
 
     /// Returns each seeded bug that violates a state invariant, with the invariant's name.

@@ -25,7 +25,7 @@ class InputLimitsTest {
 
     private static void assertRejected(String expected, String... arguments) {
         var run = Run.of(arguments);
-        var error = run.err().replaceAll("\\s+", " ");
+        var error = run.unwrappedErr();
         assertEquals(151, run.exit(), error);
         assertTrue(error.contains(expected), error);
         assertTrue(error.length() < 1_000, "the error has " + error.length() + " characters");

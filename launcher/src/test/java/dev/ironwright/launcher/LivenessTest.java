@@ -133,7 +133,7 @@ class LivenessTest {
             String model, String stateSuffix, String expectedMessage) {
         var run = liveness(model, "--at", writeLassoTrace() + stateSuffix);
         assertEquals(151, run.exit(), run.out());
-        assertTrue(run.err().replaceAll("\\s+", " ").contains(expectedMessage), run.err());
+        assertTrue(run.unwrappedErr().contains(expectedMessage), run.err());
     }
 
     private String writeLassoTrace() {

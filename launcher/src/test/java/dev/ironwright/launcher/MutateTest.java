@@ -124,7 +124,7 @@ class MutateTest {
         words.addAll(List.of(options.replace("{}", folder.toString()).split(" ")));
         var run = mutate(words.toArray(String[]::new));
         assertEquals(151, run.exit(), run.out());
-        assertTrue(run.err().replaceAll("\\s+", " ").contains(expectedMessage), run.err());
+        assertTrue(run.unwrappedErr().contains(expectedMessage), run.err());
     }
 
     @Test
@@ -191,7 +191,7 @@ class MutateTest {
     void unknownMutationKindIsRejected() {
         var run = mutate("lock", "--kind", "typo");
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains("guard, quorum, update, send"), run.err());
+        assertTrue(run.unwrappedErr().contains("guard, quorum, update, send"), run.err());
     }
 
     private static Run mutate(String... words) {

@@ -85,7 +85,7 @@ class NewTest {
     void invalidClassNameIsRejected(String name) {
         var run = Run.of("new", folder.resolve(name).toString());
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains("cannot derive a Java class name"), run.err());
+        assertTrue(run.unwrappedErr().contains("cannot derive a Java class name"), run.err());
         assertTrue(Files.notExists(folder.resolve(name)));
     }
 
@@ -95,7 +95,7 @@ class NewTest {
         for (var existingPath : List.of(folder, folder.resolve("precious.txt"))) {
             var run = Run.of("new", existingPath.toString());
             assertEquals(151, run.exit());
-            assertTrue(run.err().contains("Nothing was written"), run.err());
+            assertTrue(run.unwrappedErr().contains("Nothing was written"), run.err());
         }
         assertArrayEquals(new String[] {"precious.txt"}, folder.toFile().list());
     }

@@ -50,7 +50,7 @@ class OutputTest {
             Files.writeString(file, foreignContent);
             var rejectedRun = check(option, file);
             assertEquals(REFUSED, rejectedRun.exit(), rejectedRun::err);
-            assertTrue(rejectedRun.err().contains("--force"), rejectedRun.err());
+            assertTrue(rejectedRun.unwrappedErr().contains("--force"), rejectedRun.err());
             assertEquals(foreignContent, Files.readString(file));
         }
         assertEquals(FOUND, check(option, file, "--force").exit());
@@ -97,7 +97,7 @@ class OutputTest {
         var file = Files.writeString(folder.resolve(name), "dear diary");
         var rejectedRun = check("--checkpoint", folder);
         assertEquals(REFUSED, rejectedRun.exit(), rejectedRun::err);
-        assertTrue(rejectedRun.err().contains("--force"), rejectedRun.err());
+        assertTrue(rejectedRun.unwrappedErr().contains("--force"), rejectedRun.err());
         assertEquals("dear diary", Files.readString(file));
         assertEquals(FOUND, check("--checkpoint", folder, "--force").exit());
         assertEquals(REFUSED, check("--checkpoint", folder).exit(), "a checkpoint");

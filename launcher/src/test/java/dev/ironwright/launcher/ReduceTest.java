@@ -101,9 +101,7 @@ class ReduceTest {
         var reduced = Run.of("reduce", file("bug.itf.json"));
         assertEquals(151, reduced.exit());
         assertTrue(
-                reduced.err()
-                        .replaceAll("\\s+", " ")
-                        .contains("shared variables cannot be expressed as sends"),
+                reduced.unwrappedErr().contains("shared variables cannot be expressed as sends"),
                 reduced.err());
     }
 
@@ -117,7 +115,7 @@ class ReduceTest {
                 """);
         var run = Run.of("reduce", file("bad.jsonl"));
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains("line 2 "), run.err());
+        assertTrue(run.unwrappedErr().contains("line 2 "), run.err());
     }
 
     /// The seeded bug: the action throws in one reachable host state.

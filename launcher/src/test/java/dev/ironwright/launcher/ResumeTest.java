@@ -111,7 +111,7 @@ class ResumeTest {
             assertEquals(0, run.exit(), run::err);
         } else {
             assertEquals(151, run.exit(), run::out);
-            var errorOutput = run.err().replaceAll("\\s+", " ");
+            var errorOutput = run.unwrappedErr();
             assertTrue(errorOutput.contains(expectedMessage), errorOutput);
         }
     }
@@ -133,8 +133,8 @@ class ResumeTest {
             var run =
                     Run.of("resume", copy, "--max-states=9999", "--max-depth=99", "--format=json");
             assertEquals(0, run.exit(), run::err);
-            assertEquals(first, run.err().contains("Rechecking"), run::err);
-            assertFalse(run.err().contains("starts again"), run::err);
+            assertEquals(first, run.unwrappedErr().contains("Rechecking"), run::err);
+            assertFalse(run.unwrappedErr().contains("starts again"), run::err);
             assertEquals(673, run.json().get("distinctStates").getAsInt());
             assertEquals(3720, run.json().get("generatedStates").getAsInt());
         }
@@ -147,7 +147,7 @@ class ResumeTest {
         var copy = copyOf("saved-iron-rsl");
         var run = Run.of("resume", copy.toString(), "--max-states", "100000", "--format", "json");
         assertEquals(0, run.exit(), run::err);
-        assertTrue(run.err().replaceAll("\\s+", " ").contains("starts again"), run::err);
+        assertTrue(run.unwrappedErr().contains("starts again"), run::err);
         assertEquals(1223, run.json().get("distinctStates").getAsInt());
         assertEquals(6262, run.json().get("generatedStates").getAsInt());
         assertEquals(25, run.json().get("depth").getAsInt());
@@ -175,7 +175,7 @@ class ResumeTest {
         var run = Run.of("resume", saved.toString(), "--max-states", "100000", "--format", "json");
         assertEquals(0, run.exit(), run::err);
         assertEquals(961, run.json().get("distinctStates").getAsInt());
-        assertFalse(run.err().contains("Rechecking"), run::err);
+        assertFalse(run.unwrappedErr().contains("Rechecking"), run::err);
     }
 
     @Tag("integration")
@@ -195,8 +195,8 @@ class ResumeTest {
                         saved);
         assertEquals(78, first.exit(), first::err);
         var resumed = Run.of("resume", saved, "--max-depth", "9", "--format", "json");
-        assertFalse(resumed.err().contains("starts again"), resumed::err);
-        assertFalse(resumed.err().contains("Rechecking"), resumed::err);
+        assertFalse(resumed.unwrappedErr().contains("starts again"), resumed::err);
+        assertFalse(resumed.unwrappedErr().contains("Rechecking"), resumed::err);
         var uninterruptedRun =
                 Run.of(
                         "check",

@@ -27,6 +27,11 @@ record Run(int exit, String out, String err) {
         return JsonParser.parseString(out).getAsJsonObject();
     }
 
+    /// Returns standard error as one line, so that a test does not depend on where it is wrapped.
+    String unwrappedErr() {
+        return err.replaceAll("\\s+", " ");
+    }
+
     /// Returns the last paragraph of standard output as one line.
     String verdict() {
         var all = out.strip();

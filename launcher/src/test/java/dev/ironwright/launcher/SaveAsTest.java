@@ -57,7 +57,7 @@ class SaveAsTest {
     void exportWarnsOfCharactersMissingFromTheFont() throws IOException {
         var run = export("host0: Tick\n", "t.pdf");
         assertEquals(0, run.exit());
-        assertTrue(run.err().contains("U+0378"), run.err());
+        assertTrue(run.unwrappedErr().contains("U+0378"), run.err());
     }
 
     @Tag("integration")
@@ -65,7 +65,7 @@ class SaveAsTest {
     void multiPageExportDoesNotOverwriteAnExistingFile() throws IOException {
         var steps = "host0: Tick\n".repeat(260);
         var second = Files.writeString(folder.resolve("t-2.png"), "mine");
-        assertTrue(export(steps, "t.png").err().contains("would overwrite " + second));
+        assertTrue(export(steps, "t.png").unwrappedErr().contains("would overwrite " + second));
         assertEquals("mine", Files.readString(second));
         assertFalse(Files.exists(folder.resolve("t.png")));
         Files.delete(second);

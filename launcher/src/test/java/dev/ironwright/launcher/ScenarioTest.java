@@ -135,7 +135,7 @@ class ScenarioTest {
                         "--until",
                         "host0.held == false");
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains("has open questions"), run.err());
+        assertTrue(run.unwrappedErr().contains("has open questions"), run.err());
     }
 
     @Test
@@ -186,8 +186,7 @@ class ScenarioTest {
                 Run.of("scenario", file(STORY.replace(original, replacement.replace("\\n", "\n"))));
         assertEquals(151, run.exit(), run.out());
         assertTrue(
-                run.err()
-                        .replaceAll("\\s+", " ")
+                run.unwrappedErr()
                         .toLowerCase(Locale.ROOT)
                         .contains(expectedMessage.toLowerCase(Locale.ROOT)),
                 run.err());
@@ -197,7 +196,7 @@ class ScenarioTest {
     void unknownScenarioNameGetsASuggestion() {
         var run = Run.of("scenario", "vote-caried-over");
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains("Did you mean vote-carried-over?"), run.err());
+        assertTrue(run.unwrappedErr().contains("Did you mean vote-carried-over?"), run.err());
     }
 
     @Test
@@ -317,7 +316,7 @@ class ScenarioTest {
         var savedScenario = folder.resolve("none.scenario");
         var run = Run.of("check", "lock", "--scenario", savedScenario.toString());
         assertEquals(0, run.exit());
-        assertTrue(run.err().contains("There is no scenario to write"), run.err());
+        assertTrue(run.unwrappedErr().contains("There is no scenario to write"), run.err());
         assertFalse(Files.exists(savedScenario));
     }
 

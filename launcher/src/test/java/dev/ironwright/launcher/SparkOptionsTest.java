@@ -45,6 +45,6 @@ class SparkOptionsTest {
     void sparkOptionWithoutClusterIsRejected(String option, String value, String message) {
         var run = Run.of("check", "lock", option, value);
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains(message), run.err());
+        assertTrue(run.unwrappedErr().contains(message), run.err());
     }
 }

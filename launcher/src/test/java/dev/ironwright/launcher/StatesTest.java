@@ -223,7 +223,7 @@ class StatesTest {
         var oversizedRun = Run.of("states", "paxos", "--host", "system", "--max-states", "5000");
         assertEquals(151, oversizedRun.exit());
         assertTrue(
-                oversizedRun.err().contains("too many states for a state diagram"),
+                oversizedRun.unwrappedErr().contains("too many states for a state diagram"),
                 oversizedRun.err());
     }
 
@@ -237,7 +237,7 @@ class StatesTest {
                 Run.of(concatArguments(system, "states", "paxos", "--max-states", "100"));
         assertEquals(151, oversizedRun.exit(), oversizedRun.err());
         assertTrue(
-                oversizedRun.err().contains("too many states for a state diagram"),
+                oversizedRun.unwrappedErr().contains("too many states for a state diagram"),
                 oversizedRun.err());
     }
 
@@ -249,9 +249,11 @@ class StatesTest {
     void unknownHostOrFieldIsNamedInTheError() {
         var host = Run.of("states", "lock", "--host", "server");
         assertEquals(151, host.exit());
-        assertTrue(host.err().contains("one of host, host0, host1, host2, system"), host.err());
+        assertTrue(
+                host.unwrappedErr().contains("one of host, host0, host1, host2, system"),
+                host.err());
         var field = Run.of("states", "lock", "--fields", "held,term");
         assertEquals(151, field.exit());
-        assertTrue(field.err().contains("one of held, epoch"), field.err());
+        assertTrue(field.unwrappedErr().contains("one of held, epoch"), field.err());
     }
 }

@@ -152,7 +152,7 @@ class SymbolicCheckTest {
     void misspelledSearchModeInAConfigurationIsRejected() throws IOException {
         var run = Run.of("check", counters("search: symbolc\nset: hosts=20\n") + ":wide");
 
-        assertTrue(run.exit() != 0 && run.err().contains("search: symbolic"), run.err());
+        assertTrue(run.exit() != 0 && run.unwrappedErr().contains("search: symbolic"), run.err());
     }
 
     /// The explicit searches cannot finish 10^12 states on any machine, and the trial has a budget
@@ -186,7 +186,7 @@ class SymbolicCheckTest {
         var run = Run.of("check", "lock", "--search", "symbolic", option);
 
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains(option.replaceAll("=.*", "")), run.err());
+        assertTrue(run.unwrappedErr().contains(option.replaceAll("=.*", "")), run.err());
     }
 
     @Tag("integration")

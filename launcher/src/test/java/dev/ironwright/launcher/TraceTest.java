@@ -108,14 +108,14 @@ class TraceTest {
         Files.writeString(file, text);
         var run = Run.of("trace", file.toString());
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains(expectedMessage), run.err());
+        assertTrue(run.unwrappedErr().contains(expectedMessage), run.err());
     }
 
     @Test
     void missingTraceFileIsRejected() {
         var run = Run.of("trace", folder.resolve("nothing.itf.json").toString());
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains("no such file"), run.err());
+        assertTrue(run.unwrappedErr().contains("no such file"), run.err());
     }
 
     @Test

@@ -106,7 +106,7 @@ class ConformTest {
         }
         var runWithoutApp = Run.of("conform", logs().toString());
         assertEquals(151, runWithoutApp.exit(), runWithoutApp::err);
-        assertTrue(runWithoutApp.err().contains("--app Longest.java"), runWithoutApp::err);
+        assertTrue(runWithoutApp.unwrappedErr().contains("--app Longest.java"), runWithoutApp::err);
         var runWithApp = Run.of("conform", logs().toString(), "--app", file.toString());
         assertEquals(0, runWithApp.exit(), () -> runWithApp.out() + runWithApp.err());
         Files.writeString(file, LONGEST.replace(">", ">="));
@@ -177,7 +177,7 @@ class ConformTest {
         Files.writeString(logs().resolve("host0.steps.jsonl"), "");
         var empty = Run.of("conform", logs().toString());
         assertEquals(151, empty.exit());
-        assertTrue(empty.err().contains("no steps"), empty::err);
+        assertTrue(empty.unwrappedErr().contains("no steps"), empty::err);
         Files.write(logs().resolve("host1.steps.jsonl"), firstStep);
         var run = Run.of("conform", logs().toString());
         assertEquals(0, run.exit(), () -> run.out() + run.err());
@@ -187,7 +187,7 @@ class ConformTest {
     void refusesAFolderWithoutLogs() {
         var run = Run.of("conform", folder.toString());
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains("no step logs found in"), run::err);
+        assertTrue(run.unwrappedErr().contains("no step logs found in"), run::err);
     }
 
     @ParameterizedTest

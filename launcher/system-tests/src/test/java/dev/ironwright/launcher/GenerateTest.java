@@ -42,7 +42,7 @@ class GenerateTest {
         var out = folder.resolve("jugs");
         var run = Run.of("generate", "die-hard", "--out", out.toString());
         assertEquals(151, run.exit());
-        assertTrue(run.err().contains("shared variables"), run.err());
+        assertTrue(run.unwrappedErr().contains("shared variables"), run.err());
         assertFalse(Files.exists(out));
     }
 
@@ -201,7 +201,7 @@ class GenerateTest {
 
         var rejectedRun = Run.of("generate", "lock", "--out", out.toString());
         assertEquals(151, rejectedRun.exit());
-        assertTrue(rejectedRun.err().contains("--keep"), rejectedRun.err());
+        assertTrue(rejectedRun.unwrappedErr().contains("--keep"), rejectedRun.err());
 
         var keepEditsRun =
                 Run.of("generate", "lock", "--out", out.toString(), "--keep", "--walks", "2");

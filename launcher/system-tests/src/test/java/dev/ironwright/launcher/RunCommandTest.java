@@ -48,7 +48,7 @@ class RunCommandTest {
         var commandLine = new ArrayList<>(List.of("run"));
         commandLine.addAll(Splitter.on(' ').splitToList(arguments));
         var run = Run.of(commandLine.toArray(String[]::new));
-        var err = run.err().replaceAll("\\s+", " ");
+        var err = run.unwrappedErr();
         assertTrue(err.contains(expectedMessage), err);
         assertEquals(151, run.exit(), err);
     }
@@ -58,7 +58,7 @@ class RunCommandTest {
         var file = folder.resolve("cluster.conf");
         Files.writeString(file, "host.host0 = 127.0.0.1:7400\n");
         var run = Run.of("run", "lock", "--replica", "1", "--config", file.toString());
-        assertTrue(run.err().contains("one of [host0]"), run::err);
+        assertTrue(run.unwrappedErr().contains("one of [host0]"), run::err);
         assertEquals(151, run.exit());
         var other =
                 Run.of(
@@ -70,7 +70,7 @@ class RunCommandTest {
                         file.toString(),
                         "--app",
                         "own");
-        assertTrue(other.err().contains("set.application = own"), other::err);
+        assertTrue(other.unwrappedErr().contains("set.application = own"), other::err);
     }
 
     /// The servers must exit even if the launcher is killed.
