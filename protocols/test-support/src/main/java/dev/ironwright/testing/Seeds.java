@@ -14,7 +14,14 @@ public final class Seeds {
     ///
     /// @throws NumberFormatException if the property is not an `int`
     public static int base() {
-        return Integer.parseInt(System.getProperty(PROPERTY, "0"));
+        var text = System.getProperty(PROPERTY, "0");
+        try {
+            return Integer.parseInt(text.strip());
+        } catch (NumberFormatException _) {
+            throw new NumberFormatException(
+                    "-D%s must be a 32-bit integer, but is \"%s\"; write for example -D%1$s=1000"
+                            .formatted(PROPERTY, text));
+        }
     }
 
     /// Returns the seed with the given index.

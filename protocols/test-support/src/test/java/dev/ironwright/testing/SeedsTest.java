@@ -42,7 +42,10 @@ class SeedsTest {
     @Test
     void malformedBaseIsRejected() {
         System.setProperty(Seeds.PROPERTY, "today");
-        assertThrows(NumberFormatException.class, () -> Seeds.of(0));
+        assertEquals(
+                "-Dtests.seed must be a 32-bit integer, but is \"today\"; write for example"
+                        + " -Dtests.seed=1000",
+                assertThrows(NumberFormatException.class, () -> Seeds.of(0)).getMessage());
     }
 
     /// Surefire does not run nested classes.
