@@ -1,13 +1,18 @@
 package dev.ironwright.invariants.agreement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Storage.Identity;
+import dev.ironwright.explorer.WalkPlan;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
+import dev.ironwright.explorer.internal.simulation.RandomWalks;
+import dev.ironwright.explorer.reference.RandomProtocols;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
+import dev.ironwright.explorer.search.Stepper;
 import dev.ironwright.explorer.tables.TruncatedFingerprints;
 import dev.ironwright.invariants.claims.monitor.Claims;
 import dev.ironwright.invariants.fixtures.QuickSeeds;
@@ -15,6 +20,7 @@ import dev.ironwright.invariants.fixtures.SavedSearch;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.invariants.fixtures.TraceValidator;
 import dev.ironwright.protocols.Network;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +48,27 @@ class FingerprintCollisionTest {
     @Test
     void simplifiedTraceIsValidWhenFingerprintsCollideAtSameDepth() {
         assertAgreement(35, Network.ORDERED_LOSSY);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shrunkTraceIsValidWhenFingerprintsCollide(Network network) {
+        for (int i = 0; i < 8; i++) {
+            var instance = RandomProtocols.instance(Seeds.of(i), network);
+            var tables = TruncatedFingerprints.of(instance, 2);
+            var plan = new WalkPlan(Seeds.of(i), 10, 40, true, WalkPlan.Choice.UNIFORM);
+            var walks = new RandomWalks(tables, new Claims(tables), plan);
+            var stepper = new Stepper(instance);
+            var verdict = walks.run(new Control(), _ -> {}).verdict();
+
+            for (var trace : verdict.counterexample().stream().toList()) {
+                var state = trace.initial();
+                for (var transition : trace.transitions()) {
+                    assertTrue(stepper.successors(state).contains(transition), verdict::toString);
+                    state = transition.after();
+                }
+            }
+        }
     }
 
     private static void assertAgreement(long seed, Network network) {

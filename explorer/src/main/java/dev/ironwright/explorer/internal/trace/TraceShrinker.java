@@ -1,5 +1,8 @@
 package dev.ironwright.explorer.internal.trace;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.internal.trace.Paths.Path;
 import dev.ironwright.explorer.rows.Event;
@@ -10,6 +13,7 @@ import dev.ironwright.explorer.tables.Tables;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -185,11 +189,16 @@ public final class TraceShrinker {
         if (last < 1) {
             return path;
         }
-        var indexes = new HashMap<Long, Integer>();
+        var indexes = ArrayListMultimap.<Long, Integer>create();
         for (int i = 0; i <= last; i++) {
-            indexes.putIfAbsent(tables.fingerprint(path.states().get(i)), i);
+            var state = path.states().get(i);
+            var candidates = indexes.get(tables.fingerprint(state));
+            if (indexOf(state, path, candidates) < 0) {
+                candidates.add(i);
+            }
         }
-        int goal = Objects.requireNonNull(indexes.get(tables.fingerprint(path.states().get(last))));
+        var goalState = path.states().get(last);
+        int goal = indexOf(goalState, path, indexes.get(tables.fingerprint(goalState)));
         var reachedByIndex = reached(path, indexes, goal);
         var shorterPath = new Path(new ArrayList<>(), new ArrayList<>());
         int stateIndex = goal;
@@ -205,7 +214,20 @@ public final class TraceShrinker {
         return shorterPath;
     }
 
-    private Map<Integer, Reached> reached(Path path, Map<Long, Integer> indexes, int goal) {
+    /// Returns the candidate at which a state appears in a path, or -1. Compares entire states,
+    /// because a fingerprint collision must not create an impossible step.
+    private static int indexOf(int[] state, Path path, List<Integer> candidates) {
+        for (int candidate : candidates) {
+            if (Arrays.equals(state, path.states().get(candidate))) {
+                return candidate;
+            }
+        }
+        return -1;
+    }
+
+    /// @param indexes the index of each distinct state of the path, by fingerprint
+    private Map<Integer, Reached> reached(
+            Path path, ListMultimap<Long, Integer> indexes, int goal) {
         var reachedByIndex = new HashMap<Integer, Reached>();
         var visited = new HashSet<Integer>(List.of(0));
         var queue = new ArrayDeque<Integer>(List.of(0));
@@ -216,10 +238,15 @@ public final class TraceShrinker {
             int rowCount = tables.rowsOf(state, rows);
             for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
                 for (int transition = 0; transition < rows[rowIndex].size(); transition++) {
-                    var to =
+                    var candidates =
                             indexes.get(
                                     fingerprint + tables.change(state, rows[rowIndex], transition));
-                    if (to != null && visited.add(to)) {
+                    if (candidates.isEmpty()) {
+                        continue;
+                    }
+                    tables.apply(state, rows[rowIndex], transition, next);
+                    int to = indexOf(next.state(), path, candidates);
+                    if (to >= 0 && visited.add(to)) {
                         reachedByIndex.put(to, new Reached(from, rows[rowIndex].event(transition)));
                         queue.add(to);
                     }
