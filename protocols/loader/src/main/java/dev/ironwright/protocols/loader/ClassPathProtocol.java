@@ -51,8 +51,9 @@ record ClassPathProtocol(Class<?> type, Optional<String> variant) {
     private CompiledModel fromClassFiles(Optional<Class<?>> base) {
         if (variant.isPresent()) {
             throw new LoadException(
-                    ("the source file %s.java was not found, so the variant %s cannot"
-                                    + " be applied; add the file to the project")
+                    ("the source file %s.java was not found, so the variant %s cannot be applied;"
+                         + " add the file to the project, or build its module together with this"
+                         + " one")
                             .formatted(type.getSimpleName(), variant.get()));
         }
         var classes = new HashMap<String, byte[]>();
@@ -64,32 +65,20 @@ record ClassPathProtocol(Class<?> type, Optional<String> variant) {
     }
 
     /// Adds the source file of a nested protocol's top-level class to the model, so that the
-    /// source checks also cover the protocol. If that file is missing, adds a warning instead.
+    /// source checks also cover the protocol. Otherwise, its bytecode is scanned.
     private CompiledModel withOwnSource(CompiledModel model) {
         var sources = new ArrayList<>(model.sources());
-        var warnings = new ArrayList<>(model.warnings());
-        var host = type.getNestHost();
         try {
-            var file =
-                    new ProtocolClass(host)
-                            .source()
-                            .orElseThrow(() ->
-                                    new LoadException(
-                                            "the project has no "
-                                                    + host.getSimpleName()
-                                                    + ".java"));
-            if (sources.stream().noneMatch(each -> each.name().equals(file.toString()))) {
-                sources.add(SourceReader.read(file));
-            }
-        } catch (LoadException e) {
-            warnings.add(
-                    Diagnostic.of(
-                            type.getName(),
-                            "not scanned for clocks, randomness, input and output: "
-                                    + e.getMessage()));
+            new ProtocolClass(type.getNestHost())
+                    .source()
+                    .filter(file ->
+                            sources.stream().noneMatch(each -> each.name().equals(file.toString())))
+                    .ifPresent(file -> sources.add(SourceReader.read(file)));
+        } catch (LoadException _) {
+            return model;
         }
         return new CompiledModel(
-                sources, model.classes(), warnings, model.variant(), model.helpers());
+                sources, model.classes(), model.warnings(), model.variant(), model.helpers());
     }
 
     /// Loads the given class files, plus the classes that enclose the protocol or its

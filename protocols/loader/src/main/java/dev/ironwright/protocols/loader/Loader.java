@@ -36,10 +36,6 @@ import java.util.stream.Stream;
 /// precompiled and are not scanned, so that they load quickly.
 public final class Loader {
 
-    private static final String NO_SOURCES_WARNING =
-            "the jar was not scanned for clocks, randomness, input and output because"
-                    + " it contains no sources. Add the .java files to the jar.";
-
     private Loader() {}
 
     /// Loads a model.
@@ -265,13 +261,9 @@ public final class Loader {
 
     private static Loaded loadJar(Path path, Libraries libraries) {
         var jar = Jar.read(path);
-        var warnings =
-                jar.sources().isEmpty()
-                        ? List.of(Diagnostic.of(path.toString(), NO_SOURCES_WARNING))
-                        : List.<Diagnostic>of();
         var classes = ModelClasses.ofJar(jar.classes(), path.toString(), libraries.added());
         return scanAndLoad(
-                new CompiledModel(jar.sources(), classes, warnings, Optional.empty(), Set.of()));
+                new CompiledModel(jar.sources(), classes, List.of(), Optional.empty(), Set.of()));
     }
 
     static Loaded scanAndLoad(CompiledModel compiledModel) {

@@ -18,12 +18,16 @@ import java.util.stream.Stream;
 /// Loads the model of a protocol class on the class path, for use in tests.
 ///
 /// The model is compiled from the project's source file, so that the result matches the command
-/// line's. If there is no source file, the compiled class is used.
+/// line's. If there is no source file, the compiled class is used, and its bytecode is scanned.
 public record ProtocolClass(Class<?> type) {
 
     /// Where Maven, Gradle and plain projects keep sources.
     private static final List<String> SOURCE_ROOTS =
-            List.of("src/test/java", "src/main/java", "src", "");
+            List.of("src/test/java", "src/main/java", "src/testFixtures/java", "src", "");
+
+    /// Where Maven and Gradle write a module's jars.
+    private static final List<Path> JAR_FOLDERS =
+            List.of(Path.of("target"), Path.of("build", "libs"));
 
     /// The model as the command line names it: a built-in name, a Java file, or only the class's name
     /// where there is no source.
@@ -134,12 +138,25 @@ public record ProtocolClass(Class<?> type) {
     }
 
     /// Returns the folders that may be the project's root: the class folder and its ancestors,
-    /// nearest first, and then the working directory. Returns none for a class from a jar.
+    /// nearest first, and then the working directory. For a jar, returns the module that built it.
     private Stream<Path> candidateRoots(Path workingDirectory) {
-        return ClassPath.placeOf(type).filter(Files::isDirectory).stream()
-                .flatMap(classFolder ->
-                        Stream.concat(
-                                Stream.iterate(classFolder, each -> each != null, Path::getParent),
-                                Stream.of(workingDirectory)));
+        return ClassPath.placeOf(type).stream()
+                .flatMap(entry ->
+                        Files.isDirectory(entry)
+                                ? Stream.concat(ancestors(entry), Stream.of(workingDirectory))
+                                : moduleOf(entry));
+    }
+
+    /// Returns the module in whose output folder a jar is, if any. Sources near any other jar may
+    /// be of another version.
+    private static Stream<Path> moduleOf(Path jar) {
+        var folders = ancestors(jar).skip(1).toList();
+        return JAR_FOLDERS.stream()
+                .filter(it -> folders.size() > it.getNameCount() && folders.getFirst().endsWith(it))
+                .map(it -> folders.get(it.getNameCount()));
+    }
+
+    private static Stream<Path> ancestors(Path path) {
+        return Stream.iterate(path, each -> each != null, Path::getParent);
     }
 }

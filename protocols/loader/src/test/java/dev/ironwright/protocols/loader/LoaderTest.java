@@ -106,11 +106,11 @@ class LoaderTest {
     }
 
     @Test
-    void aJarWithoutSourcesIsLoadedWithAWarning() throws IOException {
+    void pureModelInJarWithoutSourcesLoadsWithoutWarnings() throws IOException {
         var loaded = Loader.load(jar("toys.jar", TOY, Map.of()).toString());
         assertEquals("toy", loaded.name());
         assertEquals(List.of(), loaded.sources().files());
-        assertTrue(loaded.warnings().getFirst().message().contains("not scanned"));
+        assertEquals(List.of(), loaded.warnings());
     }
 
     @Test

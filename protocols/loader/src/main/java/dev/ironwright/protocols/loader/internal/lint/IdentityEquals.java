@@ -22,15 +22,17 @@ final class IdentityEquals {
         return file.unit().findAll(MethodDeclaration.class).stream()
                 .filter(method -> isEquals(method) || isHashCode(method))
                 .filter(IdentityEquals::usesIdentity)
-                .map(method ->
-                        new Mistake(
-                                Mistake.Kind.IDENTITY_EQUALS,
-                                file.siteOf(method.getName()),
-                                "a method uses object identity instead of comparing values: "
-                                        + method.getNameAsString(),
-                                "Equal states would count as different, so the search"
-                                        + " would never end. Remove the method; records compare"
-                                        + " their components by default."));
+                .map(method -> error(file.siteOf(method.getName()), method.getNameAsString()));
+    }
+
+    static Mistake error(Mistake.Site site, String method) {
+        return new Mistake(
+                Mistake.Kind.IDENTITY_EQUALS,
+                site,
+                "a method uses object identity instead of comparing values: " + method,
+                "Equal states would count as different, so the search"
+                        + " would never end. Remove the method; records compare"
+                        + " their components by default.");
     }
 
     private static boolean isEquals(MethodDeclaration method) {

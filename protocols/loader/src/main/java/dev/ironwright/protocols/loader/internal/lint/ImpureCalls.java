@@ -105,22 +105,24 @@ public final class ImpureCalls {
     private void check(Node node, Class<?> owner, String member) {
         Impurity.of(owner, member)
                 .filter(_ -> !isInMainMethod(node))
-                .ifPresent(impurity -> {
-                    var use =
-                            member.equals("new")
-                                    ? "new " + owner.getSimpleName()
-                                    : owner.getSimpleName() + "." + member;
-                    errors.add(
-                            new Mistake(
-                                    Mistake.Kind.IMPURE,
-                                    file.siteOf(node),
-                                    "model code must be deterministic, but %s involves %s"
-                                            .formatted(use, impurity.label()),
-                                    "Step results are cached, so they must depend"
-                                            + " only on the step's arguments. Make the varying"
-                                            + " value a parameter of the action, so that every"
-                                            + " value is explored, and remove any output."));
-                });
+                .ifPresent(
+                        impurity -> errors.add(error(file.siteOf(node), owner, member, impurity)));
+    }
+
+    static Mistake error(Mistake.Site site, Class<?> owner, String member, Impurity impurity) {
+        var use =
+                member.equals("new")
+                        ? "new " + owner.getSimpleName()
+                        : owner.getSimpleName() + "." + member;
+        return new Mistake(
+                Mistake.Kind.IMPURE,
+                site,
+                "model code must be deterministic, but %s involves %s"
+                        .formatted(use, impurity.label()),
+                "Step results are cached, so they must depend"
+                        + " only on the step's arguments. Make the varying"
+                        + " value a parameter of the action, so that every"
+                        + " value is explored, and remove any output.");
     }
 
     private static boolean isInMainMethod(Node node) {

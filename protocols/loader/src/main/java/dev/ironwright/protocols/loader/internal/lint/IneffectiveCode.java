@@ -12,8 +12,7 @@ import java.util.stream.Stream;
 /// @param unsound true if it can hide a violation, so that the model must be rejected
 record IneffectiveCode(Mistake.Site site, String problem, String remedy, boolean unsound) {
 
-    static List<IneffectiveCode> in(ModelClasses classes) {
-        var code = new ReachableCode(classes);
+    static List<IneffectiveCode> in(ModelClasses classes, ReachableCode code) {
         return Stream.concat(
                         new DiscardedResults(code).find(),
                         new LocalDeclarations(code).find(classes.all()))

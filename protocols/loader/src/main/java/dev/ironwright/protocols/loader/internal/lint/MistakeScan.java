@@ -34,7 +34,11 @@ public record MistakeScan(List<Mistake> mistakes, List<Diagnostic> warnings) {
         if (errors.isEmpty()) {
             warnings.addAll(UnreceivedMessages.warnings(classes, sources));
         }
-        for (var code : IneffectiveCode.in(classes)) {
+        var reachableCode = new ReachableCode(classes);
+        var bytecodeScan = new BytecodeScan(classes, reachableCode, sources, fields);
+        errors.addAll(bytecodeScan.errors());
+        warnings.addAll(bytecodeScan.warnings());
+        for (var code : IneffectiveCode.in(classes, reachableCode)) {
             if (code.unsound()) {
                 errors.add(code.mistake());
             } else {

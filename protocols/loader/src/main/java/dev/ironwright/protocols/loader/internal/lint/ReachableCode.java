@@ -123,6 +123,16 @@ final class ReachableCode {
         return ownClasses.contains(type);
     }
 
+    /// The model classes that reachable code uses.
+    Set<Class<?>> usedClasses() {
+        return methodsOfUsedClasses.keySet();
+    }
+
+    /// Loads any class without initializing it.
+    Optional<Class<?>> owner(MemberRefEntry member) {
+        return index.load(member.owner().asInternalName());
+    }
+
     boolean uses(Class<?> type) {
         return methodsOfUsedClasses.containsKey(type);
     }

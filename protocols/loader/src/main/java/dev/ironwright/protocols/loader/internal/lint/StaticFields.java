@@ -17,6 +17,7 @@ import dev.ironwright.protocols.model.Mistake;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,6 +65,19 @@ record StaticFields(ValueTypes values) {
                 .map(assignment ->
                         staticFieldError(
                                 assignment.site(file), describeInitializer(assignment.value())));
+    }
+
+    /// Returns an error if a static field is assigned the result of a constructor or static
+    /// method that creates a mutable object.
+    Optional<Mistake> ofAssignment(Mistake.Site field, Class<?> owner, String factory) {
+        var call = owner.getSimpleName() + "." + factory;
+        return isMutable(owner) || MUTABLE_FACTORIES.matcher(call).matches()
+                ? Optional.of(
+                        staticFieldError(
+                                field,
+                                "It is initialized by %s, whose result is mutable."
+                                        .formatted(call.replace(".<init>", "'s constructor"))))
+                : Optional.empty();
     }
 
     /// An assignment to a static field.
@@ -123,8 +137,11 @@ record StaticFields(ValueTypes values) {
     }
 
     private boolean isMutable(String type, TypeNames names) {
-        return names.resolve(type)
-                .flatMap(values::problemOf)
+        return names.resolve(type).filter(this::isMutable).isPresent();
+    }
+
+    private boolean isMutable(Class<?> type) {
+        return values.problemOf(type)
                 .filter(problem -> problem.kind() == Mistake.Kind.MUTABLE_STATE)
                 .isPresent();
     }
