@@ -15,14 +15,15 @@ package dev.ironwright.protocols;
 /// @param <A> the specification's state record
 public non-sealed interface Refinement<A> extends Claim {
 
-    /// Returns the specification. It may depend only on the bounds.
+    /// Returns the specification, which normally depends only on the bounds. A step is checked
+    /// against the specification of the state before it.
     Specified specification();
 
     /// Maps the current state to a state of the specification.
     A abstraction();
 
     /// Returns the maximum number of specification steps that one protocol step may correspond
-    /// to.
+    /// to. It is evaluated in the state before that step.
     default int steps() {
         return 1;
     }

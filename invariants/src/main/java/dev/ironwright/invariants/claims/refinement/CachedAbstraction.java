@@ -20,6 +20,7 @@ import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.protocols.model.MistakeException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +28,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 /// An abstraction function whose results are cached by the parts of the state that it reads.
+///
+/// An id identifies an abstract state together with the [AllowedSteps] from it, so that results
+/// cached by id depend on every method of the refinement.
 final class CachedAbstraction implements Abstraction {
 
     /// The size limit of the cache in 32-bit words, if the heap is large enough.
@@ -52,12 +57,18 @@ final class CachedAbstraction implements Abstraction {
     private final boolean cachesResults;
     private final LongAdder evaluations = new LongAdder();
     private final Map<Object, Integer> ids = new ConcurrentHashMap<>();
-    private final GrowingArray<Object> values = new GrowingArray<>();
+    private final GrowingArray<Mapping> mappings = new GrowingArray<>();
+
+    /// The last result, which most states share.
+    private volatile Optional<AllowedSteps> lastAllowedSteps = Optional.empty();
 
     /// Whether the function reads each slot that is not a channel.
     private final boolean[] readsSlot;
 
     private @Nullable Consumer<int[]> onComputed;
+
+    /// The results of a refinement's methods in one state.
+    private record Mapping(Object abstractState, Optional<AllowedSteps> allowedSteps) {}
 
     CachedAbstraction(
             Tables tables, ObservedParts observedParts, ClaimType type, CacheSettings settings) {
@@ -193,18 +204,29 @@ final class CachedAbstraction implements Abstraction {
         }
     }
 
-    private Object countAndEvaluate(List<List<?>> arguments) {
+    private Mapping countAndEvaluate(List<List<?>> arguments) {
         evaluations.increment();
         return evaluate(arguments);
     }
 
-    private Object evaluate(List<List<?>> arguments) {
-        var value = callAbstraction(evaluator.instantiateOnlyTuple(arguments));
+    private Mapping evaluate(List<List<?>> arguments) {
+        var mapping = mappingOf(evaluator.instantiateOnlyTuple(arguments));
         if (CacheAudit.ENABLED) {
             evaluator.logEvaluation(
-                    arguments, repeatedClaim -> callAbstraction(repeatedClaim).equals(value));
+                    arguments, repeatedClaim -> mappingOf(repeatedClaim).equals(mapping));
         }
-        return value;
+        return mapping;
+    }
+
+    private Mapping mappingOf(Claim claim) {
+        var abstractState = callAbstraction(claim);
+        var allowedSteps = AllowedSteps.ifDefined(evaluator, (Refinement<?>) claim);
+        var sharedSteps = lastAllowedSteps;
+        if (allowedSteps.equals(sharedSteps)) {
+            return new Mapping(abstractState, sharedSteps);
+        }
+        lastAllowedSteps = allowedSteps;
+        return new Mapping(abstractState, allowedSteps);
     }
 
     private Object callAbstraction(Claim claim) {
@@ -217,14 +239,24 @@ final class CachedAbstraction implements Abstraction {
                                 refinement.abstraction(), "abstraction() returned null"));
     }
 
-    private int idOfValue(Object value) {
-        var key = equivalence.wrap(value);
+    private int idOfValue(Mapping mapping) {
+        var key = new Mapping(equivalence.wrap(mapping.abstractState), mapping.allowedSteps);
         var id = ids.get(key);
-        return id != null ? id : intern(key, value);
+        return id != null ? id : intern(key, mapping);
     }
 
-    private synchronized int intern(Object key, Object value) {
-        return ids.computeIfAbsent(key, _ -> values.add(value));
+    private synchronized int intern(Object key, Mapping mapping) {
+        return ids.computeIfAbsent(key, _ -> mappings.add(mapping));
+    }
+
+    /// Returns the steps allowed from a state.
+    ///
+    /// @param id the result of [#idOf] for that state
+    /// @throws MistakeException if a method of the refinement throws
+    AllowedSteps allowedSteps(int id, int[] state, SlotValues decoder) {
+        return mappings.get(id)
+                .allowedSteps
+                .orElseGet(() -> AllowedSteps.of(evaluator, refinement(state, decoder)));
     }
 
     /// Instantiates the refinement's record with the values of a state.
@@ -245,7 +277,7 @@ final class CachedAbstraction implements Abstraction {
 
     @Override
     public Object value(int id) {
-        return values.get(id);
+        return mappings.get(id).abstractState;
     }
 
     @Override

@@ -17,9 +17,6 @@ import dev.ironwright.invariants.claims.ClaimCache;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.model.ClaimType;
-import dev.ironwright.protocols.model.Model;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,8 +32,8 @@ import java.util.function.Supplier;
 /// Checks protocol steps against the specification of one refinement.
 ///
 /// A step is allowed if it leaves the abstract state unchanged, or if the specification can
-/// make the same change within [Refinement#steps] steps. Results are cached by pair of
-/// abstract states.
+/// make the same change within [Refinement#steps] steps. Results are cached by pairs of the
+/// ids of [CachedAbstraction].
 public final class RefinementTable {
 
     private static final int HOLDS = 0;
@@ -58,10 +55,12 @@ public final class RefinementTable {
     private final Supplier<RefinementTable> uncachedTable;
 
     private final PairMap stepResults = new PairMap();
-    private final Map<Object, Map<Object, Action<?>>> successors = new HashMap<>();
-    private @Nullable Stepper specification;
+    private final Map<SuccessorKey, Map<Object, Action<?>>> successors = new HashMap<>();
+    private final Map<BoundedSpecification, Stepper> steppers = new HashMap<>();
     private Consumer<int[]> onInitialState = _ -> {};
     private BiConsumer<int[], int[]> onStepChecked = (_, _) -> {};
+
+    private record SuccessorKey(BoundedSpecification specification, Object abstractState) {}
 
     public RefinementTable(Tables tables, Abstractions abstractions, ClaimType type) {
         this.tables = tables;
@@ -104,7 +103,7 @@ public final class RefinementTable {
     boolean mapsToInitial(int[] state) {
         int id = abstraction.idOf(state);
         synchronized (tables) {
-            return initialAbstractStates(claim(state)).contains(abstraction.value(id));
+            return initialAbstractStates(state).contains(abstraction.value(id));
         }
     }
 
@@ -184,11 +183,7 @@ public final class RefinementTable {
         if (!cachesResults) {
             synchronized (tables) {
                 successors.clear();
-                return shortestPath(
-                                abstraction.value(from),
-                                abstraction.value(to),
-                                abstraction.refinement(before, decoder))
-                        .isPresent();
+                return shortestPath(from, to, before, decoder).isPresent();
             }
         }
         int cached = stepResults.get(from, to);
@@ -200,10 +195,7 @@ public final class RefinementTable {
         synchronized (tables) {
             int cached = stepResults.get(from, to);
             if (cached == PairMap.ABSENT) {
-                var claim = abstraction.refinement(before, decoder);
-                var shortestPath =
-                        shortestPath(abstraction.value(from), abstraction.value(to), claim);
-                cached = shortestPath.isPresent() ? HOLDS : VIOLATED;
+                cached = shortestPath(from, to, before, decoder).isPresent() ? HOLDS : VIOLATED;
                 stepResults.put(from, to, cached);
                 onStepChecked.accept(before.clone(), after.clone());
             }
@@ -214,17 +206,21 @@ public final class RefinementTable {
     /// Returns a shortest sequence of specification actions from one abstract state to
     /// another, or empty if there is none within the refinement's step limit.
     ///
-    /// @param claim supplies the specification and the step limit
-    private Optional<List<Action<?>>> shortestPath(Object from, Object to, Refinement<?> claim) {
+    /// @param before the protocol state whose abstraction has the id `fromId`
+    private Optional<List<Action<?>>> shortestPath(
+            int fromId, int toId, int[] before, SlotValues decoder) {
         assert Thread.holdsLock(tables);
+        var from = abstraction.value(fromId);
+        var to = abstraction.value(toId);
         if (from.equals(to)) {
             return Optional.of(List.of());
         }
+        var allowedSteps = abstraction.allowedSteps(fromId, before, decoder);
         Map<Object, List<Action<?>>> level = Map.of(from, List.of());
-        for (int step = 0; step < claim.steps(); step++) {
+        for (int step = 0; step < allowedSteps.maxSteps() && !level.isEmpty(); step++) {
             var next = new LinkedHashMap<Object, List<Action<?>>>();
             level.forEach((abstractState, prefix) ->
-                    successors(abstractState, claim)
+                    successors(abstractState, allowedSteps.specification())
                             .forEach((after, action) ->
                                     next.putIfAbsent(after, append(prefix, action))));
             if (next.containsKey(to)) {
@@ -241,14 +237,16 @@ public final class RefinementTable {
         return List.copyOf(extendedPath);
     }
 
-    private Map<Object, Action<?>> successors(Object abstractState, Refinement<?> claim) {
-        var key = StateEquivalence.STRICT.wrap(abstractState);
+    private Map<Object, Action<?>> successors(
+            Object abstractState, BoundedSpecification specification) {
+        var key = new SuccessorKey(specification, StateEquivalence.STRICT.wrap(abstractState));
         var cachedSuccessors = successors.get(key);
         if (cachedSuccessors != null) {
             return cachedSuccessors;
         }
+        tables.invoker().abortIfRequested();
         var actionsBySuccessor = new LinkedHashMap<Object, Action<?>>();
-        for (var transition : specification(claim).successors(asState(abstractState))) {
+        for (var transition : stepper(specification).successors(asState(abstractState))) {
             if (transition.step() instanceof Step.Shared(var action)) {
                 actionsBySuccessor.putIfAbsent(transition.after().shared().orElseThrow(), action);
             }
@@ -261,49 +259,48 @@ public final class RefinementTable {
         return new GlobalState(List.of(), List.of(), Optional.of(value), Optional.empty());
     }
 
-    private List<Object> initialAbstractStates(Refinement<?> claim) {
-        return specification(claim).initial().stream()
+    private List<Object> initialAbstractStates(int[] state) {
+        return stepper(specification(state)).initial().stream()
                 .map(each -> each.shared().orElseThrow())
                 .toList();
     }
 
-    private Stepper specification(Refinement<?> claim) {
+    private BoundedSpecification specification(int[] state) {
+        return BoundedSpecification.of(abstraction.evaluator(), claim(state));
+    }
+
+    private Stepper stepper(BoundedSpecification specification) {
         assert Thread.holdsLock(tables);
-        if (specification == null) {
-            var specificationWithBounds = claim.specification();
-            var model =
-                    Model.of(specificationWithBounds.specification().getClass())
-                            .using(specificationWithBounds.specification());
-            specification = new Stepper(model.within(specificationWithBounds.bounds()));
-        }
-        return specification;
+        return steppers.computeIfAbsent(specification, BoundedSpecification::newStepper);
     }
 
     /// Maps a counterexample to the specification's states and steps.
     public AbstractRun abstractRun(List<int[]> states) {
         synchronized (tables) {
-            var values =
-                    states.stream().map(abstraction::idOf).<Object>map(abstraction::value).toList();
+            var ids = states.stream().map(abstraction::idOf).toList();
+            var values = ids.stream().<Object>map(abstraction::value).toList();
             var steps = new ArrayList<List<Action<?>>>();
             for (int i = 0; i + 2 < values.size(); i++) {
                 steps.add(
-                        shortestPath(values.get(i), values.get(i + 1), claim(states.get(i)))
+                        shortestPath(ids.get(i), ids.get(i + 1), states.get(i), tables)
                                 .orElse(List.of()));
             }
-            return new AbstractRun(values, steps, closestAttempts(values, states.getLast()));
+            var lastSource = states.get(Math.max(0, states.size() - 2));
+            return new AbstractRun(values, steps, closestAttempts(values, lastSource));
         }
     }
 
+    /// @param state the state before the last step, or the only state
     private List<AbstractRun.Attempt> closestAttempts(List<Object> values, int[] state) {
         var actualState = values.getLast();
         var attempts = new ArrayList<AbstractRun.Attempt>();
         if (values.size() == 1) {
-            initialAbstractStates(claim(state))
+            initialAbstractStates(state)
                     .forEach(it -> attempts.add(attempt(List.of(), it, actualState)));
         } else {
             var before = values.get(values.size() - 2);
             attempts.add(attempt(List.of(), before, actualState));
-            successors(before, claim(state))
+            successors(before, specification(state))
                     .forEach((after, action) ->
                             attempts.add(attempt(List.of(action), after, actualState)));
         }

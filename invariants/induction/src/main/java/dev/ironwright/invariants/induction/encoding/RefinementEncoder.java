@@ -5,13 +5,14 @@ import com.google.common.collect.Lists;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.search.Stepper;
+import dev.ironwright.invariants.claims.refinement.AllowedSteps;
+import dev.ironwright.invariants.claims.refinement.BoundedSpecification;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.Axis;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.model.ClaimType;
-import dev.ironwright.protocols.model.Model;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -32,9 +34,16 @@ public final class RefinementEncoder {
 
     private final ClaimHeader header;
     private final Map<Object, List<Formula>> statesByAbstraction = new LinkedHashMap<>();
-    private final Map<Object, Refinement<?>> claims = new HashMap<>();
-    private final Map<Object, Set<Object>> successors = new HashMap<>();
-    private final Map<Record, Stepper> specificationSteppers = new HashMap<>();
+    private final Map<Source, List<Formula>> statesBySource = new LinkedHashMap<>();
+    private final Map<SuccessorKey, Set<Object>> successors = new HashMap<>();
+    private final Map<BoundedSpecification, Stepper> specificationSteppers = new HashMap<>();
+
+    /// The results of the refinement's methods in the state before a step.
+    ///
+    /// @param allowedSteps empty if the refinement throws, so that only stuttering is allowed
+    private record Source(Object abstractState, Optional<AllowedSteps> allowedSteps) {}
+
+    private record SuccessorKey(BoundedSpecification specification, Object abstractState) {}
 
     private RefinementEncoder(StateSpace space, ClaimType type) {
         header = new ClaimHeader(space, type);
@@ -77,9 +86,10 @@ public final class RefinementEncoder {
         statesByAbstraction.forEach(
                 (value, concreteStates) -> states.put(value, Formula.or(concreteStates)));
         var violations = new ArrayList<Formula>();
-        states.forEach((value, before) -> {
+        statesBySource.forEach((source, concreteStates) -> {
+            var before = Formula.or(concreteStates);
             var allowedNextStates =
-                    reachable(value).stream()
+                    reachable(source).stream()
                             .map(next -> states.getOrDefault(next, Formula.FALSE))
                             .toList();
             violations.add(
@@ -98,46 +108,52 @@ public final class RefinementEncoder {
             facts.add(fact < 0 ? Formula.TRUE : Formula.fact(fact));
         }
         // If the abstraction throws, every step to or from the state is a violation.
+        Supplier<Refinement<?>> claim = () -> (Refinement<?>) header.claim(values);
         Object value =
-                header.evaluate(
-                        () -> {
-                            var claim = (Refinement<?>) header.claim(values);
-                            Object abstraction = Objects.requireNonNull(claim.abstraction());
-                            claims.putIfAbsent(abstraction, claim);
-                            return abstraction;
-                        },
-                        this);
-        statesByAbstraction.computeIfAbsent(value, _ -> new ArrayList<>()).add(Formula.and(facts));
+                header.<Object>evaluate(
+                        () -> Objects.requireNonNull(claim.get().abstraction()), this);
+        Optional<AllowedSteps> allowedSteps =
+                header.evaluate(() -> Optional.of(allowedSteps(claim.get())), Optional.empty());
+        var state = Formula.and(facts);
+        statesByAbstraction.computeIfAbsent(value, _ -> new ArrayList<>()).add(state);
+        statesBySource
+                .computeIfAbsent(new Source(value, allowedSteps), _ -> new ArrayList<>())
+                .add(state);
     }
 
-    private Set<Object> reachable(Object from) {
-        var claim = claims.get(from);
-        if (claim == null) {
+    private static AllowedSteps allowedSteps(Refinement<?> claim) {
+        return new AllowedSteps(new BoundedSpecification(claim.specification()), claim.steps());
+    }
+
+    private Set<Object> reachable(Source source) {
+        if (equals(source.abstractState)) {
             return Set.of();
         }
-        var reachedStates = new LinkedHashSet<>(List.of(from));
-        for (int step = 0; step < claim.steps(); step++) {
-            for (var value : List.copyOf(reachedStates)) {
-                reachedStates.addAll(
-                        successors.computeIfAbsent(
-                                value,
-                                _ -> header.evaluate(() -> successors(value, claim), Set.of())));
+        var reachedStates = new LinkedHashSet<>(List.of(source.abstractState));
+        if (source.allowedSteps.orElse(null)
+                instanceof AllowedSteps(var specification, int maxSteps)) {
+            boolean hasGrown = true;
+            for (int step = 0; step < maxSteps && hasGrown; step++) {
+                hasGrown = false;
+                for (var value : List.copyOf(reachedStates)) {
+                    hasGrown |=
+                            reachedStates.addAll(
+                                    successors.computeIfAbsent(
+                                            new SuccessorKey(specification, value),
+                                            _ ->
+                                                    header.evaluate(
+                                                            () -> successors(value, specification),
+                                                            Set.of())));
+                }
             }
         }
         return reachedStates;
     }
 
-    private Set<Object> successors(Object value, Refinement<?> claim) {
-        var boundedSpecification = claim.specification();
-        var protocol = boundedSpecification.specification();
+    private Set<Object> successors(Object value, BoundedSpecification specification) {
         var stepper =
                 specificationSteppers.computeIfAbsent(
-                        boundedSpecification.bounds(),
-                        bounds ->
-                                new Stepper(
-                                        Model.of(protocol.getClass())
-                                                .using(protocol)
-                                                .within(bounds)));
+                        specification, BoundedSpecification::newStepper);
         var state = new GlobalState(List.of(), List.of(), Optional.of(value), Optional.empty());
         return stepper.successors(state).stream()
                 .filter(next -> next.step() instanceof Step.Shared)
