@@ -213,6 +213,12 @@ public record Plan(
         return new Plan(workers, limits, deadlock, newReductions, storage, order);
     }
 
+    /// Returns a plan whose time limit is reduced by the time spent, to at least a millisecond.
+    public Plan withTimeSpent(Duration timeSpent) {
+        var remainingTime = maxTime().minus(timeSpent);
+        return withMaxTime(remainingTime.toMillis() < 1 ? Duration.ofMillis(1) : remainingTime);
+    }
+
     public Plan withSymmetry(Symmetry mode) {
         return with(new Reductions(mode, partialOrder(), many(), optimizations()));
     }

@@ -1,7 +1,10 @@
 package dev.ironwright.invariants;
 
+import com.google.common.collect.Comparators;
+
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Order;
+import dev.ironwright.explorer.PartialOrderUse;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
@@ -135,11 +138,55 @@ final class SymmetryStrategy {
                 : report.withSymmetry(new SymmetryUse(false, "The declared symmetry is wrong."));
     }
 
+    /// Runs a search. Optimizations run model code where a plain search does not, so if a call
+    /// hangs there, the search is repeated without them, and with new tables.
     private Report search(Plan searchPlan) {
-        var remainingTime = plan.maxTime().minusNanos(System.nanoTime() - startNanos);
-        var timedPlan =
-                searchPlan.withMaxTime(
-                        remainingTime.toMillis() < 1 ? Duration.ofMillis(1) : remainingTime);
+        var report = searchOnce(withRemainingTime(searchPlan));
+        if (!hangs(report)) {
+            return report;
+        }
+        if (report.census().symbolic().isPresent() && !report.census().hasDepth()) {
+            return searchByLevels(searchPlan).orElse(report);
+        }
+        boolean mayHaveUsedPartialOrder =
+                switch (searchPlan.partialOrder()) {
+                    case OFF -> false;
+                    case ON -> true;
+                    case AUTO ->
+                            report.partialOrder().reduced()
+                                    || report.census().distinct() >= searchPlan.many();
+                };
+        if (!mayHaveUsedPartialOrder || !canReduce() || searchPlan.symmetry() == Plan.Symmetry.ON) {
+            return report;
+        }
+        // The reduction evaluates claims on pairs of host states that may never occur together.
+        return searchOnce(withRemainingTime(searchPlan.withPartialOrder(Plan.PartialOrder.OFF)))
+                .withPartialOrder(
+                        new PartialOrderUse(
+                                false,
+                                "All interleavings are explored, because model code did not return"
+                                        + " during partial-order reduction."));
+    }
+
+    /// Briefly repeats a symbolic search without saturation, which runs model code beyond
+    /// violations. Returns empty if that neither ends nor finds anything before the hang.
+    private Optional<Report> searchByLevels(Plan searchPlan) {
+        var levelPlan = withRemainingTime(searchPlan).withMaxDepth(Integer.MAX_VALUE - 1);
+        var maxTime = Comparators.min(levelPlan.maxTime(), plan.stepTime().multipliedBy(3));
+        return Optional.of(searchOnce(levelPlan.withMaxTime(maxTime)))
+                .filter(it -> !hangs(it) && !(it.verdict() instanceof Verdict.HoldsWithin));
+    }
+
+    private static boolean hangs(Report report) {
+        return report.verdict() instanceof Verdict.Failed(var modelError, var _)
+                && modelError.kind() == Mistake.Kind.STEP_HANGS;
+    }
+
+    private Plan withRemainingTime(Plan searchPlan) {
+        return searchPlan.withTimeSpent(Duration.ofNanos(System.nanoTime() - startNanos));
+    }
+
+    private Report searchOnce(Plan timedPlan) {
         var tables = new Tables(instance, plan.optimizations());
         return Explorer.explore(
                 tables, new Claims(tables), timedPlan, control, this::forwardProgress);

@@ -48,12 +48,23 @@ public interface ClaimQuery {
     int version();
 
     /// Returns true if the claim is false for some values of its constant components. Unlike the
-    /// other methods, this one may be called concurrently.
+    /// other methods, this one may be called concurrently, unless the query [#isNarrowed].
+    ///
+    /// If the claim needs more than the inputs, it is aborted before that read, and the
+    /// [#version] increases. It therefore never sees an unreachable combination of values.
     ///
     /// @param before the state before the step; only the inputs need to be valid
     /// @param packets the packet of each [Input.EachPacket]
     /// @throws dev.ironwright.protocols.model.MistakeException if the claim throws
     boolean fails(int[] before, int[] state, List<Packet<?>> packets);
+
+    /// Adds to the inputs everything that the claim reads in a reachable state or step.
+    ///
+    /// @throws dev.ironwright.protocols.model.MistakeException if an abstraction function throws
+    void extendInputs(int[] before, int[] state, List<Packet<?>> packets);
+
+    /// Returns true between a successful [#narrow] and the removal of its restriction.
+    boolean isNarrowed();
 
     /// Starts to restrict the inputs to the fields that the claim reads, which makes each
     /// evaluation slower. Returns false if that is not possible, or was tried before.

@@ -6,6 +6,7 @@ import dev.ironwright.explorer.direct.DirectValues;
 import dev.ironwright.explorer.rows.Bundle;
 import dev.ironwright.explorer.rows.Moves;
 import dev.ironwright.explorer.rows.PacketBits;
+import dev.ironwright.explorer.steps.CallAbortedError;
 import dev.ironwright.explorer.store.Chunk;
 import dev.ironwright.explorer.store.PackedLayout;
 import dev.ironwright.explorer.store.VisitedSet;
@@ -144,7 +145,13 @@ public class Worker {
             BooleanSupplier shouldContinue) {
         sink = successors.sink(writer);
         for (var chunk = level.get(); chunk != null; chunk = level.get()) {
-            expand(chunk);
+            try {
+                expand(chunk);
+            } catch (CallAbortedError e) {
+                // The findings so far refer to states that the writer still holds.
+                var _ = writer.close();
+                throw e;
+            }
             writer.recycle(chunk);
             if (!shouldContinue.getAsBoolean()) {
                 break;

@@ -57,10 +57,14 @@ public final class WorkerPool implements AutoCloseable {
     ///
     /// @throws MistakeException if a step exceeds the plan's step timeout
     public <T> List<T> all(List<Callable<T>> tasks) {
-        var taskFutures = tasks.stream().map(this::start).toList();
+        return awaitAll(tasks.stream().map(this::start).toList(), () -> {});
+    }
+
+    /// Waits until all tasks have ended, even if one fails, and returns their results in order.
+    public <T> List<T> awaitAll(List<CompletableFuture<T>> taskFutures, Runnable tick) {
         var allTasksDone =
                 CompletableFuture.allOf(taskFutures.toArray(CompletableFuture<?>[]::new));
-        await(allTasksDone.handle((_, _) -> true), () -> {});
+        await(allTasksDone.handle((_, _) -> true), tick);
         return taskFutures.stream().map(task -> await(task, () -> {})).toList();
     }
 

@@ -16,6 +16,7 @@ import dev.ironwright.protocols.model.UsualCause;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -40,6 +41,21 @@ public final class ModelInvoker {
     /// Returns the watch of the current thread.
     public Watch watch() {
         return watchdog.watch();
+    }
+
+    /// Runs work that calls model code, on any threads. As soon as the condition is true, each
+    /// further call throws [CallAbortedError], which the work must pass on once its other threads
+    /// have ended.
+    ///
+    /// @return the result of the work, or empty if it was aborted
+    public <T> Optional<T> runUnless(BooleanSupplier shouldAbort, Supplier<T> work) {
+        return watchdog.runUnless(shouldAbort, work);
+    }
+
+    /// Ends the work of [#runUnless] if its condition is true. Call this before model code that
+    /// another invoker runs.
+    public void abortIfRequested() {
+        watchdog.abortIfRequested();
     }
 
     /// Evaluates an action, without applying step constraints.

@@ -37,14 +37,19 @@ public final class Watch {
 
     private final StepTimer timer = new StepTimer();
 
-    Watch() {}
+    private final Watchdog watchdog;
+
+    Watch(Watchdog watchdog) {
+        this.watchdog = watchdog;
+    }
 
     /// Records that a method of a claim or of other model code starts.
     public void enter(Class<?> type, String method) {
-        runningCalls.setRelease(MIDDLE, new MethodCall(type, method));
+        enter(new MethodCall(type, method));
     }
 
     void enter(Call call) {
+        watchdog.abortIfRequested();
         runningCalls.setRelease(MIDDLE, call);
     }
 

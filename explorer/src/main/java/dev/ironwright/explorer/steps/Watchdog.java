@@ -2,6 +2,8 @@ package dev.ironwright.explorer.steps;
 
 import dev.ironwright.protocols.model.Mistake;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -24,7 +26,37 @@ public final class Watchdog {
 
     private static final long POLL_MILLIS = 100;
 
+    private static final long GRACE_NANOS = 1_000_000_000;
+
     private volatile Watch[] watches = {};
+    private volatile @Nullable BooleanSupplier shouldAbort;
+
+    /// Returns a condition that is false for the next second, and then equals the given one. This
+    /// lets short work finish although a limit has been reached.
+    public static BooleanSupplier afterGracePeriod(BooleanSupplier condition) {
+        long startNanos = System.nanoTime();
+        return () -> System.nanoTime() - startNanos > GRACE_NANOS && condition.getAsBoolean();
+    }
+
+    /// See [ModelInvoker#runUnless].
+    <T> Optional<T> runUnless(BooleanSupplier condition, Supplier<T> work) {
+        var outerCondition = shouldAbort;
+        shouldAbort = condition;
+        try {
+            return Optional.of(work.get());
+        } catch (CallAbortedError _) {
+            return Optional.empty();
+        } finally {
+            shouldAbort = outerCondition;
+        }
+    }
+
+    void abortIfRequested() {
+        var condition = shouldAbort;
+        if (condition != null && condition.getAsBoolean()) {
+            throw new CallAbortedError();
+        }
+    }
 
     /// Returns the watch of the current thread.
     @SuppressWarnings("ReferenceEquality")
@@ -38,7 +70,7 @@ public final class Watchdog {
     }
 
     private synchronized Watch newWatch() {
-        var watch = new Watch();
+        var watch = new Watch(this);
         var liveWatches = Stream.of(watches).filter(each -> each.thread().isAlive());
         watches = Stream.concat(liveWatches, Stream.of(watch)).toArray(Watch[]::new);
         return watch;

@@ -119,6 +119,19 @@ final class Projections {
         return select(projection, set, 0, presentTuples, new PairMap());
     }
 
+    /// Writes one element of a set whose projections include a tuple to the given vectors.
+    void loadExample(
+            @Nullable Projection projection, int set, int[] tuple, int[] before, int[] state) {
+        int node = select(projection, set, diagrams.setOf(List.of(tuple)));
+        for (int index = 0; node != END; index++) {
+            long edge = diagrams.edges(node)[0];
+            var level = levels.get(index);
+            level.load(level.before(label(edge)), before);
+            level.load(level.after(label(edge)), state);
+            node = child(edge);
+        }
+    }
+
     private int select(
             @Nullable Projection projection,
             int node,

@@ -7,11 +7,14 @@ import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.search.ClaimQuery;
 import dev.ironwright.explorer.search.ClaimQuery.Input;
 import dev.ironwright.explorer.symbolic.Projections.Projection;
+import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.protocols.model.MistakeException;
 
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
@@ -83,13 +86,33 @@ final class QueryCheck {
             int newTuples = diagrams.difference(projectedTuples, evaluatedTuples);
             if (newTuples != EMPTY && !adjustReadTracking(set, newTuples)) {
                 var results = new TupleEvaluation(query, projection, resources);
-                results.add(newTuples);
+                try {
+                    results.add(newTuples);
+                } catch (TupleEvaluation.OutdatedInputsException e) {
+                    extendInputs(set, e.tuple, results);
+                    continue;
+                }
                 failingTuples = diagrams.union(failingTuples, results.failingTuples());
                 throwingTuples = diagrams.union(throwingTuples, results.throwingTuples());
                 error = error.or(results::error);
                 evaluatedTuples = diagrams.union(evaluatedTuples, newTuples);
             }
         } while (refresh());
+    }
+
+    /// Evaluates the claim on an element of the set that yields a tuple. This finds all further
+    /// reads at once, whereas the tuple's own evaluation has ended at the first one.
+    private void extendInputs(int set, int[] tuple, TupleEvaluation evaluation) {
+        var before = new int[resources.width()];
+        var state = new int[resources.width()];
+        var packets = new ArrayList<Packet<?>>();
+        evaluation.load(tuple, before, state, packets);
+        projections.loadExample(projection, set, tuple, before, state);
+        try {
+            query.extendInputs(before, state, packets);
+        } catch (MistakeException _) {
+            // The error recurs in the evaluation with the new inputs.
+        }
     }
 
     /// Decides whether to track which fields the claim reads, so that states that agree on

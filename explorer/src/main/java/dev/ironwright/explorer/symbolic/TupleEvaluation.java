@@ -8,6 +8,7 @@ import dev.ironwright.protocols.model.MistakeException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.Serial;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ final class TupleEvaluation {
     private final List<LevelView> views = new ArrayList<>();
     private final Resources resources;
     private final List<int[]> batch = new ArrayList<>();
+    private final int inputsVersion;
     private int batchSize = MIN_BATCH;
     private int failingTuples;
     private int throwingTuples;
@@ -46,9 +48,22 @@ final class TupleEvaluation {
     /// @param onAllWorkers runs a task on each worker, and waits for all of them
     record Resources(Diagrams diagrams, int width, Consumer<Runnable> onAllWorkers) {}
 
+    /// Ends the evaluation at a tuple for which the claim needs further inputs.
+    static final class OutdatedInputsException extends RuntimeException {
+        @Serial private static final long serialVersionUID = 1;
+
+        final int[] tuple;
+
+        private OutdatedInputsException(int[] tuple) {
+            super(null, null, false, false);
+            this.tuple = tuple;
+        }
+    }
+
     TupleEvaluation(ClaimQuery query, @Nullable Projection projection, Resources resources) {
         this.query = query;
         this.resources = resources;
+        inputsVersion = query.version();
         for (var remainingProjection = projection;
                 remainingProjection != null;
                 remainingProjection = remainingProjection.rest()) {
@@ -57,6 +72,8 @@ final class TupleEvaluation {
     }
 
     /// Evaluates the query for all tuples of a set.
+    ///
+    /// @throws OutdatedInputsException if the query's inputs change
     void add(int set) {
         resources.diagrams.forEach(
                 set,
@@ -90,7 +107,8 @@ final class TupleEvaluation {
         var errors = new ConcurrentSkipListMap<Integer, Mistake>();
         var next = new AtomicInteger();
         Runnable task = () -> evaluate(next, failureFlags, errors);
-        if (batch.size() > MIN_BATCH) {
+        // Tracked evaluations hold a lock, and their order decides how the inputs grow.
+        if (batch.size() > MIN_BATCH && !query.isNarrowed()) {
             resources.onAllWorkers.accept(task);
         } else {
             task.run();
@@ -105,6 +123,13 @@ final class TupleEvaluation {
         batch.clear();
         if (System.nanoTime() - startNanos < BATCH_NANOS) {
             batchSize = Math.min(MAX_BATCH, 2 * batchSize);
+        }
+    }
+
+    /// Writes values that yield a tuple to the arguments of the query.
+    void load(int[] tuple, int[] before, int[] state, List<Packet<?>> packets) {
+        for (int level = 0; level < tuple.length; level++) {
+            views.get(level).load(tuple[level], before, state, packets);
         }
     }
 
@@ -123,13 +148,16 @@ final class TupleEvaluation {
                 from = next.getAndAdd(TUPLES_PER_TAKE)) {
             for (int i = from; i < Math.min(from + TUPLES_PER_TAKE, failureFlags.length); i++) {
                 var tuple = batch.get(i);
-                for (int level = 0; level < tuple.length; level++) {
-                    views.get(level).load(tuple[level], before, state, packets);
-                }
+                load(tuple, before, state, packets);
                 try {
-                    failureFlags[i] = query.fails(before, state, packets);
+                    failureFlags[i] =
+                            query.version() == inputsVersion && query.fails(before, state, packets);
                 } catch (MistakeException e) {
                     errors.put(i, e.mistake());
+                }
+                if (query.version() != inputsVersion) {
+                    resources.diagrams.spend(EVALUATION_WORK * (i + 1));
+                    throw new OutdatedInputsException(tuple);
                 }
             }
         }

@@ -39,7 +39,7 @@ final class ClaimDecider {
                     List.of());
         }
         try {
-            return decide(type);
+            return graph.limits().enforceDuring(graph.tables(), () -> decide(type));
         } catch (LivenessLimits.LimitReached e) {
             return new ClaimResult(
                     type.name(), new LivenessVerdict.Undecided(e.limit()), 0, List.of());
@@ -112,7 +112,9 @@ final class ClaimDecider {
     /// Returns none if a limit is reached first.
     List<String> idle() {
         try {
-            return graph.reachedLimit().isPresent() ? List.of() : findIneffectiveFairness();
+            return graph.reachedLimit().isPresent()
+                    ? List.of()
+                    : graph.limits().enforceDuring(graph.tables(), this::findIneffectiveFairness);
         } catch (LivenessLimits.LimitReached _) {
             return List.of();
         }

@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.liveness;
 
+import com.google.common.collect.Comparators;
+
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.Plan;
@@ -13,6 +15,7 @@ import dev.ironwright.invariants.Monitors;
 import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.model.Instance;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +26,8 @@ public final class GoalObstacles {
 
     /// The maximum number of states that are searched for the one closest to a goal.
     private static final int MAX_STATES = 200_000;
+
+    private static final Duration MIN_TIME = Duration.ofSeconds(2);
 
     private final Instance instance;
     private final Tables tables;
@@ -35,23 +40,32 @@ public final class GoalObstacles {
     }
 
     /// Explains each of the given unreached goals. Returns no explanations if it is
-    /// cancelled.
+    /// cancelled or runs out of time.
     ///
     /// @param execution the trace at whose end the search began, if any
+    /// @param timeLeft the time limit, which is raised to [#MIN_TIME]
     public static List<GoalObstacle> of(
-            Instance instance, List<String> goals, Optional<Trace> execution, Control control) {
+            Instance instance,
+            List<String> goals,
+            Optional<Trace> execution,
+            Duration timeLeft,
+            Control control) {
         var tables =
                 execution
                         .map(it -> Tables.after(instance, it))
                         .orElseGet(() -> new Tables(instance));
-        var limits = new LivenessLimits(Plan.DEFAULT.withMaxStates(MAX_STATES), control);
+        var plan =
+                Plan.DEFAULT
+                        .withMaxStates(MAX_STATES)
+                        .withMaxTime(Comparators.max(timeLeft, MIN_TIME));
+        var limits = new LivenessLimits(plan, control);
         var graph = new StateGraph(tables, Monitors.of(tables), limits).explore();
         if (graph.size() == 0) {
             return List.of();
         }
         try {
             var obstacles = new GoalObstacles(instance, tables, graph);
-            return goals.stream().map(obstacles::of).toList();
+            return limits.enforceDuring(tables, () -> goals.stream().map(obstacles::of).toList());
         } catch (LivenessLimits.LimitReached _) {
             return List.of();
         }

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.liveness;
 
+import com.google.common.base.Stopwatch;
 import com.google.errorprone.annotations.CheckReturnValue;
 
 import dev.ironwright.explorer.Control;
@@ -36,6 +37,7 @@ public final class Liveness {
     @CheckReturnValue
     public static LivenessReport check(
             Instance instance, Plan plan, Control control, Progress.Listener listener) {
+        var stopwatch = Stopwatch.createStarted();
         var report = Checker.check(instance, plan, control, listener);
         boolean canDecideLiveness =
                 report.verdict() instanceof Verdict.Holds || continuesPastViolations(report);
@@ -47,7 +49,8 @@ public final class Liveness {
             return LivenessReport.of(report.withVerdict(verdict), Optional.empty(), control);
         }
         try {
-            return checkLiveness(report, new LivenessLimits(plan, control));
+            return checkLiveness(
+                    report, new LivenessLimits(plan.withTimeSpent(stopwatch.elapsed()), control));
         } catch (MistakeException e) {
             var failedVerdict = new Verdict.Failed(e.mistake(), Optional.empty());
             return new LivenessReport(report.withVerdict(failedVerdict), List.of(), List.of());

@@ -4,8 +4,10 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict.Limit;
 import dev.ironwright.explorer.search.MemoryLimit;
+import dev.ironwright.explorer.tables.Tables;
 
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Enforces cancellation and the state, time and memory limits during liveness checking.
 final class LivenessLimits {
@@ -51,10 +53,24 @@ final class LivenessLimits {
         if (states >= plan.maxStates()) {
             return Optional.of(Limit.STATES);
         }
-        if (System.nanoTime() - startNanos > plan.maxTime().toNanos()) {
+        if (isOutOfTime()) {
             return Optional.of(Limit.TIME);
         }
         return memory.exceeded(0) ? Optional.of(Limit.MEMORY) : Optional.empty();
+    }
+
+    private boolean isOutOfTime() {
+        return System.nanoTime() - startNanos > plan.maxTime().toNanos();
+    }
+
+    /// Runs work that checks the time limit and cancellation before each call into model code.
+    ///
+    /// @throws LimitReached if that ends the work
+    <T> T enforceDuring(Tables tables, Supplier<T> work) {
+        return tables.invoker()
+                .runUnless(() -> control.stopped() || isOutOfTime(), work)
+                .orElseThrow(
+                        () -> new LimitReached(control.stopped() ? Limit.CANCELLED : Limit.TIME));
     }
 
     /// Aborts the current computation if a limit has been reached.

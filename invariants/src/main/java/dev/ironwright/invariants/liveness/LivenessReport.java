@@ -62,7 +62,12 @@ public record LivenessReport(
     public static LivenessReport of(Report report, Optional<Trace> execution, Control control) {
         var obstacles =
                 report.verdict() instanceof Verdict.Unreached(var goals)
-                        ? GoalObstacles.of(report.instance(), goals, execution, control)
+                        ? GoalObstacles.of(
+                                report.instance(),
+                                goals,
+                                execution,
+                                report.plan().maxTime().minus(report.census().elapsed()),
+                                control)
                         : List.<GoalObstacle>of();
         var broken =
                 report.verdict() instanceof Verdict.Violated violated

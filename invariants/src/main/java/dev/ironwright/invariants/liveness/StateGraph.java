@@ -53,6 +53,15 @@ final class StateGraph {
 
     /// Explores all reachable states, or stops at a limit, and returns this graph.
     StateGraph explore() {
+        try {
+            return limits.enforceDuring(tables, this::addAllStates);
+        } catch (LivenessLimits.LimitReached e) {
+            reachedLimit = Optional.of(e.limit());
+            return this;
+        }
+    }
+
+    private StateGraph addAllStates() {
         for (var state : tables.initial()) {
             long fingerprint = tables.fingerprint(state);
             if (!monitor.admits(Arrival.at(state))) {

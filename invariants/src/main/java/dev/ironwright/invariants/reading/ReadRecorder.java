@@ -28,7 +28,12 @@ public final class ReadRecorder {
     private final Set<Integer> comparedValueIndices = new TreeSet<>();
     private final Map<Class<?>, List<Field>> fields = new HashMap<>();
 
+    /// The restrictions on the current evaluation, by the index of the tracked value.
+    private final Map<Integer, Permission> permissions = new HashMap<>();
+
     private boolean isComplete = true;
+
+    private record Permission(ReadSet reads, boolean permitsComparison) {}
 
     /// The location of a nested record: the index of the tracked value and the field path
     /// within it.
@@ -82,6 +87,7 @@ public final class ReadRecorder {
         if (caller.getClassLoader() instanceof InstrumentingLoader loader) {
             synchronized (loader.recorder) {
                 loader.recorder.isComplete = false;
+                abortIf(!loader.recorder.permissions.isEmpty());
             }
         }
     }
@@ -104,6 +110,23 @@ public final class ReadRecorder {
         versions.clear();
         reads.forEach(Set::clear);
         comparedValueIndices.clear();
+        permissions.clear();
+    }
+
+    synchronized void permitOnly(int index, ReadSet permittedReads, boolean permitsComparison) {
+        permissions.put(index, new Permission(permittedReads, permitsComparison));
+    }
+
+    private static void abortIf(boolean isUnexpected) {
+        if (isUnexpected) {
+            throw new UnexpectedReadError();
+        }
+    }
+
+    private void recordRead(int index, Read read) {
+        reads.get(index).add(read);
+        var permission = permissions.isEmpty() ? null : permissions.get(index);
+        abortIf(permission != null && !permission.reads.contains(read));
     }
 
     /// Clears the recorded reads and stops tracking all values.
@@ -165,13 +188,13 @@ public final class ReadRecorder {
 
     private synchronized void add(Object record, String component) {
         for (var location : locations.getOrDefault(record, List.of())) {
-            reads.get(location.value).add(location.read.then(component));
+            recordRead(location.value, location.read.then(component));
         }
     }
 
     private synchronized void recordEntireRead(Object record) {
         for (var location : locations.getOrDefault(record, List.of())) {
-            reads.get(location.value).add(location.read.entire());
+            recordRead(location.value, location.read.entire());
         }
     }
 
@@ -179,6 +202,8 @@ public final class ReadRecorder {
         var linkedVersion = versions.get(one);
         if (linkedVersion != null && linkedVersion.other == other) {
             comparedValueIndices.add(linkedVersion.value);
+            var permission = permissions.get(linkedVersion.value);
+            abortIf(permission != null && !permission.permitsComparison);
             return linkedVersion.equal ? 1 : 0;
         }
         recordEntireRead(one);

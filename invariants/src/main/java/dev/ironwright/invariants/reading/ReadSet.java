@@ -36,6 +36,10 @@ public final class ReadSet {
         return reads.containsAll(other.reads);
     }
 
+    boolean contains(Read read) {
+        return reads.contains(read);
+    }
+
     /// Returns the union with additional reads.
     ReadSet and(Set<Read> additionalReads) {
         return reads.containsAll(additionalReads)

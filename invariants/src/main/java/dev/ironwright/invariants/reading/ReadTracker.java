@@ -58,6 +58,14 @@ public final class ReadTracker {
         }
     }
 
+    /// Restricts the reads of a tracked value until the next [#begin]. Any other read is recorded,
+    /// and then throws [UnexpectedReadError], as does an operation that cannot be tracked.
+    ///
+    /// @param permitsComparison whether the versions before and after a step may be compared
+    public void permitOnly(int index, ReadSet reads, boolean permitsComparison) {
+        modelLoader.recorder.permitOnly(index, reads, permitsComparison);
+    }
+
     /// Returns a copy whose reads are recorded.
     ///
     /// @param index a small index that identifies the value

@@ -8,11 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.Iterables;
 import com.google.common.util.concurrent.Uninterruptibles;
 
+import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.explorer.WalkPlan;
+import dev.ironwright.explorer.internal.simulation.RandomWalks;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.Monitors;
 import dev.ironwright.invariants.fixtures.Failures;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.At;
@@ -29,6 +34,8 @@ import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.protocols.model.Model;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -63,6 +70,19 @@ class HangingTest {
         HANGING_THREADS.add(Thread.currentThread());
         Uninterruptibles.awaitUninterruptibly(ALL_TESTED);
         return true;
+    }
+
+    /// Takes the default step timeout, because a simulation has no option for it.
+    @Tag("long")
+    @Test
+    void simulationReportsHangingStep() {
+        var tables = new Tables(Model.of(Step.class).within(new None()));
+        var plan = new WalkPlan(Seeds.of(0), 1000, 10, false, WalkPlan.Choice.UNIFORM);
+        var report = new RandomWalks(tables, Monitors.of(tables), plan).run(new Control(), _ -> {});
+
+        assertEquals(
+                Mistake.Kind.STEP_HANGS,
+                assertInstanceOf(Verdict.Failed.class, report.verdict()).mistake().kind());
     }
 
     record None() {}

@@ -124,12 +124,12 @@ final class BreadthFirst implements SearchAlgorithm {
     @Override
     public Exploration run() {
         try (var pool = new WorkerPool(tables, context.plan(), visited::close)) {
-            begin(Progress.Phase.INITIAL_STATES);
-            initialize(pool);
-            begin(Progress.Phase.SEARCH);
-            save();
-            expandLevels(pool);
-            save();
+            if (saver.isPresent()) {
+                // A checkpoint requires that every chunk is expanded completely.
+                search(pool);
+            } else {
+                limits.enforceDuring(() -> search(pool));
+            }
         } catch (LimitReachedException _) {
             // The limit is already recorded and appears in the verdict.
         } catch (OutOfMemoryError _) {
@@ -144,6 +144,15 @@ final class BreadthFirst implements SearchAlgorithm {
             finished = true;
         }
         return exploration();
+    }
+
+    private void search(WorkerPool pool) {
+        begin(Progress.Phase.INITIAL_STATES);
+        initialize(pool);
+        begin(Progress.Phase.SEARCH);
+        save();
+        expandLevels(pool);
+        save();
     }
 
     private Exploration exploration() {
@@ -286,11 +295,7 @@ final class BreadthFirst implements SearchAlgorithm {
                                                 new Frontier.Writer(log, startLayout, capacity),
                                                 this::shouldContinue)))
                         .toList();
-        var widestLayout = layout;
-        for (var task : tasks) {
-            widestLayout = widestLayout.or(pool.await(task, this::tick));
-        }
-        return widestLayout;
+        return pool.awaitAll(tasks, this::tick).stream().reduce(layout, PackedLayout::or);
     }
 
     /// Adds the initial states, or restores the states of a checkpoint.
@@ -382,6 +387,7 @@ final class BreadthFirst implements SearchAlgorithm {
     /// run.
     private void tick() {
         limits.check();
+        limits.poll();
         snapshot();
     }
 

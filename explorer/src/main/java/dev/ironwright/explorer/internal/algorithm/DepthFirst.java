@@ -59,10 +59,12 @@ final class DepthFirst implements SearchAlgorithm {
     @Override
     public Exploration run() {
         try (var pool = new WorkerPool(tables, context.plan().withWorkers(1), stack::close)) {
-            begin(Progress.Phase.INITIAL_STATES);
-            pool.call(this::addInitialStates, this::tick);
-            begin(Progress.Phase.SEARCH);
-            pool.call(this::descend, this::tick);
+            limits.enforceDuring(() -> {
+                begin(Progress.Phase.INITIAL_STATES);
+                pool.call(this::addInitialStates, this::tick);
+                begin(Progress.Phase.SEARCH);
+                pool.call(this::descend, this::tick);
+            });
         } catch (LimitReachedException _) {
             // The limit or finding is already recorded and appears in the verdict.
         } catch (OutOfMemoryError _) {
@@ -142,6 +144,7 @@ final class DepthFirst implements SearchAlgorithm {
     }
 
     private void tick() {
+        limits.poll();
         var runtime = Runtime.getRuntime();
         context.listener()
                 .on(

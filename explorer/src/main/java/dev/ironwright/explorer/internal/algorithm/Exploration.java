@@ -20,6 +20,7 @@ import dev.ironwright.explorer.internal.trace.TraceShrinker;
 import dev.ironwright.explorer.search.Findings;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.search.SearchTotals;
+import dev.ironwright.explorer.steps.Watchdog;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.explorer.tables.Values;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// The raw result of a finished search, from which the verdict, traces and coverage are
@@ -54,6 +56,7 @@ public final class Exploration {
     private final Map<String, Trace> goalsBefore;
     private OptionalInt shrunkFrom = OptionalInt.empty();
     private List<Verdict> found = List.of();
+    private BooleanSupplier isOverdue = () -> false;
 
     Exploration(
             Tables tables,
@@ -102,6 +105,11 @@ public final class Exploration {
         var mergedGoals = new LinkedHashMap<>(goals);
         goalsBefore.forEach(mergedGoals::putIfAbsent);
         return new Exploration(tables, monitor, searchResults, totals, combinedExtent, mergedGoals);
+    }
+
+    /// Sets the condition under which traces are no longer simplified if that takes long.
+    void stopSimplifyingIf(BooleanSupplier isOverdue) {
+        this.isOverdue = isOverdue;
     }
 
     /// Returns true if only the depth limit stopped the search.
@@ -231,6 +239,14 @@ public final class Exploration {
     /// one, picks a path of equal length with the fewest faults and switches between hosts.
     /// Otherwise, shrinks the path.
     private Paths.Path simplify(Paths.Path originalPath, ExecutionEnd requiredOutcome) {
+        return tables.invoker()
+                .runUnless(
+                        Watchdog.afterGracePeriod(isOverdue),
+                        () -> simplestOrShrunk(originalPath, requiredOutcome))
+                .orElse(originalPath);
+    }
+
+    private Paths.Path simplestOrShrunk(Paths.Path originalPath, ExecutionEnd requiredOutcome) {
         if (order.shortest()) {
             return simplest(originalPath, requiredOutcome).orElse(originalPath);
         }

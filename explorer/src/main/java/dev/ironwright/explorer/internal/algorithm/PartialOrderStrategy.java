@@ -1,5 +1,7 @@
 package dev.ironwright.explorer.internal.algorithm;
 
+import com.google.common.base.Stopwatch;
+
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Order;
@@ -45,6 +47,7 @@ final class PartialOrderStrategy {
             new PartialOrderUse(false, "Partial-order reduction found no step to prune.");
 
     private final Tables tables;
+    private final Stopwatch stopwatch = Stopwatch.createStarted();
     private SearchContext context;
     private boolean needsTables;
     private Map<String, Trace> goals = Map.of();
@@ -222,6 +225,9 @@ final class PartialOrderStrategy {
             return false;
         }
         int level = Math.min(counts.size(), trial.counts().size()) - 1;
+        if (level < 0) {
+            return false; // A limit ended the trial among the initial states.
+        }
         double factor = counts.get(level) / (double) trial.counts().get(level);
         var reason =
                 "partial-order reduction shrinks the state space only by a factor of %.1f"
@@ -231,7 +237,7 @@ final class PartialOrderStrategy {
     }
 
     private Report unreduced(Plan searchPlan, PartialOrderUse partialOrderUse) {
-        return run(SearchAlgorithm.of(context.withPlan(searchPlan)), partialOrderUse);
+        return run(SearchAlgorithm.of(withRemainingTime(searchPlan)), partialOrderUse);
     }
 
     /// Returns a task that repeats a finished search with every action result cached, so that
@@ -263,7 +269,17 @@ final class PartialOrderStrategy {
     }
 
     private BreadthFirst breadthFirst(Plan searchPlan, StateReduction reduction) {
-        return new BreadthFirst(context.withPlan(searchPlan), reduction);
+        return new BreadthFirst(withRemainingTime(searchPlan), reduction);
+    }
+
+    /// Returns the context of one of the searches, which share the time limit.
+    private SearchContext withRemainingTime(Plan searchPlan) {
+        return context.withPlan(searchPlan.withTimeSpent(stopwatch.elapsed()));
+    }
+
+    private boolean isOverdue() {
+        return context.control().stopped()
+                || stopwatch.elapsed().compareTo(context.plan().maxTime()) > 0;
     }
 
     /// Runs a search and builds its report.
@@ -271,6 +287,7 @@ final class PartialOrderStrategy {
         try (var search = algorithm) {
             // The monitor reports each goal only once, so carry goals over between searches.
             var exploration = search.run().after(goals, 0);
+            exploration.stopSimplifyingIf(this::isOverdue);
             goals = exploration.goals();
             needsTables |= search.needsTables();
             context.listener().on(new Progress.Began(Progress.Phase.TRACE));

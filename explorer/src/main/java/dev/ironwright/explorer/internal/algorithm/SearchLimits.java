@@ -5,11 +5,15 @@ import dev.ironwright.explorer.search.MemoryLimit;
 import dev.ironwright.explorer.search.SearchContext;
 
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /// Enforces cancellation and the depth, state, time and memory limits of a search, and records
 /// which limit was reached.
 final class SearchLimits {
+
+    /// The number of polls for which workers may run past the time limit or a cancellation.
+    private static final int GRACE_POLLS = 5;
 
     private final SearchContext context;
     private final LongSupplier distinct;
@@ -17,6 +21,7 @@ final class SearchLimits {
     private final MemoryLimit memory;
     private final long startNanos = System.nanoTime();
     private volatile Optional<Limit> reachedLimit = Optional.empty();
+    private final AtomicInteger overduePolls = new AtomicInteger();
 
     /// @param distinct supplies the number of states found
     /// @param offHeapBytes supplies the off-heap memory in use, in bytes
@@ -58,6 +63,37 @@ final class SearchLimits {
         }
     }
 
+    /// Runs a search, and aborts its calls into model code if it misses the time limit or a
+    /// cancellation. Workers check the limits only between batches, which expensive model code
+    /// can make arbitrarily long. Requires regular calls of [#poll].
+    void enforceDuring(Runnable search) {
+        var result =
+                context.tables()
+                        .invoker()
+                        .runUnless(
+                                () -> overduePolls.get() >= GRACE_POLLS,
+                                () -> {
+                                    search.run();
+                                    return true;
+                                });
+        if (result.isEmpty()) {
+            check();
+            assert reachedLimit.isPresent() : "an aborted search would count as complete";
+        }
+    }
+
+    /// Checks the time limit and cancellation, on the thread that waits for the workers.
+    void poll() {
+        if (context.control().stopped() || isOutOfTime()) {
+            check();
+            overduePolls.incrementAndGet();
+        }
+    }
+
+    private boolean isOutOfTime() {
+        return System.nanoTime() - startNanos > context.plan().maxTime().toNanos();
+    }
+
     private Optional<Limit> exceeded() {
         if (context.control().stopped()) {
             return Optional.of(Limit.CANCELLED);
@@ -65,7 +101,7 @@ final class SearchLimits {
         if (distinct.getAsLong() >= context.plan().maxStates()) {
             return Optional.of(Limit.STATES);
         }
-        if (System.nanoTime() - startNanos > context.plan().maxTime().toNanos()) {
+        if (isOutOfTime()) {
             return Optional.of(Limit.TIME);
         }
         return memory.exceeded(offHeapBytes.getAsLong())

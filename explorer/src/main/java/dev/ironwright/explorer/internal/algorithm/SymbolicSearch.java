@@ -88,10 +88,14 @@ final class SymbolicSearch implements SearchAlgorithm {
 
     private void runRecordingFailure(Runnable task) {
         try {
-            task.run();
+            limits.enforceDuring(task);
         } catch (LimitReachedException _) {
             // The limit or finding is already recorded and appears in the verdict.
-        } catch (OutOfMemoryError _) {
+        } catch (OutOfMemoryError e) {
+            if (phase == Progress.Phase.SEARCH && run.saturates() && tables.stray(e).isPresent()) {
+                // Saturation runs model code beyond violations, where other searches have ended.
+                runRecordingFailure(this::shorten);
+            }
             limits.reach(Verdict.Limit.MEMORY);
         } catch (RuntimeException | StackOverflowError e) {
             run.findings().failed(tables, e);
@@ -198,6 +202,7 @@ final class SymbolicSearch implements SearchAlgorithm {
     }
 
     private void tick() {
+        limits.poll();
         var census = census();
         context.listener().on(new Progress.Snapshot(phase, census, census.footprint().memory()));
     }

@@ -3,6 +3,7 @@ package dev.ironwright.explorer.internal.simulation;
 import com.google.errorprone.annotations.CheckReturnValue;
 
 import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
 import dev.ironwright.explorer.WalkReport;
@@ -13,6 +14,8 @@ import dev.ironwright.explorer.internal.trace.TraceShrinker;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.search.InitialStateFilter;
 import dev.ironwright.explorer.search.Monitor;
+import dev.ironwright.explorer.search.WorkerPool;
+import dev.ironwright.explorer.steps.Watchdog;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.model.MistakeException;
@@ -30,8 +33,7 @@ import java.util.stream.IntStream;
 /// Simulates random executions until one ends in a violation, a deadlock or a model error. The
 /// same seed produces the same executions.
 ///
-/// Uses the same transition tables as exhaustive search. Not thread-safe, and model code runs
-/// without a timeout.
+/// Uses the same transition tables as exhaustive search. Not thread-safe.
 public final class RandomWalks {
 
     private final Tables tables;
@@ -41,6 +43,7 @@ public final class RandomWalks {
     private final Row[] rows;
     private final Arrival next;
     private OptionalInt shrunkFrom = OptionalInt.empty();
+    private volatile WalkReport.Lengths lengths = WalkReport.Lengths.NONE;
     private BooleanSupplier timedOut = () -> false;
 
     /// The reached goals, as a bit set.
@@ -69,29 +72,35 @@ public final class RandomWalks {
     @CheckReturnValue
     public WalkReport run(Control control, Consumer<WalkReport.Lengths> listener) {
         var startNanos = System.nanoTime();
+        Verdict verdict;
+        try (var pool = new WorkerPool(tables, Plan.DEFAULT.withWorkers(1), () -> {})) {
+            verdict = pool.call(() -> walkAll(control, listener), () -> {});
+        } catch (MistakeException e) {
+            verdict = new Verdict.Failed(e.mistake(), Optional.empty());
+        }
+        var elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
+        return new WalkReport(plan, verdict, lengths, coverage.reach(goals()), shrunkFrom, elapsed);
+    }
+
+    private Verdict walkAll(Control control, Consumer<WalkReport.Lengths> listener) {
         var random = new SplittableRandom(plan.seed());
-        var lengths = WalkReport.Lengths.NONE;
-        Verdict verdict = noViolation(Verdict.Limit.DEPTH);
+        lengths = WalkReport.Lengths.NONE;
         for (var i = 0; i < plan.walks(); i++) {
             if (!control.proceed()) {
-                verdict = noViolation(Verdict.Limit.CANCELLED);
-                break;
+                return noViolation(Verdict.Limit.CANCELLED);
             }
             if (timedOut.getAsBoolean()) {
-                verdict = noViolation(Verdict.Limit.TIME);
-                break;
+                return noViolation(Verdict.Limit.TIME);
             }
             var walk = new Walk(i, random.split());
             var failure = walk.run(control);
             lengths = lengths.and(walk.length());
             listener.accept(lengths);
             if (failure.isPresent()) {
-                verdict = failure.get();
-                break;
+                return failure.get();
             }
         }
-        var elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-        return new WalkReport(plan, verdict, lengths, coverage.reach(goals()), shrunkFrom, elapsed);
+        return noViolation(Verdict.Limit.DEPTH);
     }
 
     private List<String> goals() {
@@ -128,19 +137,32 @@ public final class RandomWalks {
         }
 
         Optional<Verdict> run(Control control) {
+            BooleanSupplier isOverdue = () -> control.stopped() || timedOut.getAsBoolean();
             try {
-                var initial = tables.initial();
-                if (initial.stream().noneMatch(it -> monitor.admits(Arrival.at(it)))) {
-                    throw InitialStateFilter.none(tables, monitor);
+                var executionEnd = tables.invoker().runUnless(isOverdue, () -> start(control));
+                if (executionEnd.isEmpty()) {
+                    return Optional.of(
+                            noViolation(
+                                    control.stopped()
+                                            ? Verdict.Limit.CANCELLED
+                                            : Verdict.Limit.TIME));
                 }
-                var startStates = initial.stream().filter(it -> mayEnter(Arrival.at(it))).toList();
-                enter(startStates.get(random.nextInt(startStates.size())));
-                reachedGoals |= monitor.goals(Arrival.at(path.last()));
-                return walk(control).map(this::verdict);
+                return executionEnd.get().map(end -> verdict(end, isOverdue));
             } catch (MistakeException e) {
                 var trace = path.states().isEmpty() ? null : paths().trace(path);
                 return Optional.of(new Verdict.Failed(e.mistake(), Optional.ofNullable(trace)));
             }
+        }
+
+        private Optional<ExecutionEnd> start(Control control) {
+            var initial = tables.initial();
+            if (initial.stream().noneMatch(it -> monitor.admits(Arrival.at(it)))) {
+                throw InitialStateFilter.none(tables, monitor);
+            }
+            var startStates = initial.stream().filter(it -> mayEnter(Arrival.at(it))).toList();
+            enter(startStates.get(random.nextInt(startStates.size())));
+            reachedGoals |= monitor.goals(Arrival.at(path.last()));
+            return walk(control);
         }
 
         private void enter(int[] state) {
@@ -235,8 +257,14 @@ public final class RandomWalks {
             return 1.0 / (1 + coverage.timesTaken(step.row, step.transition));
         }
 
-        private Verdict verdict(ExecutionEnd executionEnd) {
-            var shrunkPath = new TraceShrinker(tables, monitor, executionEnd).shrink(path);
+        private Verdict verdict(ExecutionEnd executionEnd, BooleanSupplier isOverdue) {
+            var shrinker = new TraceShrinker(tables, monitor, executionEnd);
+            var shrunkPath =
+                    tables.invoker()
+                            .runUnless(
+                                    Watchdog.afterGracePeriod(isOverdue),
+                                    () -> shrinker.shrink(path))
+                            .orElse(path);
             if (shrunkPath.events().size() < path.events().size()) {
                 shrunkFrom = OptionalInt.of(path.events().size());
             }

@@ -17,7 +17,8 @@ import java.util.function.IntUnaryOperator;
 ///
 /// Claims are pure. If an evaluation reads only the recorded fields, all values that agree in
 /// them therefore give the same result. Otherwise the inputs grow, and the search starts
-/// over.
+/// over. Only the recorded fields of the arguments are known to occur together, so the
+/// evaluation must not continue past any other read.
 final class ClaimInputs {
     private static final IntUnaryOperator ENTIRE_VALUE_KEY = IntUnaryOperator.identity();
 
@@ -66,14 +67,21 @@ final class ClaimInputs {
         keys = List.of();
     }
 
+    boolean isNarrowed() {
+        return tracker != null;
+    }
+
     /// Runs an evaluation that records its reads, if they are tracked, and adjusts the
     /// inputs.
-    void track(Consumer<GroupReadTracker> evaluation) {
+    ///
+    /// @param isReachable whether the entire arguments come from one reachable state or step
+    void track(boolean isReachable, Consumer<GroupReadTracker> evaluation) {
         var currentTracker = tracker;
         if (currentTracker == null) {
             return;
         }
         synchronized (tables) {
+            currentTracker.setStopsAtNewRead(!isReachable);
             evaluation.accept(currentTracker);
             if (!currentTracker.isUsable()) {
                 widen();

@@ -162,31 +162,55 @@ public final class ClaimQueries {
 
         @Override
         public boolean fails(int[] before, int[] state, List<Packet<?>> packets) {
-            for (var each : abstractions.entrySet()) {
-                each.getValue()
-                        .track(tracker -> tracker.recordAbstractionReads(each.getKey(), state));
-                if (refinement != null) {
-                    each.getValue()
-                            .track(tracker ->
-                                    tracker.recordAbstractionReads(each.getKey(), before));
-                }
-            }
-            // With outdated inputs, the arguments may combine values that never occur together.
-            if (!abstractions.isEmpty() && version() != reportedVersion) {
+            if (isNarrowed() && !trackReads(before, state, packets, false)) {
                 return false;
             }
             if (refinement != null) {
                 return !refinement.allows(before, state);
             }
-            var values = values(before, state, packets);
-            var witnesses =
-                    candidates == null
-                            ? List.of()
-                            : (List<?>) candidates.valueIn(before, state, tables);
-            claimInputs.track(
-                    tracker -> tracker.fails(evaluator, templateIndices, values, witnesses));
-            return version() == reportedVersion
-                    && evaluator.firstFailure(values, witnesses).isPresent();
+            return evaluator
+                    .firstFailure(values(before, state, packets), witnesses(before, state))
+                    .isPresent();
+        }
+
+        @Override
+        public void extendInputs(int[] before, int[] state, List<Packet<?>> packets) {
+            var _ = trackReads(before, state, packets, true);
+        }
+
+        /// Records the reads of an evaluation. Returns false if the inputs are outdated, so that
+        /// the arguments may combine values that never occur together.
+        private boolean trackReads(
+                int[] before, int[] state, List<Packet<?>> packets, boolean isReachable) {
+            for (var each : abstractions.entrySet()) {
+                for (var vector : refinement == null ? List.of(state) : List.of(state, before)) {
+                    each.getValue()
+                            .track(
+                                    isReachable,
+                                    tracker ->
+                                            tracker.recordAbstractionReads(each.getKey(), vector));
+                    if (!isReachable && version() != reportedVersion) {
+                        return false;
+                    }
+                }
+            }
+            if (refinement == null) {
+                claimInputs.track(
+                        isReachable,
+                        tracker ->
+                                tracker.fails(
+                                        evaluator,
+                                        templateIndices,
+                                        values(before, state, packets),
+                                        witnesses(before, state)));
+            }
+            return version() == reportedVersion;
+        }
+
+        private List<?> witnesses(int[] before, int[] state) {
+            return candidates == null
+                    ? List.of()
+                    : (List<?>) candidates.valueIn(before, state, tables);
         }
 
         private List<List<?>> values(int[] before, int[] state, List<Packet<?>> packets) {
@@ -209,6 +233,13 @@ public final class ClaimQueries {
                 anyInputsNarrowed |= each.narrow();
             }
             return anyInputsNarrowed;
+        }
+
+        @Override
+        public boolean isNarrowed() {
+            return claimInputs.isNarrowed()
+                    || !abstractions.isEmpty()
+                            && abstractions.values().stream().anyMatch(ClaimInputs::isNarrowed);
         }
 
         @Override

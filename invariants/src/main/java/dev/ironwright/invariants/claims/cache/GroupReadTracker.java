@@ -6,8 +6,10 @@ import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.Abstraction;
 import dev.ironwright.invariants.claims.ClaimEvaluator;
 import dev.ironwright.invariants.claims.ObservedPart;
+import dev.ironwright.invariants.claims.refinement.AllowedSteps;
 import dev.ironwright.invariants.reading.ReadSet;
 import dev.ironwright.invariants.reading.ReadTracker;
+import dev.ironwright.invariants.reading.UnexpectedReadError;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Hosts;
@@ -29,6 +31,7 @@ final class GroupReadTracker {
     private final ReadTracker readTracker;
     private final List<PartReads> partReads = new ArrayList<>();
     private boolean isUsable = true;
+    private boolean stopsAtNewRead;
 
     /// The fields read so far from one part of the state.
     private static final class PartReads {
@@ -64,6 +67,12 @@ final class GroupReadTracker {
         return isUsable;
     }
 
+    /// Sets whether evaluations end as soon as they attempt a read that has not been recorded
+    /// before. That read is recorded, and the result is then meaningless.
+    void setStopsAtNewRead(boolean stopsAtNewRead) {
+        this.stopsAtNewRead = stopsAtNewRead;
+    }
+
     /// Returns true if the instrumented claim fails for some tuple of these values.
     ///
     /// @param partOfComponent the index of the part that each state-dependent component
@@ -85,8 +94,8 @@ final class GroupReadTracker {
                 });
     }
 
-    /// Records the reads of a refinement's abstraction function, including the records that
-    /// become part of its result.
+    /// Records the reads of a refinement's methods, including the records that become part of
+    /// their results.
     void recordAbstractionReads(Abstraction abstraction, int[] state) {
         var evaluator = abstraction.evaluator();
         var values = ObservedPart.valuesIn(abstraction.parts(), state, state, tables);
@@ -100,6 +109,10 @@ final class GroupReadTracker {
                             readTracker.readEntirely(
                                     copy.invoke(
                                             refinement, "abstraction", refinement::abstraction));
+                            AllowedSteps.ifDefined(copy, refinement)
+                                    .ifPresent(it ->
+                                            readTracker.readEntirely(
+                                                    it.specification().contents()));
                             return true;
                         });
     }
@@ -118,12 +131,28 @@ final class GroupReadTracker {
             for (int i = 0; i < values.size(); i++) {
                 copies.add(trackedCopy(values.get(i), partReads.get(partOfComponent.get(i))));
             }
-            boolean result = code.test(copies);
+            boolean result = stopsAtNewRead ? runUntilNewRead(code, copies) : code.test(copies);
             partReads.forEach(this::collectReads);
             abandonUnless(readTracker.isComplete());
             return result;
         } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError _) {
             isUsable = false;
+            return false;
+        }
+    }
+
+    private boolean runUntilNewRead(Predicate<List<List<?>>> code, List<List<?>> copies) {
+        for (var readsOfPart : partReads) {
+            for (int i = 0; i < readsOfPart.readSets.size(); i++) {
+                readTracker.permitOnly(
+                        readsOfPart.firstIndex + i,
+                        readsOfPart.readSets.get(i),
+                        readsOfPart.comparesVersions);
+            }
+        }
+        try {
+            return code.test(copies);
+        } catch (UnexpectedReadError _) {
             return false;
         }
     }

@@ -89,7 +89,12 @@ record GoalSearch(CheckArguments request, LoadedModel loadedModel, ParsedOptions
         var control = new Control();
         Interruption.onFirst(control::stop);
         var startTrace = StartState.of(parsed).map(it -> it.execution(loadedModel.instance()));
-        return GoalObstacles.of(loadedModel.instance(), List.of(goal), startTrace, control);
+        return GoalObstacles.of(
+                loadedModel.instance(),
+                List.of(goal),
+                startTrace,
+                request.plan().maxTime(),
+                control);
     }
 
     private void rejectExpectOption() {
